@@ -28,7 +28,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private static final String CERTIFICATE_PASSWORD = "--cert-password-file";
 
     /** An option is not taken from the environment if one of these was given on the command line. */
-    private static final Map<String, List<String>> RULED_OUT = Map.of(
+    private static final Map<String, List<String>> CONFLICTING_OPTIONS = Map.of(
             TOKEN, List.of(USER, CERTIFICATE),
             USER, List.of(TOKEN, CERTIFICATE),
             KEY, List.of(CERTIFICATE),
@@ -82,7 +82,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
             return null;
         }
         String name = option.longestName();
-        if (RULED_OUT.getOrDefault(name, List.of()).stream().anyMatch(typed::contains)) {
+        if (CONFLICTING_OPTIONS.getOrDefault(name, List.of()).stream().anyMatch(typed::contains)) {
             return null;
         }
         String variable = variableOf(name);
@@ -112,8 +112,8 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private String valueOf(String variable, String option) {
         String value = variable(variable);
         if (variable.equals(SERVER) && option.equals("--api") && !value.contains("://")) {
-            return PortDiscovery.OF_CLIENTS
-                    + value.strip().replaceFirst("/.*", "").replace(",", "," + PortDiscovery.OF_CLIENTS);
+            return PortDiscovery.CLIENT_PORT_PREFIX
+                    + value.strip().replaceFirst("/.*", "").replace(",", "," + PortDiscovery.CLIENT_PORT_PREFIX);
         }
         return variable.equals(API) && option.equals("--server") && !value.contains("://") ? "http://" + value : value;
     }

@@ -92,7 +92,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Run 'latchkey COMMAND --help' for details. " + ExitCode.HELP
         })
-public final class LatchkeyCommand implements ClientCommand.Program {
+public final class LatchkeyCommand implements ClientCommand.RootCommand {
     private static final String COMPLETION = "completion";
 
     private final ProcessContext context;
@@ -131,7 +131,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         root.setExpandAtFiles(false); // Keep arguments that start with @ literal.
         root.setCaseInsensitiveEnumValuesAllowed(true);
         EnvironmentDefaults defaults = new EnvironmentDefaults(context.environment(), context.userName(), args);
-        root.setParameterExceptionHandler(new WrongUsage(defaults));
+        root.setParameterExceptionHandler(new UsageErrorHandler(defaults));
         root.setDefaultValueProvider(defaults);
         root.setExecutionStrategy(
                 result -> result.hasSubcommand() || result.isUsageHelpRequested() || result.isVersionHelpRequested()
@@ -155,7 +155,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
     public static int execute(CommandLine root, String... args) {
         String[] sound;
         try {
-            sound = DashedValue.marked(root, args);
+            sound = DashedValue.escapeValue(root, args);
         } catch (CliException e) {
             root.getErr().println("latchkey " + args[0] + ": " + Table.printable(String.valueOf(e.getMessage())));
             root.getErr().flush();
@@ -263,7 +263,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
          *
          * @throws CliException if the word is ambiguous
          */
-        static String[] marked(CommandLine root, String... args) {
+        static String[] escapeValue(CommandLine root, String... args) {
             CommandLine put = root.getSubcommands().get(PUT);
             if (put == null || args.length == 0 || !args[0].equals(PUT)) {
                 return args;
@@ -357,7 +357,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
      *
      * @param defaults identifies the values that came from environment variables
      */
-    private record WrongUsage(EnvironmentDefaults defaults) implements IParameterExceptionHandler {
+    private record UsageErrorHandler(EnvironmentDefaults defaults) implements IParameterExceptionHandler {
         /** Matches the start of the parser's message for a malformed value. */
         private static final Pattern VALUE = Pattern.compile(
                 "Invalid value for (?:option '(\\S+)'(?: \\(.+?\\))?|positional parameter at index \\S+ \\((.+?)\\)): (.*)");
@@ -367,7 +367,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                 Pattern.compile("option '(\\S+)' at index \\d+ \\((.*)\\) requires at least (\\d+) values.*");
 
         /** Hints for input that is valid in another command or form, keyed by the start of the error. */
-        private static final Map<String, String> OTHER_FORMS = Map.of(
+        private static final Map<String, String> HINTS = Map.of(
                 "latchkey get: unknown option --version",
                 "to read an old version, use: latchkey history KEY --version N",
                 "latchkey roles set: unknown option --rule",
@@ -384,7 +384,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
             PrintWriter err = command.getErr();
             err.print(command.getHelp().fullSynopsis());
             err.println("Run '" + name + " --help' for details and examples.");
-            err.println(Table.printable(withOtherForm(name + ": " + problem(e))));
+            err.println(Table.printable(withHint(name + ": " + problem(e))));
             err.flush();
             return ExitCode.USAGE;
         }
@@ -392,7 +392,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         private String problem(ParameterException e) {
             return e instanceof UnmatchedArgumentException unmatched
                     ? unmatched(e.getCommandLine(), unmatched)
-                    : inPlainWords(String.valueOf(e.getMessage()), e.getArgSpec());
+                    : simplifyMessage(String.valueOf(e.getMessage()), e.getArgSpec());
         }
 
         private static String unmatched(CommandLine command, UnmatchedArgumentException e) {
@@ -407,24 +407,24 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                 return "unknown option " + word
                         + (has(spec, "COMMAND")
                                 ? "; to pass it to COMMAND, write -- before COMMAND"
-                                : near(options, word));
+                                : suggestions(options, word));
             }
             Set<String> commands = command.getSubcommands().keySet();
             return commands.isEmpty()
                     ? "unexpected argument '" + word + "'"
                             + (has(spec, "VALUE") ? "; quote a value that contains spaces" : "")
-                    : "unknown command '" + word + "'" + NameSuggester.among(commands, word);
+                    : "unknown command '" + word + "'" + NameSuggester.suggest(commands, word);
         }
 
         /** Suggests options, including all that match if the first part of a long name was omitted. */
-        private static String near(Set<String> options, String word) {
+        private static String suggestions(Set<String> options, String word) {
             String end = word.replaceFirst("^-+", "-");
             List<String> longer = options.stream()
                     .filter(option -> end.length() > 2 && option.endsWith(end))
                     .sorted()
                     .toList();
             return longer.isEmpty()
-                    ? NameSuggester.among(options, word)
+                    ? NameSuggester.suggest(options, word)
                     : "; did you mean " + String.join(", ", longer) + "?";
         }
 
@@ -433,7 +433,7 @@ public final class LatchkeyCommand implements ClientCommand.Program {
                     .anyMatch(p -> p.paramLabel().equals(parameter));
         }
 
-        private String inPlainWords(String message, @Nullable ArgSpec argument) {
+        private String simplifyMessage(String message, @Nullable ArgSpec argument) {
             Matcher few = TOO_FEW.matcher(message);
             if (few.matches()) {
                 return few.group(1) + " requires " + few.group(3) + " values: " + few.group(1)
@@ -453,8 +453,8 @@ public final class LatchkeyCommand implements ClientCommand.Program {
         }
 
         /** Appends a hint to the error if one is known. */
-        private static String withOtherForm(String problem) {
-            return OTHER_FORMS.entrySet().stream()
+        private static String withHint(String problem) {
+            return HINTS.entrySet().stream()
                     .filter(known -> problem.startsWith(known.getKey()))
                     .map(known -> problem + "; " + known.getValue())
                     .findFirst()

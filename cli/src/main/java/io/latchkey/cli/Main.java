@@ -26,7 +26,7 @@ public final class Main {
 
     /** @param args a command and its options; {@code --help} lists them */
     public static void main(String[] args) {
-        leavePipesPlain();
+        disableAnsiForPipes();
         ProcessContext context = new ProcessContext(
                 Map.copyOf(System.getenv()),
                 userName(),
@@ -42,7 +42,7 @@ public final class Main {
      * terminals.
      */
     @SuppressWarnings("SystemConsoleNull") // The same check that picocli uses.
-    private static void leavePipesPlain() {
+    private static void disableAnsiForPipes() {
         if (System.console() == null && System.getenv("CLICOLOR_FORCE") == null) {
             System.setProperty("picocli.ansi", "false");
         }
@@ -56,7 +56,7 @@ public final class Main {
 
     private static int run(ProcessContext context, String[] args) {
         PrintWriter err = utf8(System.err);
-        Integer plain = ServerLauncher.plainly(context, err, args);
+        Integer plain = ServerLauncher.runIfSimple(context, err, args);
         if (plain != null) {
             return plain;
         }
@@ -102,7 +102,7 @@ public final class Main {
         /** The shell's exit code for a process that writes to a closed pipe. */
         private static final int BROKEN_PIPE = 141;
 
-        private @Nullable IOException trouble;
+        private @Nullable IOException failure;
 
         StandardOutput() {
             this(new FileOutputStream(FileDescriptor.out));
@@ -127,7 +127,7 @@ public final class Main {
             try {
                 out.write(bytes, from, length);
             } catch (IOException e) {
-                throw remembered(e);
+                throw recordFailure(e);
             }
         }
 
@@ -136,12 +136,12 @@ public final class Main {
             try {
                 out.flush();
             } catch (IOException e) {
-                throw remembered(e);
+                throw recordFailure(e);
             }
         }
 
-        private IOException remembered(IOException e) {
-            trouble = trouble == null ? e : trouble;
+        private IOException recordFailure(IOException e) {
+            failure = failure == null ? e : failure;
             return e;
         }
 
@@ -152,15 +152,15 @@ public final class Main {
          * @param err receives a message if output was lost, except for a closed pipe
          */
         int exitCode(int code, PrintWriter err) {
-            IOException lost = trouble;
+            IOException lost = failure;
             if (lost == null) {
                 return code;
             }
-            String why = String.valueOf(lost.getMessage());
-            if (why.contains("Broken pipe")) {
+            String reason = String.valueOf(lost.getMessage());
+            if (reason.contains("Broken pipe")) {
                 return code == 0 ? BROKEN_PIPE : code;
             }
-            err.println("latchkey: cannot write to standard output: " + why);
+            err.println("latchkey: cannot write to standard output: " + reason);
             err.flush();
             return code == 0 ? FAILED : code;
         }

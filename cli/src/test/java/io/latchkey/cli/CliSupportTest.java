@@ -101,7 +101,7 @@ class CliSupportTest {
     void a_key_is_a_namespace_and_levels() {
         KeyName key = KeyName.parse("orders/db/pool max.ü");
         assertThat(key.namespace()).isEqualTo("orders");
-        assertThat(key.in("keys")).isEqualTo("/namespaces/orders/keys/db/pool%20max.%C3%BC");
+        assertThat(key.apiPath("keys")).isEqualTo("/namespaces/orders/keys/db/pool%20max.%C3%BC");
         assertThat(KeyName.parse("/config/orders/a")).isEqualTo(new KeyName("orders", "a"));
         assertThat(KeyName.parsePrefix("orders")).isEqualTo(new KeyName("orders", ""));
         assertThatThrownBy(() -> KeyName.parse("orders")).isInstanceOf(CliException.class);

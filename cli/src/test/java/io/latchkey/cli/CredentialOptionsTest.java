@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.latchkey.cli.support.CredentialOptions.SignInProof;
+import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.TokenStore;
 import io.latchkey.server.ProcessContext;
@@ -84,14 +84,14 @@ class CredentialOptionsTest {
     @Test
     void what_was_typed_wins_over_the_environment_and_this_over_a_login() throws IOException {
         TokenStore logins = new TokenStore(dir.resolve(".config/latchkey/logins.json"));
-        logins.keep(List.of(api), new TokenStore.Login("ann", "a", "lk_kept", null));
+        logins.save(List.of(api), new TokenStore.Login("ann", "a", "lk_kept", null));
         run("ls");
         environment.put("LATCHKEY_TOKEN_FILE", file("token", "lk_environment\n"));
         run("ls");
         run("ls", "--user", "ann", "--password-file", file("password", "pass word \n"));
         assertThat(sent)
                 .containsExactly(
-                        "Bearer lk_kept", "Bearer lk_environment", new SignInProof("ann", "pass word ").header());
+                        "Bearer lk_kept", "Bearer lk_environment", new ClientCredentials("ann", "pass word ").header());
         run("ls", "--user", "ann", "--password-file", file("password", "\uFEFFpass word \r\n"));
         assertThat(sent).as("as Windows saves it").last().isEqualTo(sent.get(2));
         CliRun both = run("ls", "--user", "ann", "--token-file", "x");
@@ -110,14 +110,14 @@ class CredentialOptionsTest {
     void a_login_is_for_one_server_and_for_its_owner() throws IOException {
         Path file = dir.resolve("new/logins.json");
         TokenStore logins = new TokenStore(file);
-        logins.keep(List.of(api), new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
+        logins.save(List.of(api), new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
         URI other = URI.create("https://db1.example:8080");
-        logins.keep(List.of(other), new TokenStore.Login("ben", "b", "lk_b", null));
+        logins.save(List.of(other), new TokenStore.Login("ben", "b", "lk_b", null));
         assertThat(logins.of(api)).isEqualTo(new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
         assertThat(logins.of(URI.create("https://db1.example:8081"))).isNull();
         assertThat(logins.ofHost("DB1.example", () -> -1)).isEqualTo(logins.of(other));
         URI second = URI.create("https://db1.example");
-        logins.keep(List.of(second), new TokenStore.Login("cy", "c", "lk_c", null));
+        logins.save(List.of(second), new TokenStore.Login("cy", "c", "lk_c", null));
         assertThat(logins.ofHost("db1.example", () -> 443)).isEqualTo(logins.of(second));
         assertThat(logins.ofHost("db1.example", () -> -1))
                 .as("for one of two clusters, and nobody says which")
@@ -126,7 +126,7 @@ class CredentialOptionsTest {
                 .isEqualTo("rw-------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.getParent())))
                 .isEqualTo("rwx------");
-        logins.forget("a");
+        logins.remove("a");
         assertThat(logins.of(api)).isNull();
         assertThat(logins.of(other)).isNotNull();
     }
@@ -139,7 +139,7 @@ class CredentialOptionsTest {
         CliRun run = run("users", "add", "ben", "--role", "viewer");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("pass the new password with --password-file FILE");
-        assertThat(sent).containsOnly(new SignInProof("ann", "my own password").header());
+        assertThat(sent).containsOnly(new ClientCredentials("ann", "my own password").header());
     }
 
     /** As it stands in examples with curl. */

@@ -32,13 +32,14 @@ public final class CertificateCheck {
             check.load("the client port", () -> ServerTls.load(clients.tls()));
         }
         PeerConfig peers = config.peers();
-        PeerCredentials.Tls peerFiles = peers == null ? null : peers.trust().tls();
+        PeerCredentials.Tls peerFiles =
+                peers == null ? null : peers.credentials().tls();
         if (peerFiles != null) {
             check.load("the peer port", () -> ServerTls.load(peerFiles.port()));
         }
         AuditSyslog.Collector syslog = config.protection().collector();
         if (syslog != null) {
-            check.load("http.auditSyslog", () -> ClientTls.dialing(syslog.certificate(), syslog.authority()));
+            check.load("http.auditSyslog", () -> ClientTls.clientOptions(syslog.certificate(), syslog.authority()));
         }
         if (!check.problems.isEmpty()) {
             throw new ConfigException(check.problems);

@@ -81,7 +81,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
     @Override
     public File open(Path path) throws IOException {
-        return new RingFile(Opening.of(path));
+        return new RingFile(FileOpener.of(path));
     }
 
     /** A file that any of the event loops may write to. */
@@ -123,7 +123,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
      * Opens a file for a {@link DiskRing} through a dedicated io_uring, because Java does not expose the descriptors of
      * the files it opens.
      */
-    private static final class Opening implements IoUringIoHandle {
+    private static final class FileOpener implements IoUringIoHandle {
         private static final int ENTRIES = 8;
 
         // Values from linux/io_uring.h and fcntl.h.
@@ -132,22 +132,22 @@ public final class IoUringDiskIo implements AsyncDiskIo {
         private static final int WRITE_ONLY_AND_SYNC = 0x1001;
         private static final int CLOSE_ON_EXEC = 0x80000;
         /** The values of O_DIRECT on x86 and ARM. Each means O_DIRECTORY on the other architecture. */
-        private static final List<Integer> PAST_THE_PAGE_CACHE = List.of(0x4000, 0x10000);
+        private static final List<Integer> O_DIRECT_VALUES = List.of(0x4000, 0x10000);
 
         private static final int NO_DIRECTORY = -20;
 
         private @Nullable Integer opened;
 
-        private Opening() {}
+        private FileOpener() {}
 
         /** Opens the file for direct, synchronous writes that bypass the page cache. */
         static FileDescriptor of(Path path) throws IOException {
             IoHandler ring = ring();
             try {
                 int file = NO_DIRECTORY;
-                for (int way : PAST_THE_PAGE_CACHE) {
+                for (int way : O_DIRECT_VALUES) {
                     if (file == NO_DIRECTORY) {
-                        file = new Opening().open(path, way, ring);
+                        file = new FileOpener().open(path, way, ring);
                     }
                 }
                 if (file < 0) {
@@ -163,7 +163,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
         private static IoHandler ring() throws IOException {
             try {
                 IoHandler ring = IoUringIoHandler.newFactory(new IoUringIoHandlerConfig().setRingSize(ENTRIES))
-                        .newHandler(new Here(Thread.currentThread()));
+                        .newHandler(new CallerThreadExecutor(Thread.currentThread()));
                 ring.initialize();
                 return ring;
             } catch (RuntimeException e) { // For example, the process is out of file descriptors.
@@ -206,7 +206,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
         }
 
         /** Binds the ring to the thread that opens the file. */
-        private record Here(Thread thread) implements ThreadAwareExecutor {
+        private record CallerThreadExecutor(Thread thread) implements ThreadAwareExecutor {
             @Override
             public boolean isExecutorThread(Thread one) {
                 return one == thread;
@@ -278,10 +278,10 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         @Override
         public void handle(IoRegistration ring, IoEvent end) {
-            IntConsumer told = waiting;
-            if (told != null) {
+            IntConsumer notified = waiting;
+            if (notified != null) {
                 waiting = null;
-                told.accept(((IoUringIoEvent) end).res());
+                notified.accept(((IoUringIoEvent) end).res());
             }
         }
 

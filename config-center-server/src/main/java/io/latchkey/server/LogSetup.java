@@ -46,7 +46,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             "net.openhft.affinity", // Thread affinity is not used, and its library is absent.
             Level.ERROR,
             "io.netty.util.internal.MacAddressUtil", // Warns about hosts without a network interface, which is
-                                                     // harmless.
+            // harmless.
             Level.ERROR,
             "io.netty.channel.DefaultChannelPipeline", // Reports failed connections, which the server logs itself.
             Level.ERROR,
@@ -67,7 +67,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
-        if (isGivenElsewhere()) {
+        if (isConfiguredExternally()) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         logging.getStatusManager().add(new NopStatusListener());
@@ -76,7 +76,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private boolean isGivenElsewhere() {
+    private boolean isConfiguredExternally() {
         return OptionHelper.getSystemProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null
                 || classes.getResource(ClassicConstants.TEST_AUTOCONFIG_FILE) != null
                 || classes.getResource(ClassicConstants.AUTOCONFIG_FILE) != null;

@@ -55,13 +55,13 @@ public final class NodeProcess {
         NodeRun run = NodeRun.FIRST;
         try {
             while (true) {
-                Throwable problem = live(vertx, run, end);
+                Throwable problem = runUntilStopped(vertx, run, end);
                 if (problem == null) {
                     return true;
                 }
-                run = run.next(restarts.after(problem), problem);
+                run = run.next(restarts.decide(problem), problem);
                 if (run == null) {
-                    log.error("server {} is exiting: {}{}", config.id(), text(problem), advice(problem));
+                    log.error("server {} is exiting: {}{}", config.id(), describe(problem), advice(problem));
                     return false;
                 }
                 log.error(
@@ -70,11 +70,11 @@ public final class NodeProcess {
                         run.fromPeers()
                                 ? "with an empty data directory, to resynchronize from its peers"
                                 : "from its local data",
-                        text(problem));
+                        describe(problem));
             }
         } catch (ExecutionException e) {
             if (!stopping) {
-                log.error("server {} failed to start: {}", config.id(), text(cause(e)));
+                log.error("server {} failed to start: {}", config.id(), describe(cause(e)));
                 log.debug("stack trace of the failure", e);
             }
             return false;
@@ -87,7 +87,7 @@ public final class NodeProcess {
      * @return the error, or null if {@code end} completed
      * @throws ExecutionException if the node fails to start or to stop
      */
-    private @Nullable Throwable live(Vertx vertx, NodeRun run, CompletableFuture<?> end)
+    private @Nullable Throwable runUntilStopped(Vertx vertx, NodeRun run, CompletableFuture<?> end)
             throws InterruptedException, ExecutionException {
         CompletableFuture<Void> fatal = new CompletableFuture<>();
         String node = vertx.deployVerticle(
@@ -116,7 +116,7 @@ public final class NodeProcess {
         return e.getCause() == null ? e : e.getCause();
     }
 
-    private static String text(Throwable problem) {
+    private static String describe(Throwable problem) {
         String text = problem.getMessage() == null ? problem.toString() : problem.getMessage();
         for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
             if (cause instanceof AccessDeniedException denied) {
@@ -194,10 +194,12 @@ public final class NodeProcess {
 
         /** Returns the next run, or null if the node must not restart. */
         @Nullable
-        NodeRun next(RestartPolicy.Next how, Throwable problem) {
+        NodeRun next(RestartPolicy.RestartAction how, Throwable problem) {
             PastDivergences more =
                     problem instanceof StateDivergenceException divergence ? past.after(divergence) : past;
-            return how == RestartPolicy.Next.END ? null : new NodeRun(more, how == RestartPolicy.Next.FROM_PEERS);
+            return how == RestartPolicy.RestartAction.END
+                    ? null
+                    : new NodeRun(more, how == RestartPolicy.RestartAction.FROM_PEERS);
         }
     }
 }

@@ -30,7 +30,7 @@ import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.EditPresenceTracker;
 import io.latchkey.server.monitoring.PresenceGossip;
-import io.latchkey.server.monitoring.PresenceGossip.Kind;
+import io.latchkey.server.monitoring.PresenceGossip.PresenceType;
 import io.latchkey.server.monitoring.RemotePresenceTable;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
@@ -83,8 +83,8 @@ public final class NodeVerticle extends VerticleBase {
     private final ServerConfig config;
     private final NodeEnvironment machine;
     private final NodeRun run;
-    private final NodeComponentFactory parts;
-    private final ClusterCapacity room;
+    private final NodeComponentFactory components;
+    private final ClusterCapacity capacity;
     private final FeatureLevels features;
     private final Consumer<Throwable> onFatal;
     /** Closes whichever of the storage, the peers and the engine are open. */
@@ -121,8 +121,8 @@ public final class NodeVerticle extends VerticleBase {
         this.config = config;
         this.machine = machine;
         this.run = run;
-        this.parts = new NodeComponentFactory(config);
-        this.room = new ClusterCapacity(parts.memory);
+        this.components = new NodeComponentFactory(config);
+        this.capacity = new ClusterCapacity(components.memory);
         this.features = new FeatureLevels(config.id());
         this.onFatal = onFatal;
     }
@@ -137,9 +137,9 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(this::startPeers)
                 .compose(this::startClients)
                 .compose(this::startLockWatch)
-                .compose(serving -> startHttp(serving).onSuccess(ignored -> startChores(serving)))
+                .compose(serving -> startHttp(serving).onSuccess(ignored -> startBackgroundTasks(serving)))
                 .onSuccess(ignored ->
-                        log.info("{}", parts.summary(clientPort(), clientTlsPort(), httpPort(), nacosPort())))
+                        log.info("{}", components.summary(clientPort(), clientTlsPort(), httpPort(), nacosPort())))
                 .recover(problem -> stop().eventually(
                                 () -> warm) // Otherwise the warm-up would complete on a closed Vert.x instance.
                         .transform(ignored -> Future.failedFuture(problem)));
@@ -172,7 +172,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Storage openStorage() throws IOException {
-        Storage storage = machine.open(parts.disk());
+        Storage storage = machine.open(components.disk());
         String why = run.past().lastDivergence();
         if (run.fromPeers() && why != null) {
             storage.setAside(why);
@@ -182,7 +182,7 @@ public final class NodeVerticle extends VerticleBase {
                 save.run();
                 return save;
             });
-            MemberReportedValuesFile.attach(config.dataDir().resolve("member-limits"), room.reported(), writer);
+            MemberReportedValuesFile.attach(config.dataDir().resolve("member-limits"), capacity.reported(), writer);
             MemberReportedValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
         }
         return storage;
@@ -200,27 +200,28 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<ZabServer> startPeers(Storage storage) {
-        PeerConfig links = parts.peers();
+        PeerConfig links = components.peers();
         if (links == null) {
             return startEngine(storage, PeerTransport.none());
         }
-        if (links.trust().insecure()) {
+        if (links.credentials().insecure()) {
             warn("peers.insecure is set: any host that can reach the peer port can join elections and modify all"
                     + " data. Set peers.cluster and either peers.secretFile or peers.tlsCertificate instead");
         }
         return VertxPeerTransport.open(vertx, links)
                 .onSuccess(peers -> remember("peers", peers.tls()))
-                .onSuccess(peers -> attention.from(peers::attention))
-                .onSuccess(peers -> peers.share(news()))
-                .compose(peers -> startEngine(storage, peers).onSuccess(engine -> peers.exchange(statuses(engine))));
+                .onSuccess(peers -> attention.addSource(peers::alerts))
+                .onSuccess(peers -> peers.startGossip(peerGossip()))
+                .compose(peers ->
+                        startEngine(storage, peers).onSuccess(engine -> peers.startStatusExchange(statuses(engine))));
     }
 
     /** Returns the gossip that servers exchange in addition to their status. */
-    private PeerGossip news() {
+    private PeerGossip peerGossip() {
         PeerGossip clients = new PresenceGossip(
-                new DeliveryGossip(deliveries), Kind.SESSIONS, sessions, present::now, System::nanoTime);
-        PeerGossip people =
-                new PresenceGossip(clients, Kind.EDITORS, editors.elsewhere(), editors::here, System::nanoTime);
+                new DeliveryGossip(deliveries), PresenceType.SESSIONS, sessions, present::snapshot, System::nanoTime);
+        PeerGossip people = new PresenceGossip(
+                clients, PresenceType.EDITORS, editors.remoteEditors(), editors::localEditors, System::nanoTime);
         return new ClusterEventGossip(people, events);
     }
 
@@ -239,14 +240,14 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<ZabServer> startEngine(Storage storage, PeerTransport peers, AsyncDiskIo disk) {
-        EngineConfig engineConfig = parts.engine();
+        EngineConfig engineConfig = components.engine();
         ReplicatedServer made = ReplicatedServer.create(
                 engineConfig,
                 machine.engineEnvironment(engineConfig, storage, peers)
                         .with(run.past())
                         .with(disk)
-                        .withDataBytesMax(room::bytesMax),
-                parts.writeRules(room, features),
+                        .withDataBytesMax(capacity::bytesMax),
+                components.writeRules(capacity, features),
                 onFatal);
         close = made;
         engine = made;
@@ -258,12 +259,12 @@ public final class NodeVerticle extends VerticleBase {
 
     /** Warns about a dangerous setting, which stays in effect for the lifetime of this node. */
     private void warn(String danger) {
-        attention.lasts(danger, danger);
+        attention.raise(danger, danger);
         log.warn("{}", danger);
     }
 
     private ClusterStatus statuses(ZabServer engine) {
-        ClusterStatus made = statuses == null ? new ClusterStatus(engine::status, room, features) : statuses;
+        ClusterStatus made = statuses == null ? new ClusterStatus(engine::status, capacity, features) : statuses;
         statuses = made;
         return made;
     }
@@ -279,7 +280,7 @@ public final class NodeVerticle extends VerticleBase {
 
     private Future<ZabServer> startClients(ZabServer engine) {
         PasswordChecker passwords = passwords();
-        return vertx.executeBlocking(parts::clientTls)
+        return vertx.executeBlocking(components::clientTls)
                 .compose(tls -> {
                     if (tls != null) {
                         tls.tls().watch(vertx);
@@ -289,28 +290,29 @@ public final class NodeVerticle extends VerticleBase {
                                     vertx,
                                     config.clients(),
                                     tls,
-                                    parts.signIn(passwords),
+                                    components.signIn(passwords),
                                     engine,
-                                    parts.membership(),
+                                    components.membership(),
                                     deliveries,
-                                    room.ledger())
+                                    capacity.ledger())
                             .recover(this::withoutClients);
                 })
                 .map(server -> {
                     clients = server;
-                    present.of(server, vertx);
-                    attention.from(server.attention()::now);
+                    present.track(server, vertx);
+                    attention.addSource(server.alerts()::active);
                     return engine;
                 });
     }
 
     private <T> Future<T> withoutClients(Throwable problem) {
         ServerConfig.ClientPort tls = config.protection().clients();
-        return problem instanceof TlsPort.Closed && tls != null
-                ? cannotListen("TLS clients", PeerAddress.text(tls.address(), tls.port()), "--client-tls-port", problem)
+        return problem instanceof TlsPort.PortUnavailableException && tls != null
+                ? cannotListen(
+                        "TLS clients", PeerAddress.format(tls.address(), tls.port()), "--client-tls-port", problem)
                 : cannotListen(
                         "clients",
-                        PeerAddress.text(
+                        PeerAddress.format(
                                 config.clients().address(), config.clients().port()),
                         "--client-port",
                         problem);
@@ -329,30 +331,30 @@ public final class NodeVerticle extends VerticleBase {
         if (!config.settings().get(Settings.HTTP_ENABLED) || server == null || watch == null) {
             return Future.succeededFuture();
         }
-        ClusterView cluster = new ClusterView(parts.membership(), statuses(engine), sessions, editors);
+        ClusterView cluster = new ClusterView(components.membership(), statuses(engine), sessions, editors);
         ClusterHistory past = new ClusterHistory(events);
-        past.follow(vertx, context, engine, cluster, () -> watch.figures().waiting());
+        past.startSampling(vertx, context, engine, cluster, () -> watch.stats().waiting());
         HttpDependencies dependencies = new HttpDependencies(
                 engine,
                 cluster,
                 server::connections,
-                server::refusals,
+                server::rejections,
                 server::report,
                 watch,
                 deliveries,
-                new WriteSimulator(() -> parts.writeRules(room, features), cluster::dataBytesMax),
-                parts.leases(),
+                new WriteSimulator(() -> components.writeRules(capacity, features), cluster::dataBytesMax),
+                components.leases(),
                 passwords(),
-                parts.provider(),
+                components.provider(),
                 attention,
                 past,
                 certificates,
                 new HttpUsage());
-        return vertx.executeBlocking(parts::http)
+        return vertx.executeBlocking(components::http)
                 .onSuccess(settings -> {
                     if (settings.tls() != null) {
                         settings.tls().watch(vertx);
-                    } else if (!PeerAddress.loopback(settings.address())) {
+                    } else if (!PeerAddress.isLoopback(settings.address())) {
                         warn("http.insecure is set: passwords, access tokens and values are sent in plaintext");
                     }
                 })
@@ -365,7 +367,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     /** Starts the background tasks, once clients are being served. */
-    private void startChores(ZabServer engine) {
+    private void startBackgroundTasks(ZabServer engine) {
         Path file = config.settings().find(Settings.HTTP_AUDIT_FILE);
         if (file != null) {
             AuditForwarder.send(vertx, LocalTreeView.attach(context, engine), new AuditFile(vertx, file, attention));
@@ -375,30 +377,32 @@ public final class NodeVerticle extends VerticleBase {
             AuditSyslog syslog = new AuditSyslog(vertx, collector, config.dataDir(), attention);
             AuditForwarder.send(vertx, LocalTreeView.attach(context, engine), syslog);
         }
-        HttpConfig.Lasting lasting = config.http().lasting();
+        HttpConfig.Lifetimes lasting = config.http().lifetimes();
         CredentialReaper.Limits limits = new CredentialReaper.Limits(
                 lasting.signInIdleMs(), lasting.tokenLives().unseenDays());
-        CredentialReaper.end(vertx, context, engine, limits, attention);
-        HistoryPruner.remove(vertx, context, engine);
+        CredentialReaper.schedule(vertx, context, engine, limits, attention);
+        HistoryPruner.schedule(vertx, context, engine);
         SelfCheck.watch(vertx, config.dataDir(), attention);
-        vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.tidy());
+        vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.evictExpired());
     }
 
     private Future<Void> withoutHttp(Throwable problem) {
-        if (config.httpOptional() && PortCheck.isBind(problem) && !(problem instanceof CompatAdapter.PortClosed)) {
+        if (config.httpOptional()
+                && PortCheck.isBind(problem)
+                && !(problem instanceof CompatAdapter.PortUnavailableException)) {
             log.warn(
                     "port {} is already in use and admin.serverPort is not set; the HTTP API and admin UI are disabled",
                     config.http().port());
             return Future.succeededFuture();
         }
         String address = config.http().address();
-        return problem instanceof CompatAdapter.PortClosed
+        return problem instanceof CompatAdapter.PortUnavailableException
                 ? cannotListen(
                         "Nacos clients",
-                        PeerAddress.text(address, config.http().clientsOf().nacosPort()),
+                        PeerAddress.format(address, config.http().compat().nacosPort()),
                         "--http-nacos-grpc-port",
                         problem)
-                : cannotListen("HTTP", PeerAddress.text(address, config.http().port()), "--http-port", problem);
+                : cannotListen("HTTP", PeerAddress.format(address, config.http().port()), "--http-port", problem);
     }
 
     private static <T> Future<T> cannotListen(String purpose, String address, String flag, Throwable cause) {
@@ -445,7 +449,7 @@ public final class NodeVerticle extends VerticleBase {
 
     /** Periodically checks for problems that no other component detects. */
     static final class SelfCheck {
-        private static final int LOOK_MS = 5_000;
+        private static final int CHECK_INTERVAL_MS = 5_000;
         private static final String DESCRIPTORS = "descriptors";
         /** Appears in the quarantine reason recorded by {@code latchkey restore --replace}. */
         private static final String REPLACED = "a backup was restored";
@@ -454,7 +458,7 @@ public final class NodeVerticle extends VerticleBase {
         private final ActiveAlerts attention;
         private final @Nullable FileDescriptorBudget descriptors;
         /** Whether the directory has ever existed. A diskless environment has none. */
-        private volatile boolean seen;
+        private volatile boolean directorySeen;
 
         SelfCheck(Path dataDir, ActiveAlerts attention, @Nullable FileDescriptorBudget descriptors) {
             this.dataDir = dataDir;
@@ -466,30 +470,30 @@ public final class NodeVerticle extends VerticleBase {
         static void watch(Vertx vertx, Path dataDir, ActiveAlerts attention) {
             AcceptedConnections connections = AcceptedConnections.of(vertx);
             SelfCheck check = new SelfCheck(dataDir, attention, connections == null ? null : connections.descriptors());
-            check.lookOn(vertx);
-            vertx.setPeriodic(LOOK_MS, timer -> check.lookOn(vertx));
+            check.checkOn(vertx);
+            vertx.setPeriodic(CHECK_INTERVAL_MS, timer -> check.checkOn(vertx));
         }
 
-        private void lookOn(Vertx vertx) {
+        private void checkOn(Vertx vertx) {
             WorkerPool.MONITORING
-                    .run(vertx, this::look)
-                    .onFailure(e -> attention.happens("look", "cannot inspect " + dataDir + ": " + e));
+                    .run(vertx, this::check)
+                    .onFailure(e -> attention.raiseTransient("look", "cannot inspect " + dataDir + ": " + e));
         }
 
-        Void look() throws IOException {
+        Void check() throws IOException {
             if (descriptors != null) {
                 descriptors.measure();
-                String few = descriptors.attention();
+                String few = descriptors.alert();
                 if (few != null) {
-                    attention.happens(DESCRIPTORS, few);
+                    attention.raiseTransient(DESCRIPTORS, few);
                 }
             }
-            seen = seen || Files.exists(dataDir);
-            List<Path> damaged = seen ? damaged(dataDir) : List.of();
+            directorySeen = directorySeen || Files.exists(dataDir);
+            List<Path> damaged = directorySeen ? quarantined(dataDir) : List.of();
             if (damaged.isEmpty()) {
-                attention.over(ActiveAlerts.DAMAGED);
+                attention.clear(ActiveAlerts.DAMAGED);
             } else {
-                attention.lasts(
+                attention.raise(
                         ActiveAlerts.DAMAGED,
                         "corrupt data was quarantined in " + damaged + "; check the disk, then delete that directory");
             }
@@ -497,7 +501,7 @@ public final class NodeVerticle extends VerticleBase {
         }
 
         /** Returns the data that the server quarantined as unusable, excluding data that an operator replaced. */
-        static List<Path> damaged(Path dataDir) throws IOException {
+        static List<Path> quarantined(Path dataDir) throws IOException {
             List<Path> damaged = new ArrayList<>();
             try (DirectoryStream<Path> all = Files.newDirectoryStream(dataDir, "damaged-*")) {
                 for (Path each : all) {

@@ -33,7 +33,7 @@ final class PortCheck {
         if (config.settings().get(Settings.HTTP_ENABLED) && !config.httpOptional()) {
             String address = config.http().address();
             probe("HTTP", address, config.http().port(), "--http-port");
-            probe("Nacos clients", address, config.http().clientsOf().nacosPort(), "--http-nacos-grpc-port");
+            probe("Nacos clients", address, config.http().compat().nacosPort(), "--http-nacos-grpc-port");
         }
     }
 
@@ -46,21 +46,21 @@ final class PortCheck {
         try (SocketChannel socket = SocketChannel.open()) {
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
         } catch (BindException e) {
-            throw cannotListen(purpose, PeerAddress.text(host, port), flag, e);
+            throw cannotListen(purpose, PeerAddress.format(host, port), flag, e);
         }
     }
 
     /** Describes a failed bind, with the flag that changes the port. */
     static IOException cannotListen(String purpose, String address, String flag, Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
-        if (why.contains("assign requested address")) {
-            why = "the address does not belong to this host";
-        } else if (why.contains("Permission denied")) {
-            why = "permission denied (ports below 1024 are usually privileged); choose another port with " + flag;
+        String reason = String.valueOf(cause.getMessage());
+        if (reason.contains("assign requested address")) {
+            reason = "the address does not belong to this host";
+        } else if (reason.contains("Permission denied")) {
+            reason = "permission denied (ports below 1024 are usually privileged); choose another port with " + flag;
         } else if (isBind(cause)) {
-            why = "address already in use; choose another port with " + flag;
+            reason = "address already in use; choose another port with " + flag;
         }
-        return new IOException("cannot listen for " + purpose + " at " + address + ": " + why, cause);
+        return new IOException("cannot listen for " + purpose + " at " + address + ": " + reason, cause);
     }
 
     static boolean isBind(@Nullable Throwable e) {

@@ -9,9 +9,9 @@ import io.latchkey.zab.runtime.StateDivergenceException;
  */
 final class RestartPolicy {
     /** More restarts than this indicate another fault, such as bad memory, a bad disk or a bug. */
-    private static final int MAX = 10;
+    private static final int MAX_RESTARTS = 10;
 
-    enum Next {
+    enum RestartAction {
         /** The node must not restart. */
         END,
         FROM_DISK,
@@ -29,16 +29,16 @@ final class RestartPolicy {
         this.alone = alone;
     }
 
-    Next after(Throwable problem) {
-        if (!(problem instanceof StateDivergenceException divergence) || alone || ++restarts > MAX) {
-            return Next.END;
+    RestartAction decide(Throwable problem) {
+        if (!(problem instanceof StateDivergenceException divergence) || alone || ++restarts > MAX_RESTARTS) {
+            return RestartAction.END;
         }
         atSameZxid = divergence.zxid() == lastZxid ? atSameZxid + 1 : 0;
         lastZxid = divergence.zxid();
         return switch (atSameZxid) {
-            case 0 -> Next.FROM_DISK;
-            case 1 -> Next.FROM_PEERS;
-            default -> Next.END;
+            case 0 -> RestartAction.FROM_DISK;
+            case 1 -> RestartAction.FROM_PEERS;
+            default -> RestartAction.END;
         };
     }
 }

@@ -58,7 +58,7 @@ public record ServerConfig(
         HttpConfig http,
         boolean httpOptional,
         @Nullable PeerConfig peers,
-        Protection protection) {
+        SecurityConfig protection) {
     /**
      * The encryption and authentication settings, excluding those of peer links.
      *
@@ -68,7 +68,7 @@ public record ServerConfig(
      * @param provider the SSO provider, or null
      * @param sasl the SASL accounts of the client port, in addition to regular users
      */
-    public record Protection(
+    public record SecurityConfig(
             ServerTls.@Nullable Config http,
             @Nullable ClientPort clients,
             AuditSyslog.@Nullable Collector collector,
@@ -104,15 +104,15 @@ public record ServerConfig(
     /** Builds a {@link ServerConfig} from settings and validates the rules that span several settings. */
     private record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
         /** Additional event loops would only wait for the engine. */
-        private static final int EVENT_LOOPS_USUAL_MAX = 8;
+        private static final int DEFAULT_EVENT_LOOPS_MAX = 8;
 
         /** The offset that Nacos clients add to their configured port. */
-        private static final int NACOS_PORTS_APART = 1_000;
+        private static final int NACOS_GRPC_PORT_OFFSET = 1_000;
 
         private static final int PORT_MAX = 65_535;
 
         /** By default, one in this many HTTP connections stays available for requests that do not wait. */
-        private static final int NOT_WAITING_PARTS = 16;
+        private static final int RESERVED_CONNECTIONS_DIVISOR = 16;
 
         ServerConfig read() throws ConfigException {
             int id = settings.get(Settings.ID);
@@ -122,7 +122,7 @@ public record ServerConfig(
             CompatConfig centers = otherCenters();
             RemoteClusters clusters = otherClusters();
             PeerConfig peers = new PeerConfigReader(settings).read(id);
-            ServerConfig.Protection protection = new TlsConfigReader(settings).read();
+            ServerConfig.SecurityConfig protection = new TlsConfigReader(settings).read();
             checkPorts(centers, peers, protection.clients());
             if (!settings.problems().isEmpty()) {
                 throw new ConfigException(settings.problems());
@@ -162,7 +162,7 @@ public record ServerConfig(
 
         private void checkSessionTimeouts() {
             if (minSessionTimeoutMs() > maxSessionTimeoutMs()) {
-                settings.problem(
+                settings.addProblem(
                         Settings.CLIENT_MIN_SESSION_TIMEOUT_MS,
                         "the minimum session timeout, " + minSessionTimeoutMs() + " ms, must not exceed the maximum, "
                                 + maxSessionTimeoutMs() + " ms");
@@ -190,11 +190,11 @@ public record ServerConfig(
                     eventLoops(),
                     ZkLimits.DEFAULT.withClientsMax(memory.clients()),
                     rules,
-                    othersOfConf());
+                    extraConfEntries());
         }
 
         /** Returns the settings of other components that the client port reports. */
-        private Map<String, String> othersOfConf() {
+        private Map<String, String> extraConfEntries() {
             Path dataDir = settings.get(Settings.DATA_DIR);
             Path logDir = settings.find(Settings.LOG_DIR);
             String scheme = settings.find(Settings.HTTP_TLS_CERTIFICATE.file()) == null ? "http:" : "https:";
@@ -208,7 +208,7 @@ public record ServerConfig(
         }
 
         private HttpConfig http(@Nullable AdminKey adminKey, CompatConfig centers, RemoteClusters clusters) {
-            HttpConfig.Lasting lasting = new HttpConfig.Lasting(
+            HttpConfig.Lifetimes lasting = new HttpConfig.Lifetimes(
                     settings.get(Settings.HTTP_STRICT_SECONDS),
                     settings.get(Settings.HTTP_SIGN_IN_IDLE_MS),
                     new TokenLifetimePolicy(
@@ -219,7 +219,7 @@ public record ServerConfig(
             int connections =
                     Objects.requireNonNullElse(settings.find(Settings.HTTP_CONNECTIONS_MAX), memory.httpClients(tls));
             int waiting = Objects.requireNonNullElse(
-                    settings.find(Settings.HTTP_WAITING_MAX), connections - connections / NOT_WAITING_PARTS);
+                    settings.find(Settings.HTTP_WAITING_MAX), connections - connections / RESERVED_CONNECTIONS_DIVISOR);
             HttpLimits limits = HttpLimits.DEFAULT.withMemory(memory.http()).withConnections(connections, waiting);
             return new HttpConfig(
                     settings.get(Settings.HTTP_ADDRESS),
@@ -241,10 +241,10 @@ public record ServerConfig(
         private void checkHttpAddress() {
             String address = settings.get(Settings.HTTP_ADDRESS);
             if (settings.get(Settings.HTTP_ENABLED)
-                    && !PeerAddress.loopback(address)
+                    && !PeerAddress.isLoopback(address)
                     && settings.find(Settings.HTTP_TLS_CERTIFICATE.file()) == null
                     && !settings.get(Settings.HTTP_INSECURE)) {
-                settings.problem(
+                settings.addProblem(
                         Settings.HTTP_ADDRESS,
                         "\"" + address
                                 + "\" is reachable from other hosts, which requires TLS and a user. Start once with 127.0.0.1, create"
@@ -261,9 +261,9 @@ public record ServerConfig(
                 return RemoteClusters.NONE;
             }
             addresses.forEach((name, address) -> {
-                boolean clear = "http".equals(address.getScheme()) && !PeerAddress.loopback(address.getHost());
+                boolean clear = "http".equals(address.getScheme()) && !PeerAddress.isLoopback(address.getHost());
                 if (clear && !settings.get(Settings.HTTP_INSECURE)) {
-                    settings.problem(
+                    settings.addProblem(
                             Settings.HTTP_OTHER_CLUSTERS,
                             "passwords would be sent to " + name
                                     + " in plaintext; use https://, or set http.insecure: true");
@@ -277,16 +277,16 @@ public record ServerConfig(
             if (read == null) {
                 return null;
             }
-            String key = SettingsValidator.withoutMark(read);
-            if (!AdminKey.fits(key)) {
-                settings.problem(
+            String key = SettingsValidator.stripBom(read);
+            if (!AdminKey.isValid(key)) {
+                settings.addProblem(
                         settings.find(Settings.HTTP_ADMIN_KEY) == null
                                 ? Settings.HTTP_ADMIN_KEY_FILE
                                 : Settings.HTTP_ADMIN_KEY,
                         AdminKey.EXPECTED);
             }
             if (!settings.get(Settings.HTTP_ADMIN_KEY_REQUIRED)) {
-                settings.problem(
+                settings.addProblem(
                         Settings.HTTP_ADMIN_KEY_REQUIRED,
                         "must not be false while an admin key is configured; remove one of the two settings");
             }
@@ -298,7 +298,7 @@ public record ServerConfig(
             String key = settings.secret(Settings.HTTP_APOLLO_KEY, Settings.HTTP_APOLLO_KEY_FILE);
             return new CompatConfig(
                     served,
-                    key == null ? null : new ApolloKey(SettingsValidator.withoutMark(key)),
+                    key == null ? null : new ApolloKey(SettingsValidator.stripBom(key)),
                     served.contains(OtherCenter.NACOS) ? nacosPort(settings.get(Settings.HTTP_PORT)) : 0);
         }
 
@@ -308,14 +308,14 @@ public record ServerConfig(
                 return given;
             } else if (httpPort == 0) {
                 return 0;
-            } else if (httpPort + NACOS_PORTS_APART > PORT_MAX) {
-                settings.problem(
+            } else if (httpPort + NACOS_GRPC_PORT_OFFSET > PORT_MAX) {
+                settings.addProblem(
                         Settings.HTTP_PORT,
-                        "Nacos clients connect to the HTTP port plus " + NACOS_PORTS_APART
+                        "Nacos clients connect to the HTTP port plus " + NACOS_GRPC_PORT_OFFSET
                                 + ", which exceeds 65535; choose a lower port, or set http.nacosGrpcPort");
                 return 0;
             }
-            return httpPort + NACOS_PORTS_APART;
+            return httpPort + NACOS_GRPC_PORT_OFFSET;
         }
 
         /**
@@ -325,7 +325,7 @@ public record ServerConfig(
         private void checkPorts(
                 CompatConfig centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
             if (settings.find(Settings.CLIENT_PORT) == null && settings.find(Settings.CLIENT_TLS_PORT) == null) {
-                settings.problem(
+                settings.addProblem(
                         Settings.CLIENT_PORT, "the plaintext client port is disabled, so client.tlsPort must be set");
             }
             Map<Setting<?>, PeerAddress> open = new LinkedHashMap<>();
@@ -362,12 +362,12 @@ public record ServerConfig(
 
         /** Returns whether the addresses conflict. Distinct addresses of one host may use the same port. */
         private static boolean overlap(String host, PeerAddress other) {
-            return other.host().equals(host) || other.wildcard() || new PeerAddress(host, 1).wildcard();
+            return other.host().equals(host) || other.isWildcard() || new PeerAddress(host, 1).isWildcard();
         }
 
         private void same(Setting<?> one, Setting<?> other, int port) {
             settings.problems()
-                    .add(settings.placeOf(one) + " and " + settings.placeOf(other) + " both use port " + port
+                    .add(settings.sourceOf(one) + " and " + settings.sourceOf(other) + " both use port " + port
                             + "; they must differ");
         }
 
@@ -376,10 +376,10 @@ public record ServerConfig(
          * loops requires a wakeup, which costs more than most of a loop's work.
          */
         private int eventLoops() {
-            Integer asked = settings.find(Settings.ENGINE_EVENT_LOOPS);
-            return asked != null
-                    ? asked
-                    : Math.max(1, Math.min(Runtime.getRuntime().availableProcessors() / 2, EVENT_LOOPS_USUAL_MAX));
+            Integer requested = settings.find(Settings.ENGINE_EVENT_LOOPS);
+            return requested != null
+                    ? requested
+                    : Math.max(1, Math.min(Runtime.getRuntime().availableProcessors() / 2, DEFAULT_EVENT_LOOPS_MAX));
         }
     }
 
@@ -394,10 +394,10 @@ public record ServerConfig(
             }
             SortedMap<Integer, PeerAddress> servers = new TreeMap<>();
             entries.forEach((server, entry) -> servers.put(server, entry.peers()));
-            String place = settings.placeOf(Settings.PEERS_SERVERS);
+            String place = settings.sourceOf(Settings.PEERS_SERVERS);
             PeerAddress self = servers.get(id);
             if (self == null) {
-                settings.problem(
+                settings.addProblem(
                         Settings.ID,
                         "server ID " + id + " is not listed in " + place + ", which contains " + servers.keySet());
                 return null;
@@ -408,7 +408,7 @@ public record ServerConfig(
             PeerCredentials trust = trust();
             boolean broken = settings.problems().size()
                     > found; // In that case it is unknown whether the credentials would suffice.
-            String stranger = strangersPlace(servers, bind, trust);
+            String stranger = firstUnprotectedAddress(servers, bind, trust);
             if (servers.size() == 1 && stranger != null) {
                 // The server stays standalone, and an unauthenticated peer port must not be reachable.
                 return null;
@@ -423,7 +423,7 @@ public record ServerConfig(
             int frameBytesMax = settings.get(Settings.PEERS_FRAME_BYTES_MAX);
             long unsentBytesMax = settings.get(Settings.PEERS_UNSENT_BYTES_MAX);
             if (unsentBytesMax < frameBytesMax) {
-                settings.problem(
+                settings.addProblem(
                         Settings.PEERS_UNSENT_BYTES_MAX,
                         unsentBytesMax + " must be at least peers.frameBytesMax, " + frameBytesMax);
                 return null;
@@ -442,13 +442,14 @@ public record ServerConfig(
          * Returns the first address for which {@code trust} is insufficient, phrased as the start of a sentence, or
          * null if there is none.
          */
-        private @Nullable String strangersPlace(Map<Integer, PeerAddress> servers, String bind, PeerCredentials trust) {
-            String place = settings.placeOf(Settings.PEERS_SERVERS);
+        private @Nullable String firstUnprotectedAddress(
+                Map<Integer, PeerAddress> servers, String bind, PeerCredentials trust) {
+            String place = settings.sourceOf(Settings.PEERS_SERVERS);
             String found = null;
             for (Map.Entry<Integer, PeerAddress> server : servers.entrySet()) {
                 PeerAddress address = server.getValue();
-                if (server.getKey() != (int) settings.get(Settings.ID) && address.wildcard()) {
-                    settings.problem(
+                if (server.getKey() != (int) settings.get(Settings.ID) && address.isWildcard()) {
+                    settings.addProblem(
                             Settings.PEERS_SERVERS,
                             "server " + server.getKey() + " has the wildcard address " + address
                                     + "; it must be an address that the other servers can connect to");
@@ -458,7 +459,7 @@ public record ServerConfig(
                 }
             }
             if (found == null && !trust.allows(bind)) {
-                found = settings.placeOf(Settings.PEERS_ADDRESS) + ": the peer port binds to \"" + bind + "\"";
+                found = settings.sourceOf(Settings.PEERS_ADDRESS) + ": the peer port binds to \"" + bind + "\"";
             }
             return found;
         }
@@ -493,7 +494,7 @@ public record ServerConfig(
         private void checkReadable(Setting<Path> setting) {
             Path file = settings.find(setting);
             if (file != null && !Files.isReadable(file)) {
-                settings.problem(setting, "cannot read " + file);
+                settings.addProblem(setting, "cannot read " + file);
             }
         }
     }

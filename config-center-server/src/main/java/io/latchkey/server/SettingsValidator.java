@@ -28,13 +28,13 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     }
 
     /** Returns the source of a setting's value, as the prefix of an error message. */
-    String placeOf(Setting<?> setting) {
-        return settings.placeOf(setting);
+    String sourceOf(Setting<?> setting) {
+        return settings.sourceOf(setting);
     }
 
     /** @param what the problem with the setting, or its conflict with another setting */
-    void problem(Setting<?> setting, String what) {
-        problems.add(placeOf(setting) + ": " + what);
+    void addProblem(Setting<?> setting, String what) {
+        problems.add(sourceOf(setting) + ": " + what);
     }
 
     /**
@@ -50,7 +50,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
             return secret;
         }
         if (secret != null) {
-            problem(inFile, itself + " and " + inFile + " are mutually exclusive");
+            addProblem(inFile, itself + " and " + inFile + " are mutually exclusive");
             return null;
         }
         String text = read(inFile, file);
@@ -61,7 +61,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     }
 
     /** Strips the byte-order mark that some editors prepend. */
-    static String withoutMark(String text) {
+    static String stripBom(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
@@ -74,14 +74,14 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
             return given;
         }
         String text = read(inFile, file);
-        return text == null ? null : withoutMark(text).strip();
+        return text == null ? null : stripBom(text).strip();
     }
 
     private @Nullable String read(Setting<Path> setting, Path file) {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            problem(setting, "cannot read " + file + ": " + IoErrorMessages.why(e));
+            addProblem(setting, "cannot read " + file + ": " + IoErrorMessages.describe(e));
             return null;
         }
     }

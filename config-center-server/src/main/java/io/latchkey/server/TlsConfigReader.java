@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 record TlsConfigReader(SettingsValidator settings) {
     private static final Pattern TENANT = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    ServerConfig.Protection read() {
+    ServerConfig.SecurityConfig read() {
         KeyStoreSource http = settings.certificate(Settings.HTTP_TLS_CERTIFICATE);
-        return new ServerConfig.Protection(
+        return new ServerConfig.SecurityConfig(
                 http == null ? null : httpPort(http), clientPort(http), collector(), provider(), saslUsers());
     }
 
@@ -49,7 +49,7 @@ record TlsConfigReader(SettingsValidator settings) {
                     ? SaslUsers.NONE
                     : SaslUsers.of(JaasFile.users(file, settings.get(Settings.CLIENT_JAAS_SECTION)));
         } catch (IOException e) {
-            settings.problem(Settings.CLIENT_JAAS_FILE, String.valueOf(e.getMessage()));
+            settings.addProblem(Settings.CLIENT_JAAS_FILE, String.valueOf(e.getMessage()));
             return SaslUsers.NONE;
         }
     }
@@ -58,25 +58,25 @@ record TlsConfigReader(SettingsValidator settings) {
     private ServerTls.Config httpPort(KeyStoreSource certificate) {
         KeyStoreSource authority = settings.authority(Settings.HTTP_TLS_AUTHORITY);
         ClientAuth auth = authority == null ? ClientAuth.NONE : ClientAuth.REQUEST;
-        Path revoked = revoked(Settings.HTTP_TLS_REVOKED, authority, "http.tlsAuthority");
+        Path revoked = crlFile(Settings.HTTP_TLS_REVOKED, authority, "http.tlsAuthority");
         RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
         return new ServerTls.Config(certificate, authority, check, auth, userName());
     }
 
     /** Returns the CRL file. Only CRLs issued by the configured CAs apply. */
-    private @Nullable Path revoked(Setting<Path> lists, @Nullable KeyStoreSource authority, String missing) {
+    private @Nullable Path crlFile(Setting<Path> lists, @Nullable KeyStoreSource authority, String missing) {
         Path found = settings.find(lists);
         if (found != null && authority == null) {
-            settings.problem(lists, "verifying certificates also requires " + missing);
+            settings.addProblem(lists, "verifying certificates also requires " + missing);
         }
         return found;
     }
 
     private @Nullable RevocationCheck clientsRevoked(@Nullable KeyStoreSource authority) {
-        Path lists = revoked(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsAuthority");
+        Path lists = crlFile(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsAuthority");
         boolean strict = settings.get(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict && lists == null) {
-            settings.problem(Settings.CLIENT_TLS_REVOKED_STRICT, "requires a CRL file in client.tlsRevoked");
+            settings.addProblem(Settings.CLIENT_TLS_REVOKED_STRICT, "requires a CRL file in client.tlsRevoked");
         }
         return lists == null ? null : new RevocationCheck(lists, strict);
     }
@@ -95,7 +95,7 @@ record TlsConfigReader(SettingsValidator settings) {
         String secret = settings.password(Settings.HTTP_OIDC_CLIENT_SECRET, Settings.HTTP_OIDC_CLIENT_SECRET_FILE);
         GroupRoleMapping roles = roles();
         if (client == null || secret == null || url == null || roles.roles().isEmpty()) {
-            settings.problem(
+            settings.addProblem(
                     Settings.HTTP_OIDC_ISSUER,
                     "single sign-on also requires http.oidcClientId, http.oidcClientSecretFile, http.oidcRoles (for"
                             + " example developers=editor, operators=admin) and http.url");
@@ -105,7 +105,7 @@ record TlsConfigReader(SettingsValidator settings) {
                 issuer,
                 client,
                 secret,
-                new OidcConfig.People(
+                new OidcConfig.UserMapping(
                         settings.get(Settings.HTTP_OIDC_NAME_CLAIM),
                         settings.get(Settings.HTTP_OIDC_GROUPS_CLAIM),
                         roles,
@@ -119,7 +119,7 @@ record TlsConfigReader(SettingsValidator settings) {
         try {
             return GroupRoleMapping.parse(settings.get(Settings.HTTP_OIDC_ROLES));
         } catch (IllegalArgumentException e) {
-            settings.problem(Settings.HTTP_OIDC_ROLES, String.valueOf(e.getMessage()));
+            settings.addProblem(Settings.HTTP_OIDC_ROLES, String.valueOf(e.getMessage()));
             return new GroupRoleMapping(Map.of());
         }
     }
@@ -128,7 +128,7 @@ record TlsConfigReader(SettingsValidator settings) {
         Set<String> tenants = new TreeSet<>();
         for (String id : settings.get(Settings.HTTP_OIDC_TENANTS).split("[\\s,]+", -1)) {
             if (!id.isEmpty() && !TENANT.matcher(id).matches()) {
-                settings.problem(
+                settings.addProblem(
                         Settings.HTTP_OIDC_TENANTS,
                         "'" + id
                                 + "' must be a tenant ID such as 11111111-2222-3333-4444-555555555555; see the Overview page in"
@@ -160,14 +160,14 @@ record TlsConfigReader(SettingsValidator settings) {
             default -> ClientAuth.NONE;
         };
         if (certificate == null) {
-            settings.problem(
+            settings.addProblem(
                     Settings.CLIENT_TLS_PORT,
                     "TLS requires a certificate; set client.tlsCertificate, or http.tlsCertificate to use one"
                             + " certificate for both ports");
             return null;
         }
         if (auth != ClientAuth.NONE && authority == null) {
-            settings.problem(
+            settings.addProblem(
                     Settings.CLIENT_TLS_CLIENT_AUTH,
                     "verifying client certificates requires a CA certificate in client.tlsAuthority");
             return null;

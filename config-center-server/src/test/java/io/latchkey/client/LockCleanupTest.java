@@ -95,7 +95,7 @@ class LockCleanupTest {
                 tree.ephemeralCount(),
                 tree.queuePaths().size(),
                 node.figure("zk_watch_count"),
-                watch.figures().inUse(),
+                watch.stats().inUse(),
                 extended.core.session().watchCount() + stock.core.session().watchCount(),
                 extended.core.session().followedCount() + stock.core.session().followedCount());
     }

@@ -47,18 +47,18 @@ class ActiveAlertsTest {
         Path replaced = Files.createDirectories(data.resolve("damaged-1"));
         Files.writeString(damaged.resolve("reason.txt"), "2\nthe disk has lost something\n");
         Files.writeString(replaced.resolve("reason.txt"), "1\na backup was restored: x.backup\n");
-        assertThat(SelfCheck.damaged(data)).containsExactly(damaged);
+        assertThat(SelfCheck.quarantined(data)).containsExactly(damaged);
     }
 
     @Test
     void a_data_directory_that_is_gone_is_named_and_one_that_never_was_is_not() throws Exception {
         Path data = dir.resolve("data");
         SelfCheck check = new SelfCheck(data, new ActiveAlerts(), null);
-        check.look(); // as on a machine without a disk
+        check.check(); // as on a machine without a disk
         Files.createDirectory(data);
-        check.look();
+        check.check();
         Files.delete(data);
-        assertThatThrownBy(check::look).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(check::check).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test

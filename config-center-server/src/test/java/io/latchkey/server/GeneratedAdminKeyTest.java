@@ -19,11 +19,11 @@ class GeneratedAdminKeyTest {
     @Test
     @Tag("access-55")
     void it_stays_from_start_to_start_and_no_two_servers_have_the_same() throws IOException {
-        AdminKey key = NodeComponentFactory.OwnAdminKey.in(dir);
+        AdminKey key = NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir);
         assertThat(key.file()).isEqualTo(dir.resolve("admin.key"));
-        assertThat(AdminKey.isOwn(key.text())).isTrue();
-        assertThat(NodeComponentFactory.OwnAdminKey.in(dir)).isEqualTo(key);
-        assertThat(NodeComponentFactory.OwnAdminKey.in(Files.createDirectory(dir.resolve("other")))
+        assertThat(AdminKey.isGenerated(key.text())).isTrue();
+        assertThat(NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir)).isEqualTo(key);
+        assertThat(NodeComponentFactory.GeneratedAdminKey.loadOrCreate(Files.createDirectory(dir.resolve("other")))
                         .text())
                 .isNotEqualTo(key.text());
         assertThat(Files.getPosixFilePermissions(dir.resolve("admin.key")))
@@ -34,7 +34,8 @@ class GeneratedAdminKeyTest {
     @Test
     void half_a_key_from_a_start_that_died_does_no_harm() throws IOException {
         Files.writeString(dir.resolve("admin.key.new"), "latchkey-adm");
-        assertThat(AdminKey.isOwn(NodeComponentFactory.OwnAdminKey.in(dir).text()))
+        assertThat(AdminKey.isGenerated(
+                        NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir).text()))
                 .isTrue();
         assertThat(dir.resolve("admin.key.new")).doesNotExist();
     }
@@ -42,7 +43,7 @@ class GeneratedAdminKeyTest {
     @Test
     void a_file_with_something_else_is_named_and_not_repeated() throws IOException {
         Path file = Files.writeString(dir.resolve("admin.key"), "sesame");
-        assertThatThrownBy(() -> NodeComponentFactory.OwnAdminKey.in(dir))
+        assertThatThrownBy(() -> NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir))
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("http.adminKeyFile")
                 .hasMessageNotContaining("sesame");

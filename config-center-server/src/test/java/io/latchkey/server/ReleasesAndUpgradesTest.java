@@ -69,7 +69,7 @@ class ReleasesAndUpgradesTest {
                     .getJsonArray("releases");
             assertThat(releases.size()).isEqualTo(2);
             assertThat(releases.getJsonObject(0).getInteger("number")).isEqualTo(2);
-            assertThat(releases.getJsonObject(0).getString("kind")).isEqualTo(Release.Kind.CHANGE.name());
+            assertThat(releases.getJsonObject(0).getString("kind")).isEqualTo(Release.ReleaseType.CHANGE.name());
         }
     }
 

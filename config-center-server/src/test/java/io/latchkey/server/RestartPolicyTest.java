@@ -25,24 +25,24 @@ class RestartPolicyTest {
     @Test
     void first_the_disk_then_the_peers_then_no_more() {
         RestartPolicy restarts = new RestartPolicy(false);
-        assertThat(restarts.after(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.Next.FROM_DISK);
-        assertThat(restarts.after(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.Next.FROM_PEERS);
-        assertThat(restarts.after(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.Next.END);
+        assertThat(restarts.decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.FROM_DISK);
+        assertThat(restarts.decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.FROM_PEERS);
+        assertThat(restarts.decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.END);
     }
 
     @Test
     void another_difference_begins_with_the_disk_again_but_not_for_ever() {
         RestartPolicy restarts = new RestartPolicy(false);
         for (int i = 1; i <= 10; i++) {
-            assertThat(restarts.after(at(Zxid.of(1, i)))).isEqualTo(RestartPolicy.Next.FROM_DISK);
+            assertThat(restarts.decide(at(Zxid.of(1, i)))).isEqualTo(RestartPolicy.RestartAction.FROM_DISK);
         }
-        assertThat(restarts.after(at(Zxid.of(1, 11)))).isEqualTo(RestartPolicy.Next.END);
+        assertThat(restarts.decide(at(Zxid.of(1, 11)))).isEqualTo(RestartPolicy.RestartAction.END);
     }
 
     @Test
     void a_single_server_ends_and_so_does_one_with_another_problem() {
-        assertThat(new RestartPolicy(true).after(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.Next.END);
-        assertThat(new RestartPolicy(false).after(new IllegalStateException("the disk failed")))
-                .isEqualTo(RestartPolicy.Next.END);
+        assertThat(new RestartPolicy(true).decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.END);
+        assertThat(new RestartPolicy(false).decide(new IllegalStateException("the disk failed")))
+                .isEqualTo(RestartPolicy.RestartAction.END);
     }
 }

@@ -41,7 +41,7 @@ final class ServerWithoutUsers implements AutoCloseable {
                     throw new AssertionError("nothing fatal happens here", problem);
                 });
         engine.start();
-        peers.exchange(new Status(engine));
+        peers.startStatusExchange(new Status(engine));
         return new ServerWithoutUsers(vertx, engine);
     }
 
@@ -59,7 +59,7 @@ final class ServerWithoutUsers implements AutoCloseable {
     /** What these releases told the others, and that they had no use for more. */
     private record Status(ReplicatedServer engine) implements PeerStatus {
         @Override
-        public byte[] own() {
+        public byte[] localStatus() {
             EngineStatus status = engine.status();
             return new JsonObject()
                     .put("role", status.state().role().name())
@@ -72,9 +72,9 @@ final class ServerWithoutUsers implements AutoCloseable {
         }
 
         @Override
-        public void heard(int peer, byte[] status) {}
+        public void onStatus(int peer, byte[] status) {}
 
         @Override
-        public void lost(int peer) {}
+        public void onLinkDown(int peer) {}
     }
 }

@@ -44,7 +44,7 @@ public class JudgementBenchmark extends MicroBenchmark {
             new ClientPortAuthorizer(),
             new QuotaRule(true),
             new RevisionRule(HistoryLimits.DEFAULT),
-            new AuditWriteRule(AuditTrail.KEPT)));
+            new AuditWriteRule(AuditTrail.NEWEST_RETAINED)));
     private final Submission[] writes = new Submission[CLIENTS];
     private DataTree tree = DataTree.empty();
     private int next;
@@ -69,7 +69,7 @@ public class JudgementBenchmark extends MicroBenchmark {
                 create(AccessStore.ROOT + "/users/user-" + i, "{\"password\": \"hash\", \"roles\": [\"writer\"]}");
             }
             if (who == Who.USER) {
-                caller = ClientPortAuthorizer.signedIn(caller, Identity.user("user-" + i));
+                caller = ClientPortAuthorizer.withIdentity(caller, Identity.user("user-" + i));
             }
             writes[i] = new Submission(0, 0, caller, null, new Request.SetData("/bench/" + i, new byte[100], -1));
         }

@@ -70,20 +70,20 @@ public final class AccessCommand extends CommandGroup {
         private String target = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode decision = ask("/access/explain?who=" + KeyName.encode(who) + "&verb=" + KeyName.encode(verb)
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode decision = queryNode("/access/explain?who=" + KeyName.encode(who) + "&verb=" + KeyName.encode(verb)
                     + "&target=" + KeyName.encode(target));
             boolean allowed = decision.path("allowed").asBoolean();
-            Answer answer = new Answer(
+            CommandResult answer = new CommandResult(
                             decision,
                             (allowed ? "yes: " : "no: ")
                                     + decision.path("because").asText())
                     .with(allowed ? ExitCode.OK : ExitCode.NOT_ALLOWED);
-            AnonymousAccessPolicy port = allowed || asJson() ? null : AnonymousAccessPolicy.of(ask(ROLES));
+            AnonymousAccessPolicy port = allowed || asJson() ? null : AnonymousAccessPolicy.of(queryNode(ROLES));
             return port == null || !port.isOpen()
                     ? answer
-                    : answer.noting("this applies to HTTP; on the client port, unauthenticated clients can also "
-                            + AnonymousAccessPolicy.inWords(port.rules()) + "; see 'latchkey access status'");
+                    : answer.withNote("this applies to HTTP; on the client port, unauthenticated clients can also "
+                            + AnonymousAccessPolicy.describe(port.rules()) + "; see 'latchkey access status'");
         }
     }
 
@@ -100,27 +100,28 @@ public final class AccessCommand extends CommandGroup {
             })
     static final class Status extends ClientPortCommand {
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             boolean users = hasUsers();
             AnonymousAccessPolicy port = port();
-            NamelessClients clients = clients();
+            AnonymousClients clients = clients();
             ObjectNode json = clients.addTo(port.json().put("users", users));
             if (!users) {
-                return new Answer(json, NO_USERS).with(ExitCode.NOT_ALLOWED);
+                return new CommandResult(json, NO_USERS).with(ExitCode.NOT_ALLOWED);
             }
             List<String> lines = new ArrayList<>(clients.lines());
             if (!port.isOpen()) {
                 lines.add(0, "the client port requires authentication");
-                return noting(clients, new Answer(json, lines));
+                return withIncompleteNote(clients, new CommandResult(json, lines));
             }
             lines.add(
                     0,
                     Table.printable("the client port is open: unauthenticated clients can "
-                            + AnonymousAccessPolicy.inWords(port.rules())));
-            Answer open = noting(clients, new Answer(json, lines)).with(ExitCode.NOT_ALLOWED);
+                            + AnonymousAccessPolicy.describe(port.rules())));
+            CommandResult open =
+                    withIncompleteNote(clients, new CommandResult(json, lines)).with(ExitCode.NOT_ALLOWED);
             return asJson()
                     ? open
-                    : open.noting("to require authentication, run: latchkey access close --api " + node());
+                    : open.withNote("to require authentication, run: latchkey access close --api " + node());
         }
     }
 
@@ -141,16 +142,16 @@ public final class AccessCommand extends CommandGroup {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (!hasUsers()) {
                 throw new CliException(NO_USERS);
             }
             AnonymousAccessPolicy port = port();
-            NamelessClients clients = clients();
+            AnonymousClients clients = clients();
             if (!asJson()) { // Print this before the confirmation prompt.
                 clients.lines().forEach(out()::println);
                 out().flush();
-                clients.missing().ifPresent(this::say);
+                clients.missing().ifPresent(this::printNote);
             }
             boolean change = port.isOpen() && !confirmation.dryRun();
             if (change) {
@@ -158,10 +159,10 @@ public final class AccessCommand extends CommandGroup {
                         this,
                         "require authentication on the client port? Requests from " + clients.count()
                                 + " connected clients will be denied; they keep their locks until their sessions end.");
-                shut(port);
+                closePort(port);
             }
             AnonymousAccessPolicy now = change ? new AnonymousAccessPolicy(List.of(), port.rules()) : port;
-            return new Answer(clients.addTo(now.json().put("changed", change)), outcome(port, change));
+            return new CommandResult(clients.addTo(now.json().put("changed", change)), outcome(port, change));
         }
 
         private static String outcome(AnonymousAccessPolicy port, boolean changed) {
@@ -169,21 +170,21 @@ public final class AccessCommand extends CommandGroup {
                 return "the client port now requires authentication; undo with: latchkey access open";
             }
             return port.isOpen()
-                    ? "nothing was changed: unauthenticated clients can " + AnonymousAccessPolicy.inWords(port.rules())
+                    ? "nothing was changed: unauthenticated clients can " + AnonymousAccessPolicy.describe(port.rules())
                     : "the client port already requires authentication";
         }
 
         /** Saves the rules first, so that the port is unchanged if only that step completes. */
-        private void shut(AnonymousAccessPolicy port) throws InterruptedException {
+        private void closePort(AnonymousAccessPolicy port) throws InterruptedException {
             try {
-                put(AnonymousAccessPolicy.KEPT, port.rules());
+                put(AnonymousAccessPolicy.BACKUP_ROLE, port.rules());
             } catch (CliException e) {
-                throw refused("the client port is still open, because its current rules could not be saved", e);
+                throw stepFailure("the client port is still open, because its current rules could not be saved", e);
             }
             try {
                 put(Role.ANONYMOUS, List.of());
             } catch (CliException e) {
-                throw refused("the client port may still be open", e);
+                throw stepFailure("the client port may still be open", e);
             }
         }
     }
@@ -201,16 +202,16 @@ public final class AccessCommand extends CommandGroup {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             AnonymousAccessPolicy port = port();
             if (port.isOpen()) {
                 return told(
                         port,
                         false,
                         "the client port is already open: unauthenticated clients can "
-                                + AnonymousAccessPolicy.inWords(port.rules()));
+                                + AnonymousAccessPolicy.describe(port.rules()));
             }
-            List<String> rules = port.kept();
+            List<String> rules = port.savedRules();
             if (rules == null) {
                 throw new CliException(
                         ExitCode.NOT_FOUND,
@@ -218,7 +219,7 @@ public final class AccessCommand extends CommandGroup {
                                 + " specific permissions with: latchkey roles set " + Role.ANONYMOUS
                                 + " \"read config:\", or all with: latchkey roles remove " + Role.ANONYMOUS);
             }
-            String allowed = "unauthenticated clients can " + AnonymousAccessPolicy.inWords(rules);
+            String allowed = "unauthenticated clients can " + AnonymousAccessPolicy.describe(rules);
             if (confirmation.dryRun()) {
                 return told(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
             }
@@ -227,25 +228,26 @@ public final class AccessCommand extends CommandGroup {
             return told(new AnonymousAccessPolicy(rules, null), true, "the client port is open: " + allowed);
         }
 
-        private static Answer told(AnonymousAccessPolicy port, boolean changed, String text) {
-            return new Answer(port.json().put("changed", changed), text);
+        private static CommandResult told(AnonymousAccessPolicy port, boolean changed, String text) {
+            return new CommandResult(port.json().put("changed", changed), text);
         }
 
         /** Opens the port first. If only that step completes, the port is restored and the saved rules are harmless. */
         private void open(List<String> rules) throws InterruptedException {
             try {
-                if (AnonymousAccessPolicy.areThoseOfTheStart(rules)) {
+                if (AnonymousAccessPolicy.areDefaultRules(rules)) {
                     remove(Role.ANONYMOUS); // Restore the built-in default.
                 } else {
                     put(Role.ANONYMOUS, rules);
                 }
             } catch (CliException e) {
-                throw refused("the client port may still require authentication", e);
+                throw stepFailure("the client port may still require authentication", e);
             }
             try {
-                remove(AnonymousAccessPolicy.KEPT);
+                remove(AnonymousAccessPolicy.BACKUP_ROLE);
             } catch (CliException e) {
-                say("NOTE: cannot remove the unused role " + AnonymousAccessPolicy.KEPT + ": " + e.getMessage());
+                printNote("NOTE: cannot remove the unused role " + AnonymousAccessPolicy.BACKUP_ROLE + ": "
+                        + e.getMessage());
             }
         }
     }
@@ -259,37 +261,37 @@ public final class AccessCommand extends CommandGroup {
         private static final String SIGN_IN_REQUIRED = "signInRequired";
 
         final boolean hasUsers() throws InterruptedException {
-            return ask("/access/me").path(SIGN_IN_REQUIRED).asBoolean();
+            return queryNode("/access/me").path(SIGN_IN_REQUIRED).asBoolean();
         }
 
         final AnonymousAccessPolicy port() throws InterruptedException {
-            return AnonymousAccessPolicy.of(ask(ROLES));
+            return AnonymousAccessPolicy.of(queryNode(ROLES));
         }
 
         /** Queries each listed server. One that does not respond is reported and counted as not queried. */
-        final NamelessClients clients() throws InterruptedException {
-            NamelessClients clients = new NamelessClients();
-            CliException trouble = null;
+        final AnonymousClients clients() throws InterruptedException {
+            AnonymousClients clients = new AnonymousClients();
+            CliException error = null;
             boolean any = false;
             for (URI node : api().nodes()) {
                 try {
-                    JsonNode cluster = ask(node, "/cluster");
-                    clients.add(cluster, ask(node, "/sessions"));
+                    JsonNode cluster = queryNode(node, "/cluster");
+                    clients.add(cluster, queryNode(node, "/sessions"));
                     any = true;
                 } catch (CliException e) {
-                    trouble = e;
-                    say(String.valueOf(e.getMessage()));
+                    error = e;
+                    printNote(String.valueOf(e.getMessage()));
                 }
             }
-            if (!any && trouble != null) {
-                throw new CliException(trouble.exitCode(), "cannot list the connected clients of any server");
+            if (!any && error != null) {
+                throw new CliException(error.exitCode(), "cannot list the connected clients of any server");
             }
             return clients;
         }
 
         /** Adds a note if the list is incomplete. */
-        final Answer noting(NamelessClients clients, Answer answer) {
-            return asJson() ? answer : answer.noting(clients.missing());
+        final CommandResult withIncompleteNote(AnonymousClients clients, CommandResult answer) {
+            return asJson() ? answer : answer.withNote(clients.missing());
         }
 
         /** Sets a role's rules. */
@@ -302,11 +304,11 @@ public final class AccessCommand extends CommandGroup {
         }
 
         /** Describes a rejected step, including the progress so far and what remains. */
-        static CliException refused(String state, CliException why) {
+        static CliException stepFailure(String state, CliException reason) {
             return new CliException(
-                    why.exitCode(),
-                    state + ": " + why.getMessage()
-                            + (why.exitCode() == ExitCode.FAILED
+                    reason.exitCode(),
+                    state + ": " + reason.getMessage()
+                            + (reason.exitCode() == ExitCode.FAILED
                                     ? ". This requires an administrator who has every permission that " + Role.ANONYMOUS
                                             + " has on an open port, such as a user with the role " + Role.ADMIN
                                     : ""));
@@ -317,14 +319,14 @@ public final class AccessCommand extends CommandGroup {
      * The unauthenticated clients of the client port. Each server knows only its own connections, so all must be
      * queried.
      */
-    private static final class NamelessClients {
+    private static final class AnonymousClients {
         private static final int HOLDS_SHOWN = 3;
 
         /** The clients in the command's output format. */
         private final ArrayNode clients = ApiClient.JSON.createArrayNode();
 
         private final SortedSet<Integer> members = new TreeSet<>();
-        private final SortedSet<Integer> asked = new TreeSet<>();
+        private final SortedSet<Integer> queried = new TreeSet<>();
         private final Set<String> sessions = new HashSet<>();
         private final Set<String> connected = new HashSet<>();
         private long untold;
@@ -336,7 +338,7 @@ public final class AccessCommand extends CommandGroup {
                     members.add(server.path("serverId").asInt());
                 }
             }
-            if (!asked.add(cluster.path("serverId").asInt())) {
+            if (!queried.add(cluster.path("serverId").asInt())) {
                 return;
             }
             untold = Math.max(
@@ -365,9 +367,9 @@ public final class AccessCommand extends CommandGroup {
             return clients.size();
         }
 
-        private SortedSet<Integer> notAsked() {
+        private SortedSet<Integer> notQueried() {
             SortedSet<Integer> others = new TreeSet<>(members);
-            others.removeAll(asked);
+            others.removeAll(queried);
             return others;
         }
 
@@ -381,7 +383,7 @@ public final class AccessCommand extends CommandGroup {
                             client -> client.path("address")
                                     .asText()
                                     .replaceFirst("^/", "")) // Strip ZooKeeper's leading slash.
-                    .with("HOLDS", NamelessClients::holds)
+                    .with("HOLDS", AnonymousClients::holds)
                     .rows(clients)
                     .lines());
             lines.add(0, "unauthenticated clients:");
@@ -391,8 +393,8 @@ public final class AccessCommand extends CommandGroup {
         /** Describes what the list is missing. */
         Optional<String> missing() {
             List<String> missing = new ArrayList<>();
-            if (!notAsked().isEmpty()) {
-                missing.add("server " + Table.joined(ids(notAsked())) + " was not queried and may hold some of the "
+            if (!notQueried().isEmpty()) {
+                missing.add("server " + Table.joined(ids(notQueried())) + " was not queried and may hold some of the "
                         + (sessions.size() - connected.size())
                         + " remaining sessions; list all servers with --api URL,URL,URL");
             }
@@ -418,7 +420,7 @@ public final class AccessCommand extends CommandGroup {
 
         ObjectNode addTo(ObjectNode json) {
             json.set("clients", clients);
-            return json.set("serversNotAsked", ids(notAsked()));
+            return json.set("serversNotAsked", ids(notQueried()));
         }
     }
 }

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  * the previous rules, where operators can see them.
  *
  * @param rules the rules of the {@code anonymous} role
- * @param kept the previous rules, or null
+ * @param savedRules the previous rules, or null
  */
-record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> kept) {
-    static final String KEPT = "anonymous-when-open";
+record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> savedRules) {
+    static final String BACKUP_ROLE = "anonymous-when-open";
 
     /** Rules that allow changing all resources of a type. */
-    private static final List<String> WIDE = List.of("write config:", "write path:/");
+    private static final List<String> UNRESTRICTED_RULES = List.of("write config:", "write path:/");
 
     static AnonymousAccessPolicy of(JsonNode roles) {
         List<String> rules = rulesOf(Role.ANONYMOUS, roles);
-        List<String> kept = rulesOf(KEPT, roles);
-        return new AnonymousAccessPolicy(rules, kept.isEmpty() ? null : kept);
+        List<String> savedRules = rulesOf(BACKUP_ROLE, roles);
+        return new AnonymousAccessPolicy(rules, savedRules.isEmpty() ? null : savedRules);
     }
 
     private static List<String> rulesOf(String name, JsonNode roles) {
@@ -42,30 +42,32 @@ record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> kept) {
 
     /** Returns whether unauthenticated clients may change all configuration or all other znodes. */
     boolean isWideOpen() {
-        return rules.stream().anyMatch(WIDE::contains);
+        return rules.stream().anyMatch(UNRESTRICTED_RULES::contains);
     }
 
     /** Returns whether these are the role's default rules. */
-    static boolean areThoseOfTheStart(List<String> rules) {
-        return rules.equals(Role.FREE.rules().stream().map(Permission::toString).toList());
+    static boolean areDefaultRules(List<String> rules) {
+        return rules.equals(Role.DEFAULT_ANONYMOUS.rules().stream()
+                .map(Permission::toString)
+                .toList());
     }
 
     /** Describes what the rules allow. */
-    static String inWords(List<String> rules) {
-        return areThoseOfTheStart(rules)
+    static String describe(List<String> rules) {
+        return areDefaultRules(rules)
                 ? "read and write all configuration and znodes, and acquire any lock"
                 : String.join(", ", rules);
     }
 
     /** Returns the warning to show while the port is wide open. */
     String warning(String api) {
-        return "the client port is still open: unauthenticated clients can " + inWords(rules)
+        return "the client port is still open: unauthenticated clients can " + describe(rules)
                 + "; to list them and require authentication, run: latchkey access close --api " + api;
     }
 
     ObjectNode json() {
         ObjectNode json = ApiClient.object().put("open", isOpen());
         json.set("rules", ApiClient.JSON.valueToTree(rules));
-        return json.set("rulesWhenOpen", ApiClient.JSON.valueToTree(kept));
+        return json.set("rulesWhenOpen", ApiClient.JSON.valueToTree(savedRules));
     }
 }

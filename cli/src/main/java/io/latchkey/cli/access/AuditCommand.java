@@ -72,29 +72,29 @@ public final class AuditCommand extends AdminCommand {
     private int limit = 100;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (limit < 1 || limit > LIMIT_MAX) {
-            throw misused("--limit must be between 1 and " + LIMIT_MAX + ", but is " + limit);
+            throw usageError("--limit must be between 1 and " + LIMIT_MAX + ", but is " + limit);
         }
         long now = System.currentTimeMillis();
         String query = "?limit=" + limit
-                + (since == null ? "" : "&since=" + ms(since, now, false))
-                + (until == null ? "" : "&until=" + ms(until, now, true))
+                + (since == null ? "" : "&since=" + parseTimeMs(since, now, false))
+                + (until == null ? "" : "&until=" + parseTimeMs(until, now, true))
                 + with("who", who)
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
-        JsonNode answer = ask("/access/audit" + query);
+        JsonNode answer = queryNode("/access/audit" + query);
         Table table = Table.of("TIME=timeMs, USER=who, ADDRESS=from, SOURCE=door, ACTION, TARGET, RESULT, CLIENT=way")
                 .with("RESULT", AuditCommand::result)
-                .with("CLIENT", AuditCommand::way);
-        Answer records = new Answer(answer, table.rows(answer.path("records")));
+                .with("CLIENT", AuditCommand::channel);
+        CommandResult records = new CommandResult(answer, table.rows(answer.path("records")));
         int found = answer.path("records").size();
         if (asJson() || (found > 0 && found < limit)) {
             return records;
         } else if (found == limit) {
-            return records.noting("older records may exist; raise --limit to see them");
+            return records.withNote("older records may exist; raise --limit to see them");
         }
-        return records.noting(
+        return records.withNote(
                 action == null || AuditRecord.ACTIONS.contains(action)
                         ? "no matching records; auditing starts when the first user is created"
                         : "no records with action '" + action + "'; valid actions: "
@@ -106,7 +106,7 @@ public final class AuditCommand extends AdminCommand {
         return record.path("result").asText() + (detail.isEmpty() ? "" : ": " + detail);
     }
 
-    private static String way(JsonNode record) {
+    private static String channel(JsonNode record) {
         String says = record.path("says").asText();
         return record.path("way").asText() + (says.isEmpty() ? "" : " (" + says + ")");
     }
@@ -116,7 +116,7 @@ public final class AuditCommand extends AdminCommand {
     }
 
     /** @param end whether a date without a time means the end of that day */
-    private long ms(String text, long now, boolean end) {
+    private long parseTimeMs(String text, long now, boolean end) {
         try {
             return Math.max(0, now - new DurationConverter().convert(text).toMillis());
         } catch (TypeConversionException e) {
@@ -135,7 +135,7 @@ public final class AuditCommand extends AdminCommand {
             Instant begin = (end ? day.plusDays(1) : day).atStartOfDay(here).toInstant();
             return begin.toEpochMilli() - (end ? 1 : 0);
         } catch (DateTimeParseException e) {
-            throw misused("invalid time '" + text
+            throw usageError("invalid time '" + text
                     + "'; use an age such as 2d or 30m, a date such as 2026-11-27, or '2026-11-27 18:30'");
         }
     }

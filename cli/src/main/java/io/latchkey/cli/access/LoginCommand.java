@@ -6,7 +6,7 @@ import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.CredentialOptions.SignInProof;
+import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
@@ -49,8 +49,8 @@ public final class LoginCommand extends ClientCommand {
     protected int run() throws InterruptedException {
         List<URI> nodes = api.nodes();
         TokenStore logins = api.signIn().logins();
-        Path place = logins.place();
-        SignInProof proof = api.signIn().byPassword("User name for " + nodes.get(0));
+        Path place = logins.requireFile();
+        ClientCredentials proof = api.signIn().passwordCredentials("User name for " + nodes.get(0));
         ApiClient client = api.client(proof);
         JsonNode me = client.get("/access/me");
         if (!me.path("signInRequired").asBoolean()) {
@@ -59,11 +59,11 @@ public final class LoginCommand extends ClientCommand {
                     "authentication is disabled on " + nodes.get(0)
                             + " because no users exist; create the first with: latchkey users add NAME --role admin");
         }
-        JsonNode made = makeToken(client, me.path("roles"));
+        JsonNode made = createToken(client, me.path("roles"));
         TokenStore.Login before = logins.of(nodes.get(0));
         Path authority = api.authority(nodes);
         String user = String.valueOf(proof.user());
-        logins.keep(
+        logins.save(
                 nodes,
                 new TokenStore.Login(
                         user,
@@ -79,12 +79,12 @@ public final class LoginCommand extends ClientCommand {
     }
 
     /** Creates a token. A wrong password surfaces here, and the server's message suffices. */
-    private JsonNode makeToken(ApiClient client, JsonNode roles) throws InterruptedException {
+    private JsonNode createToken(ApiClient client, JsonNode roles) throws InterruptedException {
         Map<String, Object> body = TokensCommand.CreateToken.body("login", roles, expires);
         body.put("personal", true);
         try {
             return client.sendJson("POST", AdminCommand.TOKENS, body);
-        } catch (AccessDeniedException.SignInRequired e) {
+        } catch (AccessDeniedException.AuthenticationRequiredException e) {
             throw new CliException(e.exitCode(), e.detail());
         }
     }
@@ -106,8 +106,8 @@ public final class LoginCommand extends ClientCommand {
                     out().println("you are not signed in to " + node);
                     continue;
                 }
-                revoke(api.client(SignInProof.token(login.token())), login.id());
-                logins.forget(login.id());
+                revoke(api.client(ClientCredentials.token(login.token())), login.id());
+                logins.remove(login.id());
                 out().println(Table.printable("signed out " + login.user() + " from " + node));
             }
             return ExitCode.OK;
@@ -117,7 +117,7 @@ public final class LoginCommand extends ClientCommand {
         static void revoke(ApiClient client, String id) throws InterruptedException {
             try {
                 client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
-            } catch (AccessDeniedException.SignInRequired e) {
+            } catch (AccessDeniedException.AuthenticationRequiredException e) {
                 return; // It has expired or was already revoked.
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND) {

@@ -35,11 +35,11 @@ public final class RolesCommand extends CommandGroup {
             footer = {"  latchkey roles list", "  latchkey roles list -o json"})
     static final class ListRoles extends AdminCommand {
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode answer = ask(ROLES);
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode answer = queryNode(ROLES);
             Table table = Table.of("ROLE=name, KIND, RULES")
                     .with("KIND", role -> role.path("builtIn").asBoolean() ? "built in" : "own");
-            return new Answer(answer, table.rows(answer.path("roles")));
+            return new CommandResult(answer, table.rows(answer.path("roles")));
         }
     }
 
@@ -70,12 +70,12 @@ public final class RolesCommand extends CommandGroup {
         private boolean none;
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (none == !rules.isEmpty()) {
-                throw misused("specify either at least one RULE in quotes, such as \"read orders/\", or --no-rules");
+                throw usageError("specify either at least one RULE in quotes, such as \"read orders/\", or --no-rules");
             }
             JsonNode role = send("PUT", ROLES + "/" + KeyName.encode(name), Map.of("rules", rules));
-            return new Answer(role, name + " allows: " + (none ? "nothing" : Table.joined(role.path("rules"))));
+            return new CommandResult(role, name + " allows: " + (none ? "nothing" : Table.joined(role.path("rules"))));
         }
     }
 
@@ -88,9 +88,9 @@ public final class RolesCommand extends CommandGroup {
         private String name = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             send("DELETE", ROLES + "/" + KeyName.encode(name), null);
-            return new Answer(null, "removed " + name);
+            return new CommandResult(null, "removed " + name);
         }
     }
 }

@@ -63,7 +63,7 @@ public final class TokensCommand extends CommandGroup {
         @Option(
                 names = "--expires",
                 paramLabel = "TIME",
-                converter = Life.class,
+                converter = LifetimeConverter.class,
                 description =
                         "Lifetime, such as 90d, or 'never'. A token created with --token-file expires no later than that"
                                 + " token. Default: the server's http.tokenDays, normally one year.")
@@ -77,7 +77,7 @@ public final class TokensCommand extends CommandGroup {
         private boolean apollo;
 
         /** Parses a duration, or the word for no expiry. */
-        static final class Life implements ITypeConverter<Duration> {
+        static final class LifetimeConverter implements ITypeConverter<Duration> {
             private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
             @Override
@@ -87,8 +87,8 @@ public final class TokensCommand extends CommandGroup {
         }
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            boolean never = Life.NEVER.equals(expires);
+        protected CommandResult execute() throws InterruptedException {
+            boolean never = LifetimeConverter.NEVER.equals(expires);
             Map<String, Object> body = body(name, roles, never ? null : expires);
             if (never) {
                 body.put("neverExpires", true);
@@ -98,13 +98,13 @@ public final class TokensCommand extends CommandGroup {
             }
             JsonNode token = send("POST", TOKENS, body);
             if (!asJson()) {
-                say("created token " + token.path("id").asText() + " for " + name + ", expires: "
+                printNote("created token " + token.path("id").asText() + " for " + name + ", expires: "
                         + ListTokens.expiry(token) + "; it will not be shown again");
                 if (token.path("limited").asBoolean() && (expires == null || never)) {
-                    say("the lifetime is limited by the token that you authenticated with");
+                    printNote("the lifetime is limited by the token that you authenticated with");
                 }
             }
-            return new Answer(token, token.path("token").asText());
+            return new CommandResult(token, token.path("token").asText());
         }
 
         /** Builds the request body. */
@@ -149,22 +149,22 @@ public final class TokensCommand extends CommandGroup {
         private boolean makerGone;
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode answer = ask(TOKENS + query());
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode answer = queryNode(TOKENS + query());
             Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED")
-                    .with("CREATED BY", ListTokens::maker)
+                    .with("CREATED BY", ListTokens::creator)
                     .with("EXPIRES", ListTokens::expiry)
                     .with("LAST USED", ListTokens::day);
-            return new Answer(answer, table.rows(answer.path("tokens")));
+            return new CommandResult(answer, table.rows(answer.path("tokens")));
         }
 
-        private static String maker(JsonNode token) {
+        private static String creator(JsonNode token) {
             return token.path("madeBy").asText() + (token.path("makerGone").asBoolean() ? " (gone)" : "");
         }
 
         private String query() {
             if (unused != null && unused.toDays() < 1) {
-                throw misused("--unused must be at least 1d, because servers record only the day of the last use");
+                throw usageError("--unused must be at least 1d, because servers record only the day of the last use");
             }
             String wishes = (withoutEnd ? "&neverExpires=true" : "")
                     + (makerGone ? "&makerGone=true" : "")
@@ -199,7 +199,7 @@ public final class TokensCommand extends CommandGroup {
         private List<String> ids = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (ids.stream().anyMatch(id -> id.startsWith("lk_"))) {
                 throw new CliException(
                         ExitCode.USAGE,
@@ -212,7 +212,7 @@ public final class TokensCommand extends CommandGroup {
                     out().println(Table.printable("revoked " + id));
                 }
             }
-            return Answer.NONE;
+            return CommandResult.NONE;
         }
     }
 }

@@ -55,7 +55,7 @@ public final class UsersCommand extends CommandGroup {
                     + " --role admin";
 
     /** Returns the user with this name, or a missing node. */
-    private static JsonNode named(String name, JsonNode answer) {
+    private static JsonNode findUser(String name, JsonNode answer) {
         return answer.path("users")
                 .valueStream()
                 .filter(user -> user.path("name").asText().equals(name))
@@ -64,9 +64,9 @@ public final class UsersCommand extends CommandGroup {
     }
 
     /** The base of the user commands, which distinguish a user's new password from the caller's own. */
-    private abstract static class OfUsers extends AdminCommand {
-        OfUsers() {
-            super(new ApiOptions(new CredentialOptions.ForOthers()));
+    private abstract static class UserCommand extends AdminCommand {
+        UserCommand() {
+            super(new ApiOptions(new CredentialOptions.UserCommandOptions()));
         }
     }
 
@@ -79,7 +79,7 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users add ci --role viewer --password-file secret",
                 "  latchkey users add billing --role service --no-password    authenticates with a certificate"
             })
-    static final class AddUser extends OfUsers {
+    static final class AddUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
@@ -105,16 +105,16 @@ public final class UsersCommand extends CommandGroup {
         private final NewPassword password = new NewPassword();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (withoutPassword && password.given()) {
-                throw misused("--no-password and --password-file cannot be combined");
+                throw usageError("--no-password and --password-file cannot be combined");
             }
-            JsonNode before = ask(USERS);
+            JsonNode before = queryNode(USERS);
             if (withoutPassword && before.path("users").isEmpty()) {
-                throw misused("the first user must have a password, in order to create other users");
+                throw usageError("the first user must have a password, in order to create other users");
             }
-            AnonymousAccessPolicy port = AnonymousAccessPolicy.of(ask(ROLES));
-            if (!named(name, before).isMissingNode()) {
+            AnonymousAccessPolicy port = AnonymousAccessPolicy.of(queryNode(ROLES));
+            if (!findUser(name, before).isMissingNode()) {
                 throw new CliException(
                         ExitCode.CONFLICT,
                         "user " + name + " already exists; to change it, run: latchkey users set " + name);
@@ -124,14 +124,14 @@ public final class UsersCommand extends CommandGroup {
                 body.put("password", password.of(name));
             }
             JsonNode made = send("PUT", USERS + "/" + KeyName.encode(name), body);
-            Answer answer =
-                    new Answer(made, "created user " + name + " with roles: " + Table.joined(made.path("roles")));
+            CommandResult answer = new CommandResult(
+                    made, "created user " + name + " with roles: " + Table.joined(made.path("roles")));
             if (before.path("users").isEmpty()) {
-                answer = answer.noting(
+                answer = answer.withNote(
                         "the admin UI, HTTP API and CLI now require authentication; sign in with: latchkey login --api "
                                 + node());
             }
-            return port.isWideOpen() ? answer.noting(port.warning(node())) : answer;
+            return port.isWideOpen() ? answer.withNote(port.warning(node())) : answer;
         }
     }
 
@@ -142,14 +142,14 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users list",
                 "  latchkey users list -o json | jq -r '.users[] | select(.disabled) | .name'"
             })
-    static final class ListUsers extends OfUsers {
+    static final class ListUsers extends UserCommand {
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode answer = ask(USERS);
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode answer = queryNode(USERS);
             Table table = Table.of("USER=name, ROLES, STATE").with("STATE", user -> state(user) + samePerson(user));
             return answer.path("users").isEmpty()
-                    ? new Answer(answer, NO_USERS)
-                    : new Answer(answer, table.rows(answer.path("users")));
+                    ? new CommandResult(answer, NO_USERS)
+                    : new CommandResult(answer, table.rows(answer.path("users")));
         }
 
         static String samePerson(JsonNode user) {
@@ -178,7 +178,7 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users remove ben",
                 "  latchkey users remove ben --with-tokens   also revoke the tokens that ben created"
             })
-    static final class RemoveUser extends OfUsers {
+    static final class RemoveUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
@@ -186,11 +186,11 @@ public final class UsersCommand extends CommandGroup {
         private boolean withTokens;
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode before = named(name, ask(USERS));
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode before = findUser(name, queryNode(USERS));
             send("DELETE", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), null);
-            Answer done = new Answer(null, "removed " + name);
-            return withTokens ? done : done.noting(tokensLeft(before));
+            CommandResult done = new CommandResult(null, "removed " + name);
+            return withTokens ? done : done.withNote(remainingTokensNote(before));
         }
     }
 
@@ -205,7 +205,7 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users set ann --new-password --admin-key-file /var/lib/latchkey/data/admin.key",
                 "                                            recover when no administrator can sign in"
             })
-    static final class SetUser extends OfUsers {
+    static final class SetUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
         private String name = "";
 
@@ -245,16 +245,16 @@ public final class UsersCommand extends CommandGroup {
         private final NewPassword password = new NewPassword();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             boolean withPassword = newPassword || password.given();
             if (disable && enable) {
-                throw misused("--disable and --enable cannot be combined");
+                throw usageError("--disable and --enable cannot be combined");
             }
             if (!disable && !enable && !withPassword && !withTokens && roles.isEmpty() && sameAs == null) {
-                throw misused(
+                throw usageError(
                         "nothing to change; specify --role, --disable, --enable, --new-password, --same-as or --with-tokens");
             }
-            JsonNode before = named(name, ask(USERS));
+            JsonNode before = findUser(name, queryNode(USERS));
             if (before.isMissingNode()) {
                 throw new CliException(
                         ExitCode.NOT_FOUND,
@@ -277,11 +277,11 @@ public final class UsersCommand extends CommandGroup {
             }
             JsonNode now = send("PUT", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), body);
             String state = now.path("disabled").asBoolean() ? ", disabled" : "";
-            Answer done = new Answer(
+            CommandResult done = new CommandResult(
                     now,
                     "updated user " + name + " with roles: " + Table.joined(now.path("roles")) + state
                             + ListUsers.samePerson(now));
-            return disable || withPassword || !roles.isEmpty() ? done.noting(tokensLeft(now)) : done;
+            return disable || withPassword || !roles.isEmpty() ? done.withNote(remainingTokensNote(now)) : done;
         }
     }
 
@@ -298,7 +298,7 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users sign-out ann --disable --with-tokens    offboarding",
                 "  latchkey users sign-out ann --yes                      do not prompt about linked accounts"
             })
-    static final class SignOutUser extends OfUsers {
+    static final class SignOutUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name, or any linked account of the person.")
         private String name = "";
 
@@ -312,11 +312,11 @@ public final class UsersCommand extends CommandGroup {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            String others = Table.joined(named(name, ask(USERS)).path("samePerson"));
+        protected CommandResult execute() throws InterruptedException {
+            String others = Table.joined(findUser(name, queryNode(USERS)).path("samePerson"));
             if (confirmation.dryRun()) {
-                say("dry run; this would sign out " + name + (others.isEmpty() ? "" : ", " + others));
-                return Answer.NONE;
+                printNote("dry run; this would sign out " + name + (others.isEmpty() ? "" : ", " + others));
+                return CommandResult.NONE;
             } else if (!others.isEmpty()) { // They may have been matched by a name that two people share.
                 confirmation.require(
                         this,
@@ -328,9 +328,9 @@ public final class UsersCommand extends CommandGroup {
                     USERS + "/" + KeyName.encode(name) + "/sign-out",
                     Map.of("disable", disable, "withTokens", withTokens));
             String names = String.join(" and ", Table.texts(answer.path("users"), "name"));
-            Answer done = new Answer(answer, "signed out " + names + (disable ? ", now disabled" : ""));
+            CommandResult done = new CommandResult(answer, "signed out " + names + (disable ? ", now disabled" : ""));
             for (JsonNode user : answer.path("users")) {
-                done = done.noting(tokensLeft(user));
+                done = done.withNote(remainingTokensNote(user));
             }
             return done;
         }
@@ -365,7 +365,7 @@ public final class UsersCommand extends CommandGroup {
      *
      * @param user the user as returned by the API
      */
-    private static Optional<String> tokensLeft(JsonNode user) {
+    private static Optional<String> remainingTokensNote(JsonNode user) {
         JsonNode tokens = user.path("tokens");
         String shown = tokens.valueStream()
                 .limit(TOKENS_SHOWN)

@@ -100,12 +100,12 @@ public final class BackupCommand extends PrintingCommand {
     @Override
     protected int run() throws InterruptedException, IOException {
         if (keep != null && keep < 1) {
-            throw misused("--keep must be at least 1");
+            throw usageError("--keep must be at least 1");
         }
         if (keep != null && !Files.isDirectory(named)) {
-            throw misused("--keep requires an existing directory, but " + named + " is not one");
+            throw usageError("--keep requires an existing directory, but " + named + " is not one");
         }
-        return named.toString().equals("-") ? pass() : save(new BackupTarget(named, Instant.now()));
+        return named.toString().equals("-") ? writeToStdout() : save(new BackupTarget(named, Instant.now()));
     }
 
     /** Opens the destination of a backup, discarding the result of an earlier attempt. */
@@ -115,19 +115,19 @@ public final class BackupCommand extends PrintingCommand {
 
     private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
         if (dataDir == null) {
-            ApiClient client = api.client().by(new Download(file, opener, this::say));
+            ApiClient client = api.client().withExchange(new Download(file, opener, this::printNote));
             adminKey.send(client, "GET", "/cluster/backup", Map.of(), null);
             return;
         }
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
-            Backup.write(OfflineServerData.read(dataDir, logDir).last(this::say), out);
+            Backup.write(OfflineServerData.read(dataDir, logDir).latestTree(this::printNote), out);
         }
     }
 
     /** Writes the backup to standard output once it has been verified. */
-    private int pass() throws IOException, InterruptedException {
+    private int writeToStdout() throws IOException, InterruptedException {
         if (asJson()) {
-            throw misused("-o json cannot be combined with '-', which writes the backup to standard output");
+            throw usageError("-o json cannot be combined with '-', which writes the backup to standard output");
         }
         try (EncryptedSpool spool = new EncryptedSpool()) {
             fetch(spool.path(), spool::write);
@@ -139,7 +139,7 @@ public final class BackupCommand extends PrintingCommand {
                     OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
                 in.transferTo(out);
             }
-            say(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
+            printNote(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
         }
         return ExitCode.OK;
     }
@@ -155,9 +155,9 @@ public final class BackupCommand extends PrintingCommand {
             target.abandon();
         }
         if (replaces) {
-            say("replaced the existing backup; to retain older backups, specify a directory");
+            printNote("replaced the existing backup; to retain older backups, specify a directory");
         }
-        List<Path> old = keep == null ? List.of() : target.keep(keep);
+        List<Path> old = keep == null ? List.of() : target.retainNewest(keep);
         long bytes = Files.size(target.file);
         ObjectNode json = ApiClient.object()
                 .put("file", target.file.toString())
@@ -169,7 +169,7 @@ public final class BackupCommand extends PrintingCommand {
                 "saved %,d znodes as of transaction 0x%x to %s (%,d KiB)",
                 tree.nodeCount(), tree.zxid(), target.file, (bytes + 1023) >> 10)));
         old.forEach(path -> lines.add("deleted " + path));
-        return print(new Answer(json, lines));
+        return print(new CommandResult(json, lines));
     }
 
     /**
@@ -182,7 +182,7 @@ public final class BackupCommand extends PrintingCommand {
         /** The name pattern, which sorts chronologically. */
         private static final String NAMES = "latchkey-[0-9]{8}T[0-9]{6}Z\\.backup";
         /** The signature of every backup. */
-        private static final String BEGINNING = "LKSN";
+        private static final String SIGNATURE = "LKSN";
 
         final Path file;
         private final Path unfinished;
@@ -202,7 +202,7 @@ public final class BackupCommand extends PrintingCommand {
 
         private static boolean isBackup(Path file) throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
-                return new String(in.readNBytes(BEGINNING.length()), StandardCharsets.ISO_8859_1).equals(BEGINNING);
+                return new String(in.readNBytes(SIGNATURE.length()), StandardCharsets.ISO_8859_1).equals(SIGNATURE);
             }
         }
 
@@ -219,9 +219,10 @@ public final class BackupCommand extends PrintingCommand {
                         unfinished,
                         FilePermissions.of(file, "rw-------")); // Set the permissions before writing any content.
             } catch (FileSystemException e) { // The message is often just the file name.
-                String why =
-                        e instanceof NoSuchFileException ? "the file system does not allow it" : IoErrorMessages.why(e);
-                throw new IOException("cannot create a file in " + folder() + ": " + why, e);
+                String reason = e instanceof NoSuchFileException
+                        ? "the file system does not allow it"
+                        : IoErrorMessages.describe(e);
+                throw new IOException("cannot create a file in " + folder() + ": " + reason, e);
             }
         }
 
@@ -249,7 +250,7 @@ public final class BackupCommand extends PrintingCommand {
          * @param newest the number to retain
          * @return the deleted files
          */
-        List<Path> keep(int newest) throws IOException {
+        List<Path> retainNewest(int newest) throws IOException {
             List<Path> all;
             try (Stream<Path> files = Files.list(folder())) {
                 all = files.filter(path -> path.getFileName().toString().matches(NAMES))
@@ -266,14 +267,14 @@ public final class BackupCommand extends PrintingCommand {
 
     /** Saves a response to a file. The download may be large and slow, and fails only after a minute without data. */
     public static final class Download implements ApiClient.Exchange {
-        private static final int LOOK_SECONDS = 5;
-        private static final int QUIET_SECONDS = 60;
+        private static final int PROGRESS_INTERVAL_SECONDS = 5;
+        private static final int IDLE_TIMEOUT_SECONDS = 60;
 
         private final Path file;
         private final Opener opener;
         private final Consumer<String> progress;
         /** The first write failure. Data received after it is discarded. */
-        private final AtomicReference<IOException> trouble = new AtomicReference<>();
+        private final AtomicReference<IOException> writeFailure = new AtomicReference<>();
 
         /**
          * @param file an existing file, whose content is replaced
@@ -307,18 +308,18 @@ public final class BackupCommand extends PrintingCommand {
         }
 
         private void write(OutputStream out, byte[] bytes) {
-            if (trouble.get() == null) {
+            if (writeFailure.get() == null) {
                 try {
                     out.write(bytes);
                 } catch (IOException e) {
-                    trouble.set(e);
+                    writeFailure.set(e);
                 }
             }
         }
 
         /** A full disk is not a connection failure, so retrying another server would not help. */
         private void throwIfNotWritten() {
-            IOException e = trouble.get();
+            IOException e = writeFailure.get();
             if (e != null) {
                 throw new CliException("cannot write " + file + ": " + e.getMessage());
             }
@@ -328,22 +329,22 @@ public final class BackupCommand extends PrintingCommand {
                 throws IOException, InterruptedException {
             long bytes = 0;
             int quiet = 0;
-            while (quiet < QUIET_SECONDS) {
+            while (quiet < IDLE_TIMEOUT_SECONDS) {
                 try {
-                    HttpResponse<String> response = answer.get(LOOK_SECONDS, TimeUnit.SECONDS);
+                    HttpResponse<String> response = answer.get(PROGRESS_INTERVAL_SECONDS, TimeUnit.SECONDS);
                     throwIfNotWritten();
                     return response;
                 } catch (TimeoutException e) {
                     throwIfNotWritten();
                     long now = Files.size(file);
-                    quiet = now == bytes ? quiet + LOOK_SECONDS : 0;
+                    quiet = now == bytes ? quiet + PROGRESS_INTERVAL_SECONDS : 0;
                     bytes = now;
                     progress.accept(String.format("%,d KiB downloaded", bytes >> 10));
                 } catch (ExecutionException e) {
                     throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
                 }
             }
-            throw new IOException("no data received for " + QUIET_SECONDS + " s");
+            throw new IOException("no data received for " + IDLE_TIMEOUT_SECONDS + " s");
         }
     }
 }

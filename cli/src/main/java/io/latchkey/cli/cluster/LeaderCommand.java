@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         })
 public final class LeaderCommand extends ApiCommand {
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         JsonNode answer = client().get("/cluster");
         if (!asJson() && answer.path("leader").asInt(-1) < 0) {
             throw new CliException(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
@@ -33,8 +33,8 @@ public final class LeaderCommand extends ApiCommand {
                 .put("epoch", answer.path("epoch").asLong()));
     }
 
-    private static Answer leading(JsonNode answer) {
-        return new Answer(
+    private static CommandResult leading(JsonNode answer) {
+        return new CommandResult(
                 answer,
                 "server " + answer.path("leader").asText() + " is the leader, epoch "
                         + answer.path("epoch").asText());
@@ -58,7 +58,7 @@ public final class LeaderCommand extends ApiCommand {
         private @Nullable Integer to;
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             return leading(send("POST", "/cluster/leader", to == null ? Map.of() : Map.of("serverId", to)));
         }
     }

@@ -44,11 +44,11 @@ public final class MembersCommand extends ApiCommand {
     private static final Map<String, String> KINDS = Map.of("VOTER", "voter", "OBSERVER", "observer");
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         return told(client().get(PATH));
     }
 
-    private static Answer told(JsonNode answer) {
+    private static CommandResult told(JsonNode answer) {
         List<String> lines = new ArrayList<>(Table.of(
                         "SERVER=serverId, KIND, WEIGHT, ROLE, STATE, ACKNOWLEDGED=ackedZxid, ADDRESS, CLIENTS")
                 .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "not a member"))
@@ -58,7 +58,7 @@ public final class MembersCommand extends ApiCommand {
         if (answer.path("changing").asBoolean()) {
             lines.add("a membership change is in progress");
         }
-        return new Answer(answer, lines);
+        return new CommandResult(answer, lines);
     }
 
     @Command(
@@ -89,9 +89,9 @@ public final class MembersCommand extends ApiCommand {
         private String clients = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (!clients.isEmpty() && servers.size() > 1) {
-                throw misused("--clients applies to a single server; add the servers one at a time");
+                throw usageError("--clients applies to a single server; add the servers one at a time");
             }
             String more = (observer ? " observer" : "")
                     + (weight >= 0 ? " weight=" + weight : "")
@@ -115,8 +115,8 @@ public final class MembersCommand extends ApiCommand {
         private List<Integer> ids = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode seen = ask(PATH);
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode seen = queryNode(PATH);
             requireMembers(seen);
             // Make the change conditional on the membership being unchanged.
             String version = "\"" + seen.path("version").asInt() + "\"";
@@ -156,9 +156,9 @@ public final class MembersCommand extends ApiCommand {
         private List<String> servers = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             if (servers.stream().anyMatch(server -> server.matches(".*,\\s*\\d+=.*"))) {
-                throw misused("separate the servers with spaces, not commas");
+                throw usageError("separate the servers with spaces, not commas");
             }
             return change("PUT", "members", servers);
         }
@@ -173,7 +173,7 @@ public final class MembersCommand extends ApiCommand {
          *
          * @param servers {@code ID=HOST:PORT}, with any of the suffixes that {@code peers.servers} allows
          */
-        final Answer change(String method, String field, List<String> servers) throws InterruptedException {
+        final CommandResult change(String method, String field, List<String> servers) throws InterruptedException {
             return told(send(
                     method,
                     PATH,
@@ -198,8 +198,8 @@ public final class MembersCommand extends ApiCommand {
             }
         }
 
-        private static CliException wrong(String text, String why) {
-            return new CliException(ExitCode.USAGE, "'" + text + "': " + why);
+        private static CliException wrong(String text, String reason) {
+            return new CliException(ExitCode.USAGE, "'" + text + "': " + reason);
         }
     }
 }

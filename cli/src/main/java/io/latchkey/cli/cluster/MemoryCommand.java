@@ -30,7 +30,7 @@ public final class MemoryCommand extends ApiCommand {
     private static final int ROWS_MAX = 20;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         JsonNode memory = client().get("/memory");
         List<String> lines = new ArrayList<>();
         lines.add("Data: " + usage(memory) + ". Namespaces use " + size(memory.path("namespaceBytes"))
@@ -59,7 +59,7 @@ public final class MemoryCommand extends ApiCommand {
             each.path("rejections").asText(),
             each.path("purpose").asText()
         });
-        return new Answer(memory, lines);
+        return new CommandResult(memory, lines);
     }
 
     private static void add(List<String> lines, Table table, JsonNode entries, Function<JsonNode, String[]> row) {
@@ -117,7 +117,7 @@ public final class MemoryCommand extends ApiCommand {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             JsonNode planned = free(true);
             String what =
                     size(planned.path("freedBytes")) + " of deleted keys" + (oldVersions ? " and old versions" : "")
@@ -140,9 +140,9 @@ public final class MemoryCommand extends ApiCommand {
             return send("POST", "/memory/free", body);
         }
 
-        private Answer report(JsonNode result, String summary) {
+        private CommandResult report(JsonNode result, String summary) {
             JsonNode old = result.path("oldVersionBytes");
-            return new Answer(
+            return new CommandResult(
                     result,
                     Table.printable(
                             oldVersions || old.asLong() == 0

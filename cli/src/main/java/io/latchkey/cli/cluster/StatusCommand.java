@@ -30,18 +30,18 @@ import picocli.CommandLine.Command;
         })
 public final class StatusCommand extends ApiCommand {
     @Override
-    protected Answer answer() throws InterruptedException {
-        ArrayNode answers = ApiClient.JSON.createArrayNode();
+    protected CommandResult execute() throws InterruptedException {
+        ArrayNode responses = ApiClient.JSON.createArrayNode();
         boolean allServe = true;
         for (URI node : api().nodes()) {
-            ObjectNode answer = ask(node);
-            answers.add(answer);
+            ObjectNode answer = query(node);
+            responses.add(answer);
             allServe &= answer.path("serving").asBoolean();
         }
-        return new Answer(answers, lines(answers)).with(allServe ? ExitCode.OK : ExitCode.UNAVAILABLE);
+        return new CommandResult(responses, lines(responses)).with(allServe ? ExitCode.OK : ExitCode.UNAVAILABLE);
     }
 
-    private ObjectNode ask(URI node) throws InterruptedException {
+    private ObjectNode query(URI node) throws InterruptedException {
         ObjectNode answer = ApiClient.object();
         answer.put("api", node.toString());
         try {
@@ -49,72 +49,72 @@ public final class StatusCommand extends ApiCommand {
                 answer.setAll(status);
             }
         } catch (CliException e) {
-            String trouble = e.exitCode() == ExitCode.NOT_FOUND // Every server has a status, so 404 is unexpected.
+            String error = e.exitCode() == ExitCode.NOT_FOUND // Every server has a status, so 404 is unexpected.
                     ? "no Latchkey API found at " + node + "; use --api http://HOST:PORT without a path"
                     : String.valueOf(e.getMessage());
-            say(trouble);
-            answer.put("error", trouble).put("reached", e.exitCode() != ExitCode.UNAVAILABLE);
+            printNote(error);
+            answer.put("error", error).put("reached", e.exitCode() != ExitCode.UNAVAILABLE);
         }
         return answer;
     }
 
-    private static List<String> lines(ArrayNode answers) {
+    private static List<String> lines(ArrayNode responses) {
         List<String> lines = new ArrayList<>(Table.of(
                         "NODE=serverId, API, ROLE, SERVING, EPOCH, COMMITTED=committedZxid, SESSIONS, ZNODES=nodes, PENDING")
                 .with("ROLE", a -> a.has("error") && !a.path("reached").asBoolean() ? "unreachable" : role(a))
                 .with("SERVING", StatusCommand::serving)
-                .rows(answers)
+                .rows(responses)
                 .lines());
-        JsonNode servers = teller(answers).path("servers");
+        JsonNode servers = authoritativeResponse(responses).path("servers");
         if (!servers.isEmpty()) {
             lines.add("");
             lines.addAll(Table.of("SERVER=serverId, ROLE, STATE, ACKNOWLEDGED=ackedZxid, BEHIND")
                     .with("ROLE", StatusCommand::role)
                     .with("STATE", StatusCommand::state)
-                    .with("BEHIND", StatusCommand::behind)
+                    .with("BEHIND", StatusCommand::lag)
                     .rows(servers)
                     .lines());
         }
-        JsonNode reporter = teller(answers);
+        JsonNode reporter = authoritativeResponse(responses);
         if (reporter.path("featureLevel").asInt()
                 < reporter.path("supportedFeatureLevel").asInt()) {
             lines.add("");
             lines.add("feature level " + reporter.path("featureLevel") + " of " + reporter.path("supportedFeatureLevel")
                     + ": some features are disabled until every member is running the new version");
         }
-        addRoom(answers, lines);
-        for (JsonNode a : answers) {
-            for (JsonNode trouble : a.path("attention")) {
+        addCapacity(responses, lines);
+        for (JsonNode a : responses) {
+            for (JsonNode error : a.path("attention")) {
                 lines.add("");
                 lines.add(
-                        Table.printable("WARNING: server " + a.path("serverId").asText() + ": " + trouble.asText()));
+                        Table.printable("WARNING: server " + a.path("serverId").asText() + ": " + error.asText()));
             }
         }
         return lines;
     }
 
     /** Adds the remaining capacity of each queried server, with the tightest limit first. */
-    private static void addRoom(ArrayNode answers, List<String> lines) {
-        if (answers.findValue("room") == null) {
+    private static void addCapacity(ArrayNode responses, List<String> lines) {
+        if (responses.findValue("room") == null) {
             return; // An earlier release.
         }
         Table rooms = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
         List<String> heaps = new ArrayList<>();
-        for (JsonNode answer : answers) {
+        for (JsonNode answer : responses) {
             String node = answer.path("serverId").asText();
             JsonNode room = answer.path("room");
             Stream.of(
-                            new Room("data", room.path("dataBytes"), room.path("dataBytesMax"), true),
-                            new Room("clients", room.path("clients"), room.path("clientsMax"), false),
-                            new Room("watches", room.path("watchBytes"), room.path("watchBytesMax"), true),
-                            new Room(
+                            new Capacity("data", room.path("dataBytes"), room.path("dataBytesMax"), true),
+                            new Capacity("clients", room.path("clients"), room.path("clientsMax"), false),
+                            new Capacity("watches", room.path("watchBytes"), room.path("watchBytesMax"), true),
+                            new Capacity(
                                     "HTTP connections",
                                     room.path("httpConnections"),
                                     room.path("httpConnectionsMax"),
                                     false),
-                            new Room("HTTP waiting", room.path("httpWaiting"), room.path("httpWaitingMax"), false))
+                            new Capacity("HTTP waiting", room.path("httpWaiting"), room.path("httpWaitingMax"), false))
                     .filter(each -> each.max.asLong() > 0)
-                    .sorted(Comparator.comparing(Room::percent).reversed())
+                    .sorted(Comparator.comparing(Capacity::percent).reversed())
                     .forEach(each -> rooms.row(
                             node,
                             each.what,
@@ -122,10 +122,10 @@ public final class StatusCommand extends ApiCommand {
                             each.text(each.max),
                             String.valueOf(each.percent())));
             String shares = room.path("shares").properties().stream()
-                    .map(share -> share.getKey() + " " + share.getValue().asLong() / Room.MB)
+                    .map(share -> share.getKey() + " " + share.getValue().asLong() / Capacity.MB)
                     .collect(Collectors.joining(", "));
             if (!shares.isEmpty()) {
-                heaps.add("server " + node + " heap: " + room.path("heapBytes").asLong() / Room.MB
+                heaps.add("server " + node + " heap: " + room.path("heapBytes").asLong() / Capacity.MB
                         + " MB; budgets in MB: " + shares);
             }
         }
@@ -134,7 +134,7 @@ public final class StatusCommand extends ApiCommand {
         lines.addAll(heaps);
     }
 
-    private record Room(String what, JsonNode used, JsonNode max, boolean bytes) {
+    private record Capacity(String what, JsonNode used, JsonNode max, boolean bytes) {
         private static final long MB = 1_000_000;
 
         long percent() {
@@ -157,9 +157,9 @@ public final class StatusCommand extends ApiCommand {
      * Selects the response that describes the cluster: the leader's, because only the leader knows about all servers,
      * or else the first that lists any.
      */
-    private static JsonNode teller(ArrayNode answers) {
-        JsonNode teller = answers.path(0);
-        for (JsonNode answer : answers) {
+    private static JsonNode authoritativeResponse(ArrayNode responses) {
+        JsonNode teller = responses.path(0);
+        for (JsonNode answer : responses) {
             if (answer.path("role").asText().equals("LEADING")) {
                 return answer;
             }
@@ -174,7 +174,7 @@ public final class StatusCommand extends ApiCommand {
         return server.path("state").asText() + (server.path("diskHangs").asBoolean() ? ", DISK STALLED" : "");
     }
 
-    private static String behind(JsonNode server) {
+    private static String lag(JsonNode server) {
         long seconds = server.path("behindSeconds").asLong();
         return seconds == 0 ? "" : server.path("behindTransactions").asText() + " changes, " + seconds + " s";
     }

@@ -48,7 +48,7 @@ public final class BulkKeyRequest {
 
     JsonNode sendGray(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
         signed.set("changes", changes);
-        return client.sendJson("POST", folder.ofNamespace() + "/gray", check.headers(), signed);
+        return client.sendJson("POST", folder.namespaceApiPath() + "/gray", check.headers(), signed);
     }
 
     JsonNode send(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
@@ -59,21 +59,21 @@ public final class BulkKeyRequest {
     /** @param body the release to publish in the namespace */
     static JsonNode publish(ApiClient client, KeyName namespace, ObjectNode body, ForceOption check)
             throws InterruptedException {
-        return client.sendJson("POST", namespace.ofNamespace() + "/releases", check.headers(), body);
+        return client.sendJson("POST", namespace.namespaceApiPath() + "/releases", check.headers(), body);
     }
 
     /** Describes the result. */
-    public static String outcome(JsonNode answer) {
-        String namespace = answer.path("namespace").asText();
-        int changed = answer.path("changed").asInt();
-        if (answer.has("gray")) {
-            String gray = answer.path("gray").asText();
+    public static String outcome(JsonNode response) {
+        String namespace = response.path("namespace").asText();
+        int changed = response.path("changed").asInt();
+        if (response.has("gray")) {
+            String gray = response.path("gray").asText();
             return namespace + " gray release " + gray
                     + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;
         }
         return changed == 0
                 ? namespace + ": already up to date, nothing was changed"
-                : namespace + " release " + answer.path("number").asText() + ", " + changed
+                : namespace + " release " + response.path("number").asText() + ", " + changed
                         + (changed == 1 ? " key" : " keys") + " changed";
     }
 }

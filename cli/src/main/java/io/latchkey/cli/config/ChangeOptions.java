@@ -34,7 +34,7 @@ public final class ChangeOptions {
 
     /** Returns the author and comment as request body fields. */
     ObjectNode body(boolean override) {
-        return ReleaseSignature.body(author, comment, override);
+        return ReleaseOptions.body(author, comment, override);
     }
 
     /** Returns the headers for these options. */
@@ -67,7 +67,7 @@ public final class ChangeOptions {
     }
 
     /** The options for the author and comment of a release. */
-    public static final class ReleaseSignature {
+    public static final class ReleaseOptions {
         static final String OVERRIDE = "override";
 
         @Option(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
     /** The action for a key. */
-    public enum Kind {
+    public enum StepType {
         ADD('+'),
         CHANGE('~'),
         DELETE('-'),
@@ -24,7 +24,7 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
 
         final char sign;
 
-        Kind(char sign) {
+        StepType(char sign) {
             this.sign = sign;
         }
     }
@@ -34,12 +34,12 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
      *
      * @param key the key within the namespace
      * @param value null to delete it
-     * @param present its current value, or null
+     * @param current its current value, or null
      */
-    public record Step(Kind kind, String key, byte @Nullable [] value, RemoteValues.@Nullable Value present) {
+    public record Step(StepType kind, String key, byte @Nullable [] value, RemoteValues.@Nullable Value current) {
         /** Returns the current version, or 0 if the key is absent. */
         public int version() {
-            return present == null ? 0 : present.version();
+            return current == null ? 0 : current.version();
         }
     }
 
@@ -52,18 +52,18 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
         List<Step> steps = new ArrayList<>();
         int unchanged = 0;
         for (Map.Entry<String, byte[]> one : wanted.entrySet()) {
-            RemoteValues.Value present = live.byKey().get(one.getKey());
-            if (present != null && Arrays.equals(present.bytes(), one.getValue())) {
+            RemoteValues.Value current = live.byKey().get(one.getKey());
+            if (current != null && Arrays.equals(current.bytes(), one.getValue())) {
                 unchanged++;
             } else {
-                Kind kind = present == null ? Kind.ADD : Kind.CHANGE;
-                steps.add(new Step(kind, to.key() + one.getKey(), one.getValue(), present));
+                StepType kind = current == null ? StepType.ADD : StepType.CHANGE;
+                steps.add(new Step(kind, to.key() + one.getKey(), one.getValue(), current));
             }
         }
         if (prune) {
             live.byKey().forEach((key, value) -> {
                 if (!wanted.containsKey(key)) {
-                    steps.add(new Step(Kind.DELETE, to.key() + key, null, value));
+                    steps.add(new Step(StepType.DELETE, to.key() + key, null, value));
                 }
             });
         }
@@ -71,18 +71,18 @@ public record ChangePlan(KeyName to, List<Step> steps, int unchanged) {
     }
 
     /** Returns a plan that keeps the values of conflicting keys. */
-    public ChangePlan keeping() {
+    public ChangePlan keepingConflicts() {
         return new ChangePlan(
                 to,
                 steps.stream()
-                        .map(step -> step.kind() == Kind.CHANGE
-                                ? new Step(Kind.KEEP, step.key(), null, step.present())
+                        .map(step -> step.kind() == StepType.CHANGE
+                                ? new Step(StepType.KEEP, step.key(), null, step.current())
                                 : step)
                         .toList(),
                 unchanged);
     }
 
-    public List<Step> of(Kind kind) {
+    public List<Step> of(StepType kind) {
         return steps.stream().filter(step -> step.kind() == kind).toList();
     }
 }

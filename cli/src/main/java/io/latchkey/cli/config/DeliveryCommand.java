@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Only clients that acknowledge changes are listed. ZooKeeper clients and event streams do not."
         })
 public final class DeliveryCommand extends ApiCommand {
-    private static final int LOOK_MS = 1_000;
+    private static final int POLL_MS = 1_000;
 
     @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
@@ -41,22 +41,22 @@ public final class DeliveryCommand extends ApiCommand {
     private boolean watch;
 
     /** The revision already shown, so that the next report arrives only after a change. */
-    private String known = "";
+    private String shownRevision = "";
 
     @Override
-    protected Answer answer() throws InterruptedException {
-        Answer shown = report();
+    protected CommandResult execute() throws InterruptedException {
+        CommandResult shown = report();
         if (!watch) {
             return shown;
         }
         print(shown);
         while (true) {
-            Answer now = report();
+            CommandResult now = report();
             if (!now.equals(shown)) {
                 shown = now;
-                forPeople().println();
+                humanOutput().println();
                 print(now);
-                expectReader();
+                flushOrExit();
             }
         }
     }
@@ -92,12 +92,12 @@ public final class DeliveryCommand extends ApiCommand {
         return "&known=" + report.path("revision").asText() + "&waitMs=" + waitMs;
     }
 
-    private Answer report() throws InterruptedException {
-        String path = KeyName.parsePrefix(namespace).ofNamespace();
-        JsonNode report = fetch(client(), path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + known);
-        known = next(report, LOOK_MS);
+    private CommandResult report() throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).namespaceApiPath();
+        JsonNode report = fetch(client(), path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + shownRevision);
+        shownRevision = next(report, POLL_MS);
         if (asJson()) {
-            return new Answer(report, List.of());
+            return new CommandResult(report, List.of());
         }
         List<String> lines = lines(report);
         JsonNode gray = client().get(path + "/gray");
@@ -105,7 +105,7 @@ public final class DeliveryCommand extends ApiCommand {
             lines.add("gray releases:");
             lines.addAll(GrayCommand.ListGray.lines(gray));
         }
-        return new Answer(null, lines);
+        return new CommandResult(null, lines);
     }
 
     private static List<String> lines(JsonNode report) {
@@ -132,11 +132,11 @@ public final class DeliveryCommand extends ApiCommand {
         if (!report.path("clients").isEmpty()) {
             lines.addAll(Table.of("APPLICATION, INSTANCE, ADDRESS, SERVER, LABELS, STATE")
                     .with("LABELS", client -> labels(client, ","))
-                    .with("STATE", client -> why(client) + gray(client))
+                    .with("STATE", client -> stateWithReason(client) + gray(client))
                     .rows(report.path("clients"))
                     .lines());
             lines.addAll(unreadWarnings(report));
-            addOthers(report, lines);
+            addEarlierProblems(report, lines);
         }
         return lines;
     }
@@ -149,7 +149,7 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** Adds the problems left by earlier changes, so that they are not mistaken as resolved. */
-    private static void addOthers(JsonNode report, List<String> lines) {
+    private static void addEarlierProblems(JsonNode report, List<String> lines) {
         Map<String, List<String>> clients = new TreeMap<>();
         for (JsonNode client : report.path("clients")) {
             for (JsonNode each : client.path("others")) {
@@ -194,7 +194,7 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** Returns a client's state, with the reason if the change is not applied. */
-    static String why(JsonNode client) {
+    static String stateWithReason(JsonNode client) {
         List<String> reasons = new ArrayList<>();
         client.path("refused")
                 .forEach(each -> reasons.add(

@@ -60,7 +60,7 @@ final class DeliveryWait {
             return;
         }
         long start = System.nanoTime();
-        String path = name.ofNamespace() + "/delivery?zxid=" + zxid;
+        String path = name.namespaceApiPath() + "/delivery?zxid=" + zxid;
         JsonNode report = DeliveryCommand.fetch(client, path);
         if (strict && !report.has(UNCONFIRMED)) {
             throw new CliException(
@@ -109,7 +109,7 @@ final class DeliveryWait {
         List<String> lines = new ArrayList<>();
         for (JsonNode client : report.path("clients")) {
             if (ofState.test(client.path("state").asText())) {
-                lines.add(DeliveryCommand.name(client) + ": " + DeliveryCommand.why(client));
+                lines.add(DeliveryCommand.name(client) + ": " + DeliveryCommand.stateWithReason(client));
             }
         }
         if (lines.size() > LISTED_MAX) {

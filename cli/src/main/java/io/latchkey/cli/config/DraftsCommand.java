@@ -60,16 +60,16 @@ public final class DraftsCommand extends CommandGroup {
         private final GrayCommand.AudienceOptions first = new GrayCommand.AudienceOptions();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
             byte[] bytes = value.read(context().stdin());
             Map<String, String> headers = new TreeMap<>(signature.headers());
             headers.put("Content-Type", "application/octet-stream");
-            String path = name.in("drafts") + query(bytes == null);
+            String path = name.apiPath("drafts") + query(bytes == null);
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
-            ForceOption.tell(answer, this::say);
-            String needs = ListDrafts.needs(answer);
-            return new Answer(
+            ForceOption.printWarnings(answer, this::printNote);
+            String needs = ListDrafts.requiredApprovals(answer);
+            return new CommandResult(
                     answer,
                     name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
                             + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key());
@@ -89,12 +89,12 @@ public final class DraftsCommand extends CommandGroup {
         private String namespace = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode answer = client().get(KeyName.parsePrefix(namespace).ofNamespace() + "/drafts");
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts");
             Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
                     .with("GRAY RULE", draft -> GrayCommand.ListGray.audience(draft.path("first")))
                     .with("STATE", ListDrafts::state);
-            return new Answer(answer, table.rows(answer.path("drafts")));
+            return new CommandResult(answer, table.rows(answer.path("drafts")));
         }
 
         private static String state(JsonNode draft) {
@@ -102,12 +102,12 @@ public final class DraftsCommand extends CommandGroup {
                 return "outdated";
             }
             return draft.path("approvedBy").isNull()
-                    ? needs(draft)
+                    ? requiredApprovals(draft)
                     : "approved by " + draft.path("approvedBy").asText();
         }
 
         /** Describes the approvals that a draft needs because a program wrote it. Empty for other drafts. */
-        static String needs(JsonNode draft) {
+        static String requiredApprovals(JsonNode draft) {
             int missing = draft.path("approvalsMissing").asInt();
             return missing == 0 || !draft.path("byProgram").asBoolean()
                     ? ""
@@ -128,17 +128,17 @@ public final class DraftsCommand extends CommandGroup {
         private List<String> keys = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parsePrefix(namespace);
             ObjectNode all = ApiClient.object();
             ArrayNode drafts = all.putArray("drafts");
-            for (String key :
-                    Table.texts(client().get(name.ofNamespace() + "/drafts").path("drafts"), "key")) {
+            for (String key : Table.texts(
+                    client().get(name.namespaceApiPath() + "/drafts").path("drafts"), "key")) {
                 if (keys.isEmpty() || keys.contains(key)) {
-                    drafts.add(client().get(new KeyName(name.namespace(), key).in("drafts")));
+                    drafts.add(client().get(new KeyName(name.namespace(), key).apiPath("drafts")));
                 }
             }
-            return new Answer(
+            return new CommandResult(
                     all,
                     drafts.valueStream()
                             .flatMap(draft -> difference(draft).stream())
@@ -171,21 +171,21 @@ public final class DraftsCommand extends CommandGroup {
         private List<String> seen = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             List<Map<String, Object>> drafts = new ArrayList<>();
             for (String one : seen) {
                 int equals = one.lastIndexOf('=');
                 if (equals < 1 || !one.substring(equals + 1).matches("\\d{1,9}")) {
-                    throw misused(
+                    throw usageError(
                             "'" + one + "' must have the form KEY=N, where N is the draft version that you reviewed");
                 }
                 int version = Integer.parseInt(one.substring(equals + 1));
                 drafts.add(Map.of("key", one.substring(0, equals), "version", version));
             }
-            String path = KeyName.parsePrefix(namespace).ofNamespace() + "/approvals";
+            String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/approvals";
             JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
             String next = answer.path("missing").asText("publish with: latchkey drafts publish " + namespace);
-            return new Answer(answer, "approved " + String.join(", ", seen) + "; " + next);
+            return new CommandResult(answer, "approved " + String.join(", ", seen) + "; " + next);
         }
     }
 
@@ -202,7 +202,7 @@ public final class DraftsCommand extends CommandGroup {
             })
     static final class PublishDrafts extends ApiCommand {
         @Mixin
-        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
+        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
 
         @Mixin
         private final ForceOption check = new ForceOption();
@@ -214,12 +214,12 @@ public final class DraftsCommand extends CommandGroup {
         private List<String> keys = List.of();
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             ObjectNode body = signature.body();
             body.set("drafts", ApiClient.JSON.valueToTree(keys.isEmpty() ? true : keys));
             JsonNode answer = BulkKeyRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
-            ForceOption.tell(answer, this::say);
-            return new Answer(answer, BulkKeyRequest.outcome(answer));
+            ForceOption.printWarnings(answer, this::printNote);
+            return new CommandResult(answer, BulkKeyRequest.outcome(answer));
         }
     }
 
@@ -232,10 +232,10 @@ public final class DraftsCommand extends CommandGroup {
         private String key = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parse(key);
-            client().send("DELETE", name.in("drafts"), Map.of(), null);
-            return new Answer(null, name + " draft discarded");
+            client().send("DELETE", name.apiPath("drafts"), Map.of(), null);
+            return new CommandResult(null, name + " draft discarded");
         }
     }
 }

@@ -28,7 +28,7 @@ public final class ForceOption {
      *
      * @throws CliException naming the first such file
      */
-    public void refuseStray(Map<String, byte[]> files) {
+    public void rejectUnintendedContent(Map<String, byte[]> files) {
         files.forEach((file, content) -> {
             String problem = force ? null : problem(file, content);
             if (problem != null) {
@@ -44,8 +44,8 @@ public final class ForceOption {
     }
 
     /** Prints the response's warnings about values that were accepted anyway. */
-    public static void tell(JsonNode answer, Consumer<String> say) {
-        answer.path("warnings")
+    public static void printWarnings(JsonNode response, Consumer<String> say) {
+        response.path("warnings")
                 .forEach(finding ->
                         say.accept("WARNING: " + finding.path("message").asText()));
     }
@@ -58,7 +58,7 @@ public final class ForceOption {
         } else if (ApolloExport.ApolloItems.read(file, content) != null) {
             return "is an item list exported from Apollo; import it with 'latchkey import NAMESPACE FILE'";
         }
-        int line = markedLine(content);
+        int line = conflictMarkerLine(content);
         return line == 0 ? null : "contains a merge conflict marker on line " + line;
     }
 
@@ -68,7 +68,7 @@ public final class ForceOption {
     }
 
     /** Returns the first line with a Git conflict marker, or 0 if there is none. */
-    private static int markedLine(byte[] content) {
+    private static int conflictMarkerLine(byte[] content) {
         int number = 0;
         for (String line : (Iterable<String>) new String(content, StandardCharsets.ISO_8859_1).lines()::iterator) {
             number++;

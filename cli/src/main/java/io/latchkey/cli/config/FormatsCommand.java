@@ -66,14 +66,15 @@ public final class FormatsCommand extends KeyCommand {
     private boolean remove;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         boolean ofKey = format != null || schema != null || remove;
         if (ofKey != (key != null)) {
-            throw misused("KEY must be combined with --format, --schema or --remove, and these options require a KEY");
+            throw usageError(
+                    "KEY must be combined with --format, --schema or --remove, and these options require a KEY");
         } else if (remove && (format != null || schema != null)) {
-            throw misused("--remove cannot be combined with --format or --schema");
+            throw usageError("--remove cannot be combined with --format or --schema");
         }
-        String path = KeyName.parsePrefix(namespace).ofNamespace() + "/formats";
+        String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/formats";
         JsonNode settings = client().get(path);
         ObjectNode wanted = settings.deepCopy();
         if (check != null) {
@@ -97,7 +98,7 @@ public final class FormatsCommand extends KeyCommand {
         if (!settings.path("keys").isEmpty()) {
             lines.addAll(table.lines());
         }
-        return new Answer(settings, lines);
+        return new CommandResult(settings, lines);
     }
 
     private void change(ObjectNode keys, String name) {

@@ -39,19 +39,19 @@ public final class GetCommand extends KeyCommand {
     private @Nullable String at;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         String query = at == null ? "" : "?at=" + KeyName.encode(at);
-        JsonNode answer = client().get(KeyName.parse(key).in("keys") + query);
+        JsonNode answer = client().get(KeyName.parse(key).apiPath("keys") + query);
         if (file != null) {
             ValueFormatter.save(answer, file);
         } else if (asJson()) {
-            return new Answer(answer, List.of());
+            return new CommandResult(answer, List.of());
         } else if (exact) {
             out().print(text(answer));
         } else {
             printText(text(answer));
         }
-        return Answer.NONE;
+        return CommandResult.NONE;
     }
 
     private String text(JsonNode answer) {

@@ -55,7 +55,7 @@ public final class GrayCommand extends CommandGroup {
         private final AudienceOptions audience = new AudienceOptions();
 
         @Mixin
-        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
+        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
 
         @Mixin
         private final ForceOption check = new ForceOption();
@@ -70,7 +70,7 @@ public final class GrayCommand extends CommandGroup {
         private boolean dryRun;
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
             ObjectNode body = signature.body().put("priority", priority).put("dryRun", dryRun);
             audience.addTo(body);
@@ -82,16 +82,16 @@ public final class GrayCommand extends CommandGroup {
                 request.put(name.key(), bytes);
             }
             JsonNode answer = request.sendGray(client(), body, check);
-            ForceOption.tell(answer, this::say);
+            ForceOption.printWarnings(answer, this::printNote);
             int count = answer.path("clients").size();
             String clients = count + (count == 1 ? " instance " : " instances ");
             if (dryRun) {
                 List<String> lines = new ArrayList<>(List.of(clients + "would receive it:"));
                 answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
-                return new Answer(answer, lines);
+                return new CommandResult(answer, lines);
             }
             String number = answer.path("number").asText();
-            return new Answer(
+            return new CommandResult(
                     answer,
                     name.namespace() + " gray release " + number + ": " + clients
                             + (count == 1 ? "receives it" : "receive it")
@@ -112,9 +112,9 @@ public final class GrayCommand extends CommandGroup {
         private String namespace = "";
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            JsonNode answer = client().get(KeyName.parsePrefix(namespace).ofNamespace() + "/gray");
-            return new Answer(answer, lines(answer));
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray");
+            return new CommandResult(answer, lines(answer));
         }
 
         /** Describes the delivery status of each gray release. */
@@ -129,7 +129,7 @@ public final class GrayCommand extends CommandGroup {
                 for (JsonNode client : release.path("clients")) {
                     if (!COUNTED.contains(client.path("state").asText())) {
                         lines.add(release.path("number").asText() + ": " + DeliveryCommand.name(client) + ": "
-                                + DeliveryCommand.why(client));
+                                + DeliveryCommand.stateWithReason(client));
                     }
                 }
             }
@@ -163,10 +163,10 @@ public final class GrayCommand extends CommandGroup {
         private int number;
 
         @Override
-        protected Answer answer() throws InterruptedException {
-            String path = KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number;
+        protected CommandResult execute() throws InterruptedException {
+            String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number;
             JsonNode answer = client().sendJson("PUT", path, audience.addTo(ApiClient.object()));
-            return new Answer(
+            return new CommandResult(
                     answer,
                     namespace + " gray release " + number + ": "
                             + answer.path("clients").size() + " instances now receive it");
@@ -176,7 +176,7 @@ public final class GrayCommand extends CommandGroup {
     /** Promotes or aborts a gray release. */
     private abstract static class EndGray extends ApiCommand {
         @Mixin
-        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
+        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
 
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
@@ -192,12 +192,13 @@ public final class GrayCommand extends CommandGroup {
         abstract @Nullable JsonNode end(String path, ObjectNode signed) throws InterruptedException;
 
         @Override
-        protected final Answer answer() throws InterruptedException {
-            JsonNode release = end(KeyName.parsePrefix(namespace).ofNamespace() + "/gray/" + number, signature.body());
+        protected final CommandResult execute() throws InterruptedException {
+            JsonNode release =
+                    end(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number, signature.body());
             String now = release == null
                     ? "aborted; its instances revert to the published values"
                     : "promoted to all instances; " + BulkKeyRequest.outcome(release);
-            return new Answer(release, namespace + " gray release " + number + " " + now);
+            return new CommandResult(release, namespace + " gray release " + number + " " + now);
         }
     }
 

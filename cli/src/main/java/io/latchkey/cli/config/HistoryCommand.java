@@ -36,39 +36,39 @@ public final class HistoryCommand extends ApiCommand {
     private List<Long> compared = List.of();
 
     @Override
-    protected String whereToLook() {
+    protected String notFoundHint() {
         return version == null && compared.isEmpty() ? KeyName.WHERE_TO_LOOK : "; see latchkey history " + key;
     }
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version != null && !compared.isEmpty()) {
-            throw misused("--version and --diff cannot be combined");
+            throw usageError("--version and --diff cannot be combined");
         }
         if (file != null && version == null) {
-            throw misused("--file requires --version N");
+            throw usageError("--file requires --version N");
         }
         if (version != null) {
             JsonNode revision = revision(name, version);
-            return asJson() && file == null ? new Answer(revision, List.of()) : value(revision);
+            return asJson() && file == null ? new CommandResult(revision, List.of()) : value(revision);
         } else if (!compared.isEmpty()) {
             JsonNode before = revision(name, compared.get(0));
             JsonNode after = revision(name, compared.get(1));
             ValueFormatter.diff(label(name, before), text(before), label(name, after), text(after))
                     .forEach(out()::println);
-            return Answer.NONE;
+            return CommandResult.NONE;
         }
-        JsonNode answer = client().get(name.in("history"));
-        return new Answer(
+        JsonNode answer = client().get(name.apiPath("history"));
+        return new CommandResult(
                 answer, Table.of("VERSION, KIND, TIME=timeMs, AUTHOR, COMMENT").rows(answer.path("revisions")));
     }
 
     private JsonNode revision(KeyName name, long version) throws InterruptedException {
-        return client().get(name.in("history") + "?version=" + version);
+        return client().get(name.apiPath("history") + "?version=" + version);
     }
 
-    private Answer value(JsonNode revision) {
+    private CommandResult value(JsonNode revision) {
         if (deleted(revision)) {
             throw new CliException(
                     ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion and has no value");
@@ -77,7 +77,7 @@ public final class HistoryCommand extends ApiCommand {
         } else {
             ValueFormatter.save(revision, file);
         }
-        return Answer.NONE;
+        return CommandResult.NONE;
     }
 
     private static boolean deleted(JsonNode revision) {

@@ -39,17 +39,17 @@ public final class LsCommand extends KeyCommand {
     private boolean namesOnly;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (deleted && prefix.isEmpty()) {
-            throw misused("--deleted requires a namespace: latchkey ls NAMESPACE --deleted");
+            throw usageError("--deleted requires a namespace: latchkey ls NAMESPACE --deleted");
         } else if (prefix.isEmpty()) {
             JsonNode answer = client().get("/namespaces");
-            return new Answer(answer, names(answer.path("namespaces"), "name", "", namesOnly ? "/" : ""));
+            return new CommandResult(answer, names(answer.path("namespaces"), "name", "", namesOnly ? "/" : ""));
         }
         KeyName wanted = KeyName.parsePrefix(prefix);
         ObjectNode all = ApiClient.object();
         ArrayNode found = all.putArray("keys");
-        String page = wanted.ofNamespace() + (deleted ? "/deleted?limit=" + DELETED_MAX : "/keys?limit=" + PAGE);
+        String page = wanted.namespaceApiPath() + (deleted ? "/deleted?limit=" + DELETED_MAX : "/keys?limit=" + PAGE);
         String after = "";
         do {
             JsonNode answer = client().get(page + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
@@ -62,7 +62,7 @@ public final class LsCommand extends KeyCommand {
         } while (!after.isEmpty());
         String folder = wanted.namespace() + "/";
         if (found.isEmpty() || (namesOnly && !deleted)) {
-            return new Answer(all, names(found, "key", folder, ""));
+            return new CommandResult(all, names(found, "key", folder, ""));
         }
         Table table = Table.of(
                         deleted ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO" : "KEY, VERSION, CHANGED=timeMs")
@@ -71,7 +71,7 @@ public final class LsCommand extends KeyCommand {
             table.with(
                     "ROLLBACK TO", key -> Integer.toString(key.path("version").asInt() - 1));
         }
-        return new Answer(all, table.rows(found));
+        return new CommandResult(all, table.rows(found));
     }
 
     private static List<String> names(JsonNode list, String field, String before, String behind) {

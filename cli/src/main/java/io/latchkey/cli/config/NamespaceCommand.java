@@ -100,8 +100,8 @@ public final class NamespaceCommand extends KeyCommand {
     private @Nullable Boolean auditReads;
 
     @Override
-    protected Answer answer() throws InterruptedException {
-        String path = KeyName.parsePrefix(namespace).ofNamespace() + "/settings";
+    protected CommandResult execute() throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/settings";
         JsonNode settings = client().get(path);
         ObjectNode wanted = settings.deepCopy();
         set(wanted, "description", description);
@@ -117,11 +117,11 @@ public final class NamespaceCommand extends KeyCommand {
         set(wanted, "auditReads", auditReads);
         if (!wanted.equals(settings)) {
             if (override) {
-                wanted.put(ChangeOptions.ReleaseSignature.OVERRIDE, true).put("comment", comment);
+                wanted.put(ChangeOptions.ReleaseOptions.OVERRIDE, true).put("comment", comment);
             }
             settings = client().sendJson("PUT", path, wanted);
             if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {
-                say("reviews stay enabled until a second administrator of " + namespace
+                printNote("reviews stay enabled until a second administrator of " + namespace
                         + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
@@ -130,7 +130,7 @@ public final class NamespaceCommand extends KeyCommand {
                 .filter(each -> !each.getKey()
                         .equals("version")) // The version only guards against overwriting a concurrent update.
                 .forEach(each -> table.row(each.getKey(), each.getValue().asText()));
-        return new Answer(settings, table);
+        return new CommandResult(settings, table);
     }
 
     private static void set(ObjectNode settings, String name, @Nullable Object value) {

@@ -57,12 +57,12 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
 
     private PreflightReport preflight(ApiClient client, ChangePlan plan, long reservedBytes)
             throws InterruptedException {
-        List<List<ChangePlan.Step>> parts = parts(plan);
+        List<List<ChangePlan.Step>> parts = splitIntoReleases(plan);
         if (parts.isEmpty()) {
             return PreflightReport.NONE;
         }
         ObjectNode body = signed.deepCopy().put("reservedBytes", reservedBytes);
-        body.remove(ChangeOptions.ReleaseSignature.OVERRIDE);
+        body.remove(ChangeOptions.ReleaseOptions.OVERRIDE);
         ArrayNode releases = body.putArray("releases");
         for (List<ChangePlan.Step> part : parts) {
             ObjectNode lengths = releases.addObject();
@@ -86,7 +86,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         }
         // Older servers silently evict deleted keys. Their other behavior is unaffected by the missing check.
         boolean bulkDeletion =
-                parts.size() > 1 && !plan.of(ChangePlan.Kind.DELETE).isEmpty();
+                parts.size() > 1 && !plan.of(ChangePlan.StepType.DELETE).isEmpty();
         return bulkDeletion
                 ? PreflightReport.irreversibleBecause(
                         unchecked + "the server is too old; it retains 10,000 deleted keys")
@@ -125,7 +125,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             throws InterruptedException {
         Set<ChangePlan> unreviewed = new LinkedHashSet<>();
         for (ChangePlan plan : plans) {
-            List<List<ChangePlan.Step>> parts = parts(plan);
+            List<List<ChangePlan.Step>> parts = splitIntoReleases(plan);
             if (dryRun || plans.size() > 1 || parts.size() > 1) {
                 for (List<ChangePlan.Step> part : parts) {
                     if (send(client, plan, part, true, say).path("reviewNeeded").asBoolean()) {
@@ -139,7 +139,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
 
     private void publish(ApiClient client, ChangePlan plan, ArrayNode numbers, PrintWriter out, Consumer<String> say)
             throws InterruptedException {
-        List<List<ChangePlan.Step>> parts = parts(plan);
+        List<List<ChangePlan.Step>> parts = splitIntoReleases(plan);
         if (parts.size() > 1) {
             say.accept(plan.to().namespace() + ": the change is too large for one release and is split into "
                     + parts.size() + " releases");
@@ -148,9 +148,9 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             return;
         }
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode answer = send(client, plan, part, false, say);
-            numbers.add(answer.path("number"));
-            out.println(BulkKeyRequest.outcome(answer));
+            JsonNode response = send(client, plan, part, false, say);
+            numbers.add(response.path("number"));
+            out.println(BulkKeyRequest.outcome(response));
         }
         if (parts.isEmpty()) {
             out.println(plan.to().namespace() + ": nothing to change");
@@ -160,7 +160,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
     private CliException withProgress(CliException failure, ArrayNode done) {
         List<String> undo = new ArrayList<>();
         for (JsonNode result : done) {
-            String command = wayBack(result);
+            String command = undoCommand(result);
             if (command != null) {
                 undo.add(command);
             }
@@ -174,17 +174,18 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
     }
 
     /** Returns the command that undoes the changes, or null if nothing changed. */
-    public @Nullable String wayBack(JsonNode done) {
+    public @Nullable String undoCommand(JsonNode done) {
         List<String> releases = new ArrayList<>();
         done.path("releases").forEach(number -> {
             if (number.isInt()) { // There is no release if nothing changed.
                 releases.add(0, number.asText());
             }
         });
-        String override = signed.has(ChangeOptions.ReleaseSignature.OVERRIDE) ? " --override -m REASON" : "";
+        String override = signed.has(ChangeOptions.ReleaseOptions.OVERRIDE) ? " --override -m REASON" : "";
         return releases.isEmpty()
                 ? null
-                : "latchkey rollback " + KeyName.typed(done.path("namespace").asText()) + " --release "
+                : "latchkey rollback "
+                        + KeyName.shellQuote(done.path("namespace").asText()) + " --release "
                         + String.join(",", releases) + override;
     }
 
@@ -227,11 +228,11 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             body.put("dryRun", true);
         }
         try {
-            JsonNode answer = BulkKeyRequest.publish(client, plan.to(), body, check);
+            JsonNode response = BulkKeyRequest.publish(client, plan.to(), body, check);
             if (dryRun || !rehearsal) {
-                ForceOption.tell(answer, say);
+                ForceOption.printWarnings(response, say);
             }
-            return answer;
+            return response;
         } catch (CliException e) {
             throw inNamespace(plan, e);
         }
@@ -245,9 +246,9 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
     }
 
     /** Undoing this release would publish the previous values. */
-    private static int longerValue(ChangePlan.Step step) {
+    private static int largerValueBytes(ChangePlan.Step step) {
         byte[] value = step.value();
-        RemoteValues.Value present = step.present();
+        RemoteValues.Value present = step.current();
         return Math.max(value == null ? 0 : value.length, present == null ? 0 : present.bytes().length);
     }
 
@@ -259,7 +260,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         } else {
             BulkKeyRequest.putValue(change, value);
         }
-        if (step.version() > 0 || step.kind() == ChangePlan.Kind.ADD) { // Old keys may have no version.
+        if (step.version() > 0 || step.kind() == ChangePlan.StepType.ADD) { // Old keys may have no version.
             change.put("ifVersion", step.version());
         }
         return change;
@@ -270,16 +271,16 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
     }
 
     /** Splits the plan into releases. */
-    private List<List<ChangePlan.Step>> parts(ChangePlan plan) {
+    private List<List<ChangePlan.Step>> splitIntoReleases(ChangePlan plan) {
         List<List<ChangePlan.Step>> parts = new ArrayList<>();
         long noteBytes = 2L * (utf8Length(signed.path("author")) + utf8Length(signed.path("comment")));
         long bytes = 0;
         long body = 0;
         for (ChangePlan.Step step : plan.steps()) {
-            if (step.kind() == ChangePlan.Kind.KEEP) {
+            if (step.kind() == ChangePlan.StepType.KEEP) {
                 continue;
             }
-            long size = BYTES_OF_KEY + noteBytes + 6L * step.key().length() + 2L * longerValue(step);
+            long size = BYTES_OF_KEY + noteBytes + 6L * step.key().length() + 2L * largerValueBytes(step);
             long length = utf8Length(change(step));
             bytes += size;
             body += length;
@@ -305,7 +306,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
         private final ForceOption check = new ForceOption();
 
         @Mixin
-        private final ChangeOptions.ReleaseSignature signature = new ChangeOptions.ReleaseSignature();
+        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
 
         public boolean isDryRun() {
             return dryRun;

@@ -78,7 +78,7 @@ final class PlannedChange {
         } catch (NoSuchFileException e) {
             throw new CliException("file not found: " + file);
         } catch (IOException e) {
-            throw new CliException("cannot read the value from " + file + ": " + IoErrorMessages.why(e));
+            throw new CliException("cannot read the value from " + file + ": " + IoErrorMessages.describe(e));
         }
     }
 }

@@ -31,7 +31,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
      */
     static @Nullable PreflightReport request(ApiClient client, KeyName namespace, ObjectNode body)
             throws InterruptedException {
-        String path = namespace.ofNamespace() + "/preflight";
+        String path = namespace.namespaceApiPath() + "/preflight";
         JsonNode report;
         try {
             report = client.sendJson("POST", path, body);

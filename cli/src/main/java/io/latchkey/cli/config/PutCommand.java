@@ -66,12 +66,12 @@ public final class PutCommand extends ApiCommand {
     private boolean override;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (value != null && !files.isEmpty()) {
-            throw misused("VALUE and --file cannot be combined");
+            throw usageError("VALUE and --file cannot be combined");
         }
         if (delivery.isStrictWithoutWait()) {
-            throw misused("--strict requires --wait");
+            throw usageError("--strict requires --wait");
         }
         if (files.size() > 1 || (!files.isEmpty() && isFolder())) {
             return putAll();
@@ -79,18 +79,19 @@ public final class PutCommand extends ApiCommand {
         Path file = files.isEmpty() ? null : files.get(0);
         KeyName name = KeyName.parse(key);
         if (override) {
-            return putPastReview(name, file);
+            return putBypassingReview(name, file);
         }
         byte[] bytes = bytes(file);
         Map<String, String> headers = new TreeMap<>(signature.headers());
         headers.putAll(check.headers());
         headers.put("Content-Type", isText(bytes) ? "text/plain; charset=utf-8" : "application/octet-stream");
-        JsonNode answer = client().send("PUT", name.in("keys"), headers, bytes);
-        print(new Answer(answer, name + " version " + answer.path("version").asText()));
-        ForceOption.tell(answer, this::say);
-        String encoding = isText(bytes) ? null : encodingOf(bytes);
+        JsonNode answer = client().send("PUT", name.apiPath("keys"), headers, bytes);
+        print(new CommandResult(
+                answer, name + " version " + answer.path("version").asText()));
+        ForceOption.printWarnings(answer, this::printNote);
+        String encoding = isText(bytes) ? null : guessEncoding(bytes);
         if (encoding != null) {
-            say("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
+            printNote("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
                     + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
                     + " | latchkey put " + name);
         }
@@ -99,9 +100,9 @@ public final class PutCommand extends ApiCommand {
                 name,
                 answer.path("zxid").asText(),
                 "version " + answer.path("version").asText(),
-                asJson() ? this::say : out()::println,
-                this::say);
-        return Answer.NONE;
+                asJson() ? this::printNote : out()::println,
+                this::printNote);
+        return CommandResult.NONE;
     }
 
     /** Returns whether the target is a folder, in which files become keys under their own names. */
@@ -109,20 +110,20 @@ public final class PutCommand extends ApiCommand {
         return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
     }
 
-    private Answer putPastReview(KeyName name, @Nullable Path file) throws InterruptedException {
+    private CommandResult putBypassingReview(KeyName name, @Nullable Path file) throws InterruptedException {
         if (signature.ifVersion != null) {
-            throw misused("--override cannot be combined with --if-version");
+            throw usageError("--override cannot be combined with --if-version");
         }
         BulkKeyRequest release = new BulkKeyRequest(new KeyName(name.namespace(), ""));
         release.put(name.key(), bytes(file));
         return send(release);
     }
 
-    private Answer putAll() throws InterruptedException {
+    private CommandResult putAll() throws InterruptedException {
         if (!isFolder()) {
-            throw misused("with several files, " + key + " must be a namespace or end with a slash");
+            throw usageError("with several files, " + key + " must be a namespace or end with a slash");
         } else if (signature.ifVersion != null) {
-            throw misused("--if-version applies only to a single key");
+            throw usageError("--if-version applies only to a single key");
         }
         BulkKeyRequest release = new BulkKeyRequest(KeyName.parsePrefix(key));
         for (Path one : files) {
@@ -131,24 +132,24 @@ public final class PutCommand extends ApiCommand {
         return send(release);
     }
 
-    private Answer send(BulkKeyRequest release) throws InterruptedException {
+    private CommandResult send(BulkKeyRequest release) throws InterruptedException {
         JsonNode answer = release.send(client(), signature.body(override), check);
-        ForceOption.tell(answer, this::say);
-        print(new Answer(answer, BulkKeyRequest.outcome(answer)));
+        ForceOption.printWarnings(answer, this::printNote);
+        print(new CommandResult(answer, BulkKeyRequest.outcome(answer)));
         if (answer.path("changed").asInt() > 0) {
             delivery.await(
                     client(),
                     KeyName.parsePrefix(key),
                     answer.path("zxid").asText(),
                     "the release",
-                    asJson() ? this::say : out()::println,
-                    this::say);
+                    asJson() ? this::printNote : out()::println,
+                    this::printNote);
         }
-        return Answer.NONE;
+        return CommandResult.NONE;
     }
 
     /** Suggests how to write what was probably meant: an empty value, or KEY=VALUE as one word. */
-    private String otherwise() {
+    private String usageHint() {
         String[] pair = key.split("=", 2);
         return pair.length == 2
                 ? "To set " + pair[0] + ", run: latchkey put " + pair[0] + " " + pair[1]
@@ -161,10 +162,10 @@ public final class PutCommand extends ApiCommand {
         if (value == null && read.length == 0 && !fromFile) {
             // This happens in a job with an unset variable, or after a failed command in a pipeline.
             throw new CliException(
-                    ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + otherwise());
+                    ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + usageHint());
         }
         if (value == null) {
-            check.refuseStray(Map.of(fromFile ? String.valueOf(file) : "standard input", read));
+            check.rejectUnintendedContent(Map.of(fromFile ? String.valueOf(file) : "standard input", read));
         }
         return read;
     }
@@ -172,7 +173,7 @@ public final class PutCommand extends ApiCommand {
     /**
      * Guesses the encoding of non-UTF-8 text. Returns null for images, keys and archives, recognized by their content.
      */
-    private static @Nullable String encodingOf(byte[] bytes) {
+    private static @Nullable String guessEncoding(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
         if (mark == 0xfeff || mark == 0xfffe) {
             return "UTF-16";

@@ -36,12 +36,13 @@ public final class ReleasesCommand extends KeyCommand {
     private int before = Integer.MAX_VALUE;
 
     @Override
-    protected Answer answer() throws InterruptedException {
-        String path = KeyName.parsePrefix(namespace).ofNamespace() + "/releases?limit=" + limit + "&before=" + before;
+    protected CommandResult execute() throws InterruptedException {
+        String path =
+                KeyName.parsePrefix(namespace).namespaceApiPath() + "/releases?limit=" + limit + "&before=" + before;
         JsonNode answer = client().get(path);
         Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
                 .with("KEYS", ReleasesCommand::keys);
-        return new Answer(answer, table.rows(answer.path("releases")));
+        return new CommandResult(answer, table.rows(answer.path("releases")));
     }
 
     private static String keys(JsonNode release) {
@@ -67,14 +68,14 @@ public final class ReleasesCommand extends KeyCommand {
         private int number;
 
         @Override
-        protected String whereToLook() {
+        protected String notFoundHint() {
             return "; see latchkey releases " + namespace;
         }
 
         @Override
-        protected Answer answer() throws InterruptedException {
+        protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parsePrefix(namespace);
-            JsonNode release = client().get(name.ofNamespace() + "/releases/" + number);
+            JsonNode release = client().get(name.namespaceApiPath() + "/releases/" + number);
             String comment = release.path("comment").asText();
             List<String> lines = new ArrayList<>();
             lines.add(Table.printable(
@@ -90,7 +91,7 @@ public final class ReleasesCommand extends KeyCommand {
                         name.namespace() + "/" + change.path("key").asText());
                 lines.addAll(difference(key, change.path("before"), change.path("after")));
             }
-            return new Answer(release, lines);
+            return new CommandResult(release, lines);
         }
 
         private static List<String> difference(String key, JsonNode before, JsonNode after) {

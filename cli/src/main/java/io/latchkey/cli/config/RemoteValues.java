@@ -45,8 +45,8 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         String zxid = "";
         String after = "";
         do {
-            JsonNode page =
-                    client.get(from.ofNamespace() + query + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
+            JsonNode page = client.get(
+                    from.namespaceApiPath() + query + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
             for (JsonNode entry : page.path("entries")) {
                 String key = entry.path("key").asText().substring(from.key().length());
                 values.put(

@@ -59,23 +59,23 @@ public final class RmCommand extends KeyCommand {
     private final Confirmation confirmation = new Confirmation();
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         boolean namespace = !key.endsWith("/") && KeyName.parsePrefix(key).key().isEmpty();
         if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
         } else if (confirmation.dryRun() || override) {
-            throw misused((override ? "--override" : "--dry-run") + " requires --recursive; nothing was deleted");
+            throw usageError((override ? "--override" : "--dry-run") + " requires --recursive; nothing was deleted");
         } else if (namespace && signature.ifVersion != null) {
-            throw misused("--if-version applies only to a key, not to a namespace");
+            throw usageError("--if-version applies only to a key, not to a namespace");
         }
         KeyName name = namespace ? KeyName.parsePrefix(key) : KeyName.parse(key);
-        String path = namespace ? name.ofNamespace() : name.in("keys");
-        return new Answer(client().send("DELETE", path, signature.headers(), null), name + " deleted");
+        String path = namespace ? name.namespaceApiPath() : name.apiPath("keys");
+        return new CommandResult(client().send("DELETE", path, signature.headers(), null), name + " deleted");
     }
 
-    private Answer all(KeyName name, boolean namespace) throws InterruptedException {
+    private CommandResult all(KeyName name, boolean namespace) throws InterruptedException {
         if (signature.ifVersion != null) {
-            throw misused("--if-version cannot be combined with --recursive");
+            throw usageError("--if-version cannot be combined with --recursive");
         }
         ApiClient client = client();
         ChangePlan plan = new ChangePlan(name, deletions(name, RemoteValues.read(client, name, "")), 0);
@@ -86,7 +86,8 @@ public final class RmCommand extends KeyCommand {
         String what = counted(keys, "key");
         PreflightReport report = PreflightReport.NONE;
         if (namespace) { // Also checks that the namespace may be deleted, before its keys are.
-            JsonNode more = client.send("DELETE", name.ofNamespace() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
+            JsonNode more =
+                    client.send("DELETE", name.namespaceApiPath() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
             what = "the namespace " + name + " with " + what + ", "
                     + counted(more.path("drafts").asInt(), "draft") + ", "
                     + counted(more.path("gray").asInt(), "gray release") + " and its settings";
@@ -101,7 +102,7 @@ public final class RmCommand extends KeyCommand {
         PlanExecutor run =
                 new PlanExecutor(confirmation.dryRun(), allowIrreversible, new ForceOption(), signature.body(override));
         report = report.plus(run.preflight(client, List.of(plan)));
-        report.enforce(run.dryRun(), allowIrreversible, this::say);
+        report.enforce(run.dryRun(), allowIrreversible, this::printNote);
         if (!run.dryRun()) {
             confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
         }
@@ -117,32 +118,33 @@ public final class RmCommand extends KeyCommand {
         boolean folder = name.key().isEmpty() || name.key().endsWith("/");
         live.byKey().forEach((rest, value) -> {
             if (folder || rest.isEmpty() || rest.startsWith("/")) {
-                steps.add(new ChangePlan.Step(ChangePlan.Kind.DELETE, name.key() + rest, null, value));
+                steps.add(new ChangePlan.Step(ChangePlan.StepType.DELETE, name.key() + rest, null, value));
             }
         });
         return steps;
     }
 
-    private Answer delete(
+    private CommandResult delete(
             ApiClient client, PlanExecutor run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
             throws InterruptedException {
-        PrintWriter out = plan.steps().isEmpty() ? new PrintWriter(Writer.nullWriter()) : forPeople();
+        PrintWriter out = plan.steps().isEmpty() ? new PrintWriter(Writer.nullWriter()) : humanOutput();
         ObjectNode done = (ObjectNode)
-                run.perform(client, List.of(plan), report, out, this::say).get(0);
-        @Nullable String back = run.wayBack(done);
+                run.perform(client, List.of(plan), report, out, this::printNote).get(0);
+        @Nullable String back = run.undoCommand(done);
         if (namespace && !run.dryRun()) {
             try {
-                client.send("DELETE", plan.to().ofNamespace() + WITH_SETTINGS, signature.headers(), null);
+                client.send("DELETE", plan.to().namespaceApiPath() + WITH_SETTINGS, signature.headers(), null);
             } catch (CliException e) {
                 throw new CliException(
                         e.exitCode(),
                         e.getMessage() + (back == null ? "" : "; its keys were deleted. Restore them with: " + back));
             }
             back = (back == null
-                            ? "latchkey rollback " + KeyName.typed(plan.to().namespace())
+                            ? "latchkey rollback "
+                                    + KeyName.shellQuote(plan.to().namespace())
                             : back) + " --with-settings";
         }
-        return new Answer(
+        return new CommandResult(
                 done.put("takeBack", back),
                 run.dryRun()
                         ? List.of("dry run: this would delete " + what)

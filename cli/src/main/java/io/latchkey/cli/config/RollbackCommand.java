@@ -79,55 +79,60 @@ public final class RollbackCommand extends ApiCommand {
     private boolean allowIrreversible;
 
     @Override
-    protected String whereToLook() {
+    protected String notFoundHint() {
         return version == null ? "; see latchkey releases " + key : "; see latchkey history " + key;
     }
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         long ways =
                 Stream.of(version, undone, release, at).filter(Objects::nonNull).count();
         if (ways > 1 || (ways == 0 && !withSettings)) {
-            throw misused("specify exactly one of VERSION, --release, --to-release and --at");
+            throw usageError("specify exactly one of VERSION, --release, --to-release and --at");
         }
         if (version != null && dryRun) {
-            throw misused("--dry-run requires --release, --to-release or --at");
+            throw usageError("--dry-run requires --release, --to-release or --at");
         }
         return version == null ? namespace() : key(version);
     }
 
-    private Answer namespace() throws InterruptedException {
+    private CommandResult namespace() throws InterruptedException {
         KeyName name = KeyName.parsePrefix(key);
         if (!name.key().isEmpty() || signature.ifVersion != null) {
-            throw misused("--release, --to-release, --at and --with-settings apply only to a whole namespace: latchkey"
-                    + " rollback " + name.namespace());
+            throw usageError(
+                    "--release, --to-release, --at and --with-settings apply only to a whole namespace: latchkey"
+                            + " rollback " + name.namespace());
         }
         ApiClient client = client();
         String moment = release != null ? release.toString() : at;
         List<Integer> releases = undone == null ? List.of() : undone;
         PreflightReport report = preflight(client, name, moment, releases);
         if (report != null) {
-            report.enforce(dryRun, allowIrreversible, this::say);
+            report.enforce(dryRun, allowIrreversible, this::printNote);
         }
         if (dryRun) {
             return describe(name, report);
         }
-        ArrayNode answers = ApiClient.JSON.createArrayNode();
+        ArrayNode responses = ApiClient.JSON.createArrayNode();
         if (withSettings) {
-            answers.add(client.send("PUT", name.ofNamespace() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
-            forPeople().println(name + ": restored its settings, drafts and gray releases");
+            responses.add(client.send("PUT", name.namespaceApiPath() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
+            humanOutput().println(name + ": restored its settings, drafts and gray releases");
         }
         ObjectNode body = signature.body(override);
         if (report != null) { // Older servers reject the field.
             body.put("split", true);
         }
         if (moment != null) {
-            rollBack(client, name.ofNamespace() + "/restore", body.put("at", moment), answers);
+            rollBack(client, name.namespaceApiPath() + "/restore", body.put("at", moment), responses);
         }
         for (int number : releases) {
-            rollBack(client, name.ofNamespace() + "/releases/" + number + "/undo", body.put("force", force), answers);
+            rollBack(
+                    client,
+                    name.namespaceApiPath() + "/releases/" + number + "/undo",
+                    body.put("force", force),
+                    responses);
         }
-        return new Answer(answers.size() == 1 ? answers.get(0) : answers, List.of());
+        return new CommandResult(responses.size() == 1 ? responses.get(0) : responses, List.of());
     }
 
     private @Nullable PreflightReport preflight(
@@ -142,7 +147,7 @@ public final class RollbackCommand extends ApiCommand {
         return PreflightReport.request(client, name, body);
     }
 
-    private static Answer describe(KeyName name, @Nullable PreflightReport report) {
+    private static CommandResult describe(KeyName name, @Nullable PreflightReport report) {
         if (report == null) {
             throw new CliException("the server is too old to support --dry-run for a rollback; nothing was changed");
         }
@@ -151,32 +156,32 @@ public final class RollbackCommand extends ApiCommand {
                 .put("changed", report.changed())
                 .put("releases", report.releases());
         report.irreversible().forEach(json.putArray("irreversible")::add);
-        return new Answer(
+        return new CommandResult(
                 json,
                 name + ": dry run; the rollback would change " + RmCommand.counted(report.changed(), "key") + " in "
                         + RmCommand.counted(report.releases(), "release"));
     }
 
     /** Repeats the request until the server reports that it is done, and prints each release immediately. */
-    private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode answers)
+    private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode responses)
             throws InterruptedException {
         JsonNode answer;
         do {
             try {
                 answer = client.sendJson("POST", path, body);
             } catch (CliException e) {
-                throw answers.isEmpty()
+                throw responses.isEmpty()
                         ? e
                         : new CliException(
                                 e.exitCode(),
                                 e.getMessage() + ". The rollback is incomplete; run the command again to resume");
             }
-            answers.add(answer);
-            forPeople().println(BulkKeyRequest.outcome(answer));
+            responses.add(answer);
+            humanOutput().println(BulkKeyRequest.outcome(answer));
         } while (answer.path("more").asBoolean());
     }
 
-    private Answer key(long version) throws InterruptedException {
+    private CommandResult key(long version) throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version < 1) {
             throw new CliException("VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
@@ -184,10 +189,10 @@ public final class RollbackCommand extends ApiCommand {
         @Nullable Long expected = signature.ifVersion;
         JsonNode answer = client().sendJson(
                         "POST",
-                        name.in("rollback"),
-                        ChangeOptions.conditions(expected != null ? expected : current(name)),
+                        name.apiPath("rollback"),
+                        ChangeOptions.conditions(expected != null ? expected : currentVersion(name)),
                         signature.body(false).put("version", version));
-        return new Answer(
+        return new CommandResult(
                 answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
     }
 
@@ -195,9 +200,9 @@ public final class RollbackCommand extends ApiCommand {
      * Returns the key's current version, or 0 if it is deleted. The rollback is conditional on it, so that it never
      * overwrites a concurrent update.
      */
-    private long current(KeyName name) throws InterruptedException {
+    private long currentVersion(KeyName name) throws InterruptedException {
         try {
-            return client().get(name.in("keys")).path("version").asLong();
+            return client().get(name.apiPath("keys")).path("version").asLong();
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return 0;

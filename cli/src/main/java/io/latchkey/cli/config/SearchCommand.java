@@ -34,9 +34,9 @@ public final class SearchCommand extends ApiCommand {
     private int limit;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (limit < 1) {
-            throw misused("--limit must be positive, but is " + limit);
+            throw usageError("--limit must be positive, but is " + limit);
         }
         ObjectNode all = ApiClient.object();
         ArrayNode found = all.putArray("found");
@@ -49,10 +49,10 @@ public final class SearchCommand extends ApiCommand {
             page.path("found").forEach(found::add);
             next = page.path("next").asText("");
         } while (!next.isEmpty() && found.size() < limit);
-        Answer answer = new Answer(
+        CommandResult answer = new CommandResult(
                         all, found.valueStream().map(SearchCommand::line).toList())
                 .with(found.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK);
-        return next.isEmpty() ? answer : answer.noting("more results may exist; raise --limit to see them");
+        return next.isEmpty() ? answer : answer.withNote("more results may exist; raise --limit to see them");
     }
 
     private static String line(JsonNode one) {

@@ -23,13 +23,13 @@ public final class ValueFormatter {
 
     private ValueFormatter() {}
 
-    static boolean binary(JsonNode answer) {
-        return answer.path("encoding").asText().equals("base64");
+    static boolean binary(JsonNode response) {
+        return response.path("encoding").asText().equals("base64");
     }
 
-    public static byte[] bytes(JsonNode answer) {
-        String value = answer.path("value").asText();
-        return binary(answer) ? Base64.getDecoder().decode(value) : value.getBytes(StandardCharsets.UTF_8);
+    public static byte[] bytes(JsonNode response) {
+        String value = response.path("value").asText();
+        return binary(response) ? Base64.getDecoder().decode(value) : value.getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -38,17 +38,17 @@ public final class ValueFormatter {
      * @param save the command to suggest for saving a binary value to a file
      * @throws CliException if the value is binary
      */
-    static String text(JsonNode answer, String name, String save) {
-        if (binary(answer)) {
+    static String text(JsonNode response, String name, String save) {
+        if (binary(response)) {
             throw new CliException(
-                    name + " has a binary value of " + bytes(answer).length + " bytes; save it with: " + save);
+                    name + " has a binary value of " + bytes(response).length + " bytes; save it with: " + save);
         }
-        return answer.path("value").asText();
+        return response.path("value").asText();
     }
 
-    static void save(JsonNode answer, Path file) {
+    static void save(JsonNode response, Path file) {
         try {
-            Files.write(file, bytes(answer));
+            Files.write(file, bytes(response));
         } catch (NoSuchFileException e) {
             throw new CliException("cannot write " + file + ": the directory does not exist");
         } catch (IOException e) {

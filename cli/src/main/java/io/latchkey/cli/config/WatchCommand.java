@@ -45,22 +45,22 @@ public final class WatchCommand extends ApiCommand {
     private String after = "";
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         KeyName wanted = KeyName.parsePrefix(prefix);
         if (count < 1) {
-            throw misused("--count must be positive, but is " + count);
+            throw usageError("--count must be positive, but is " + count);
         }
-        ChangeStream stream = new ChangeStream(client(), wanted.ofNamespace() + "/events", this::say);
-        stream.resumeBehind(after);
-        stream.lookFor(timeout);
-        stream.whenConnected(() -> say("watching " + prefix + "; press Ctrl-C to stop"));
-        stream.follow(event -> take(wanted, event));
-        return Answer.NONE;
+        ChangeStream stream = new ChangeStream(client(), wanted.namespaceApiPath() + "/events", this::printNote);
+        stream.resumeAfter(after);
+        stream.retryInitialConnectFor(timeout);
+        stream.whenConnected(() -> printNote("watching " + prefix + "; press Ctrl-C to stop"));
+        stream.consume(event -> take(wanted, event));
+        return CommandResult.NONE;
     }
 
     private boolean take(KeyName wanted, Event event) {
         if (event.type().equals("resync")) {
-            say(ChangeStream.reason(event) + ": list the keys again");
+            printNote(ChangeStream.reason(event) + ": list the keys again");
             return true;
         }
         JsonNode content = ChangeStream.content(event);
@@ -68,7 +68,7 @@ public final class WatchCommand extends ApiCommand {
             return true;
         }
         print(wanted.namespace(), event, content);
-        expectReader();
+        flushOrExit();
         return --count > 0;
     }
 

@@ -33,13 +33,13 @@ public final class ExportZooKeeperCommand extends ClientCommand {
 
     @Override
     protected int run() throws IOException {
-        ServerDataOptions.Place from = data.find(context());
-        OfflineExport.Outcome done = new OfflineExport(this::say).run(from.dataDir(), from.logDir(), to);
-        if (done.mortal() > 0) {
-            say(String.format(
+        ServerDataOptions.DataDirectories from = data.find(context());
+        OfflineExport.ExportResult done = new OfflineExport(this::printNote).run(from.dataDir(), from.logDir(), to);
+        if (done.ttlNodes() > 0) {
+            printNote(String.format(
                     "NOTE: %,d znodes have a TTL. Start ZooKeeper with -Dzookeeper.extendedTypesEnabled=true, or it will"
                             + " delete them as ephemerals of an expired session",
-                    done.mortal()));
+                    done.ttlNodes()));
         }
         out().printf(
                         "exported %,d znodes and %,d sessions as of transaction 0x%x to %s%n",

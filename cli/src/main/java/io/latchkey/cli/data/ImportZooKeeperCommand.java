@@ -70,16 +70,16 @@ public final class ImportZooKeeperCommand extends ClientCommand {
     protected int run() throws InterruptedException, IOException {
         Path dataDir = from;
         if ((dataDir == null) != live.wanted()) {
-            throw misused("specify either DATADIR of a stopped ZooKeeper or --live HOST:PORT of a running one");
+            throw usageError("specify either DATADIR of a stopped ZooKeeper or --live HOST:PORT of a running one");
         }
         return dataDir == null ? follow() : take(dataDir);
     }
 
     private int take(Path dataDir) throws IOException {
-        ServerDataOptions.Place to = data.find(context());
-        OfflineImport.Outcome done = new OfflineImport(this::say)
+        ServerDataOptions.DataDirectories to = data.find(context());
+        OfflineImport.ImportResult done = new OfflineImport(this::printNote)
                 .run(dataDir, fromLogs == null ? dataDir : fromLogs, to.dataDir(), to.logDir());
-        done.notices().forEach(notice -> say("NOTE: " + notice));
+        done.notices().forEach(notice -> printNote("NOTE: " + notice));
         out().printf(
                         "imported %,d znodes and %,d sessions with %,d ephemerals as of transaction 0x%x into %s%n",
                         done.znodes(), done.sessions(), done.ephemerals(), done.zxid(), to.dataDir());
@@ -88,7 +88,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
     }
 
     private int follow() throws InterruptedException {
-        try (LiveImport copy = new LiveImport(live.plan(), this::say, this::entered)) {
+        try (LiveImport copy = new LiveImport(live.plan(), this::printNote, this::enterPressed)) {
             int znodes = copy.run();
             out().printf(
                             "verified: all %,d znodes of ZooKeeper as of transaction 0x%x are in Latchkey. Start the"
@@ -98,7 +98,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                 out().printf("%,d ephemerals were not copied; their owners re-create them%n", copy.ephemerals());
             }
             return ExitCode.OK;
-        } catch (LiveImport.Refused e) {
+        } catch (LiveImport.ImportRejectedException e) {
             throw new CliException(e.getMessage());
         } catch (LatchkeyException e) {
             throw new CliException(ExitCode.UNAVAILABLE, String.valueOf(e.getMessage()));
@@ -106,7 +106,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
     }
 
     /** Returns whether the operator has entered a line on standard input, and consumes it. */
-    private boolean entered() {
+    private boolean enterPressed() {
         try {
             InputStream stdin = context().stdin();
             boolean entered = false;
@@ -179,7 +179,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         private boolean tls;
 
         @Mixin
-        private final CredentialOptions signIn = new CredentialOptions.Usual();
+        private final CredentialOptions signIn = new CredentialOptions.DefaultOptions();
 
         boolean wanted() {
             return live != null;
@@ -214,7 +214,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         }
 
         private ClientOptions.Builder target() throws InterruptedException {
-            PortDiscovery.Clients ports = PortDiscovery.clients(server, tls, signIn, patience);
+            PortDiscovery.ClientPorts ports = PortDiscovery.clients(server, tls, signIn, patience);
             server = ports.servers();
             tls = ports.tls();
             ClientOptions.Builder to = builder(server);

@@ -95,8 +95,8 @@ public final class InspectCommand extends CommandGroup {
                     + (journal.log().isEmpty() ? "" : ", up to " + zxid(journal.last())));
             lines.add("epochs: accepted " + journal.epochs().acceptedEpoch() + ", current "
                     + journal.epochs().currentEpoch() + "; disk label " + label(journal));
-            Answer answer = new Answer(json, lines);
-            return print(journal.problem() == null || asJson() ? answer : answer.noting(journal.problem()));
+            CommandResult response = new CommandResult(json, lines);
+            return print(journal.problem() == null || asJson() ? response : response.withNote(journal.problem()));
         }
 
         private static String label(JournalReport journal) {
@@ -172,7 +172,7 @@ public final class InspectCommand extends CommandGroup {
                             ? ", and no initial tree was found"
                             : ", up to " + (tree.zxid() == 0 ? "an empty tree" : zxid(tree.zxid())) + ", "
                                     + tree.nodeCount() + " znodes, digest " + Long.toHexString(tree.digest())));
-            return print(new Answer(json, lines).with(sound ? ExitCode.OK : ExitCode.FAILED));
+            return print(new CommandResult(json, lines).with(sound ? ExitCode.OK : ExitCode.FAILED));
         }
     }
 
@@ -200,7 +200,7 @@ public final class InspectCommand extends CommandGroup {
         @Override
         protected int run() throws IOException {
             if (logDir() != null) {
-                throw misused(
+                throw usageError(
                         "--log-dir is not supported by diff; copy each server's journal and snapshots into one directory and"
                                 + " compare those");
             }
@@ -218,7 +218,7 @@ public final class InspectCommand extends CommandGroup {
         private void print(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
             warnIfShortened(one);
             warnIfShortened(two);
-            JournalDivergence.Finding first = difference.first();
+            JournalDivergence.Mismatch first = difference.first();
             if (first != null) {
                 out().println("the journals diverge at " + zxid(first.zxid()) + ":");
                 out().println("  " + one.directory() + " has " + Table.printable(first.left()));
@@ -233,7 +233,7 @@ public final class InspectCommand extends CommandGroup {
 
         private void warnIfShortened(OfflineServerData data) {
             if (data.journal().problem() != null) {
-                say("compared only up to an error in " + data.directory() + ": "
+                printNote("compared only up to an error in " + data.directory() + ": "
                         + data.journal().problem());
             }
         }
@@ -250,7 +250,7 @@ public final class InspectCommand extends CommandGroup {
                     .put("upTo", zxid(difference.upTo()))
                     .put("lastOfFirst", zxid(one.journal().last()))
                     .put("lastOfSecond", zxid(two.journal().last()));
-            JournalDivergence.Finding first = difference.first();
+            JournalDivergence.Mismatch first = difference.first();
             if (first == null) {
                 json.putNull("difference");
             } else {
@@ -315,11 +315,12 @@ public final class InspectCommand extends CommandGroup {
                 long epoch = Long.parseLong(pair.group(1));
                 long counter = Long.parseLong(pair.group(2));
                 if (Math.max(epoch, counter) > Zxid.COUNTER_MAX) {
-                    throw misused("invalid zxid '" + zxid + "'; epoch and counter must not exceed " + Zxid.COUNTER_MAX);
+                    throw usageError(
+                            "invalid zxid '" + zxid + "'; epoch and counter must not exceed " + Zxid.COUNTER_MAX);
                 }
                 return Zxid.of(epoch, counter);
             }
-            throw misused("invalid zxid '" + zxid + "'; expected a form such as 3:1042 or 0x300000412");
+            throw usageError("invalid zxid '" + zxid + "'; expected a form such as 3:1042 or 0x300000412");
         }
 
         private void print(TxnReport report) {
@@ -378,8 +379,9 @@ public final class InspectCommand extends CommandGroup {
 
         final OfflineServerData read(Path directory) throws IOException {
             OfflineServerData data = OfflineServerData.read(directory, logDir);
-            if (data.user() != null) {
-                say(data.directory() + " is in use by process " + data.user() + "; its latest changes may be missing");
+            if (data.lockHolder() != null) {
+                printNote(data.directory() + " is in use by process " + data.lockHolder()
+                        + "; its latest changes may be missing");
             }
             return data;
         }

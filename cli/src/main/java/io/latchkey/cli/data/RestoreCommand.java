@@ -94,18 +94,18 @@ public final class RestoreCommand extends PrintingCommand {
 
     @Override
     protected int run() throws InterruptedException {
-        requireOneKind();
+        requireSingleMode();
         BackupSource backup = file.toString().equals("-")
                 ? new BackupSource.OfStream(context().stdin(), "standard input")
                 : new BackupSource.OfFile(file);
         if (keys.wanted()) {
-            return print(new Answer(keys.publish(backup, forPeople(), this::say), List.of()));
+            return print(new CommandResult(keys.publish(backup, humanOutput(), this::printNote), List.of()));
         }
-        ServerDataOptions.Place to = data.find(context());
+        ServerDataOptions.DataDirectories to = data.find(context());
         try {
-            BackupRestore.Outcome done = new BackupRestore(this::say)
+            BackupRestore.RestoreResult done = new BackupRestore(this::printNote)
                     .run(backup, to.dataDir(), to.logDir(), new BackupRestore.Options(epoch, replace, revokeTokens));
-            tell(done, to);
+            report(done, to);
             return ExitCode.OK;
         } catch (IOException e) {
             throw new CliException(e.getMessage());
@@ -113,29 +113,29 @@ public final class RestoreCommand extends PrintingCommand {
     }
 
     /** Rejects a mix of the two modes, which could unintentionally modify a running cluster or a server's files. */
-    private void requireOneKind() {
+    private void requireSingleMode() {
         for (OptionSpec given : spec().commandLine().getParseResult().matchedOptions()) {
             boolean ofDirectory = OF_DIRECTORY.contains(given.longestName());
             if (keys.wanted() && ofDirectory) {
-                throw misused(given.longestName()
+                throw usageError(given.longestName()
                         + " applies to the data directory of a stopped server and cannot be combined with --only");
             } else if (!keys.wanted() && !ofDirectory) {
-                throw misused(given.longestName()
+                throw usageError(given.longestName()
                         + " requires --only NAMESPACE/KEY; without --only, this command restores the data directory of a"
                         + " stopped server");
             }
         }
     }
 
-    private void tell(BackupRestore.Outcome done, ServerDataOptions.Place to) {
-        if (done.aside() != null) {
-            out().println("moved the previous data to " + done.aside());
+    private void report(BackupRestore.RestoreResult done, ServerDataOptions.DataDirectories to) {
+        if (done.quarantineDir() != null) {
+            out().println("moved the previous data to " + done.quarantineDir());
         }
         out().printf(
                         "restored %,d znodes as of transaction 0x%x into %s; %,d sessions were expired%n",
                         done.znodes(), done.zxid(), to.dataDir(), done.sessions());
         if (done.tokens() > 0) {
-            say(String.format(
+            printNote(String.format(
                     "NOTE: %,d access tokens are valid as of the backup, including any that were revoked later; review"
                             + " 'latchkey tokens list', or restore with --revoke-tokens. Users and passwords are also as of the"
                             + " backup",
@@ -192,7 +192,7 @@ public final class RestoreCommand extends PrintingCommand {
             if (run.dryRun()) {
                 addValues(plan, done.withArray("changes"));
             }
-            String back = run.wayBack(done);
+            String back = run.undoCommand(done);
             if (back != null) {
                 out.println("undo with: " + back);
             }
@@ -246,11 +246,12 @@ public final class RestoreCommand extends PrintingCommand {
         private static CliException missing(String what, List<String> others) {
             return new CliException(
                     ExitCode.NOT_FOUND,
-                    what + (others.isEmpty() ? "" : "; it contains " + Table.some(others)) + "; nothing was changed");
+                    what + (others.isEmpty() ? "" : "; it contains " + Table.abbreviate(others))
+                            + "; nothing was changed");
         }
 
         private static void show(String namespace, ChangePlan.Step step, PrintWriter out) {
-            RemoteValues.Value present = step.present();
+            RemoteValues.Value present = step.current();
             String before = ValueFormatter.text(present == null ? null : present.bytes());
             String after = ValueFormatter.text(step.value());
             String name = Table.printable(namespace + "/" + step.key());
@@ -273,7 +274,7 @@ public final class RestoreCommand extends PrintingCommand {
         private static void addValues(ChangePlan plan, ArrayNode changes) {
             for (int i = 0; i < changes.size(); i++) {
                 ChangePlan.Step step = plan.steps().get(i);
-                RemoteValues.Value present = step.present();
+                RemoteValues.Value present = step.current();
                 ObjectNode change = (ObjectNode) changes.get(i);
                 add(change, "before", present == null ? null : present.bytes());
                 add(change, "after", step.value());

@@ -76,10 +76,14 @@ final class ServerDataOptions {
      * How a server is started.
      *
      * @param file its settings file, or null
-     * @param in its working directory, the base of relative paths
+     * @param workingDirectory its working directory, the base of relative paths
      * @param flags its command-line flags
      */
-    private record Start(@Nullable Path file, Path in, Map<String, String> environment, Map<Setting<?>, String> flags) {
+    private record LaunchSpec(
+            @Nullable Path file,
+            Path workingDirectory,
+            Map<String, String> environment,
+            Map<Setting<?>, String> flags) {
         private static final String NAME = "latchkey.service";
         /** Unit properties that change the service's view of paths or variables in ways that are not modelled here. */
         private static final List<String> UNSUPPORTED_PROPERTIES =
@@ -105,74 +109,74 @@ final class ServerDataOptions {
          * @return null if systemd is not running or has no such service
          * @throws IOException if its output is incomplete or a referenced file is unreadable
          */
-        static @Nullable Start ofUnit(String systemctl) throws IOException {
+        static @Nullable LaunchSpec ofUnit(String systemctl) throws IOException {
             List<String> question = Stream.concat(
                             Stream.of(systemctl, "show", NAME),
                             PROPERTIES.stream().map(name -> "--property=" + name))
                     .toList();
-            String answer;
+            String response;
             try {
-                Process asked = new ProcessBuilder(question)
+                Process requested = new ProcessBuilder(question)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
-                answer = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                response = new String(requested.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             } catch (IOException e) {
                 return null; // The program does not exist.
             }
-            return answer.lines().anyMatch("LoadState=loaded"::equals) ? read(answer) : null;
+            return response.lines().anyMatch("LoadState=loaded"::equals) ? read(response) : null;
         }
 
         /** {@code systemctl show} prints the unit before expansion, so only literal values can be trusted. */
-        private static void requireLiteralValues(String answer) throws IOException {
+        private static void requireLiteralValues(String response) throws IOException {
             for (String property : UNSUPPORTED_PROPERTIES) {
-                if (!value(answer, property).isEmpty()) {
+                if (!value(response, property).isEmpty()) {
                     throw new IOException(NAME + " sets " + property);
                 }
             }
-            if (value(answer, "ExecStart").contains("$")) {
+            if (value(response, "ExecStart").contains("$")) {
                 throw new IOException("ExecStart of " + NAME + " contains a variable that systemd expands at startup");
             }
-            if (value(answer, "WorkingDirectory").matches("[-!]?~")) {
+            if (value(response, "WorkingDirectory").matches("[-!]?~")) {
                 throw new IOException("WorkingDirectory of " + NAME + " is the service user's home directory");
             }
-            if (answer.lines().anyMatch(line -> line.matches("EnvironmentFiles=.*[*?\\[].*"))) {
+            if (response.lines().anyMatch(line -> line.matches("EnvironmentFiles=.*[*?\\[].*"))) {
                 throw new IOException("EnvironmentFile of " + NAME + " contains a wildcard");
             }
         }
 
-        private static Start read(String answer) throws IOException {
-            requireLiteralValues(answer);
-            Matcher command = COMMAND.matcher(value(answer, "ExecStart"));
+        private static LaunchSpec read(String response) throws IOException {
+            requireLiteralValues(response);
+            Matcher command = COMMAND.matcher(value(response, "ExecStart"));
             List<String> words = command.find() && command.group(1).matches("(\\S*/)?latchkey server( .*)?")
                     ? Arrays.stream(command.group(1).split(" "))
                             .skip(1)
                             .flatMap(word -> word.startsWith("--") ? Stream.of(word.split("=", 2)) : Stream.of(word))
                             .toList()
                     : List.of();
-            String variables = value(answer, "Environment");
+            String variables = value(response, "Environment");
             if (variables.contains("[unprintable]")) {
                 throw new IOException("systemctl cannot print the whole environment of " + NAME);
             }
             Map<String, String> environment = new HashMap<>();
             ASSIGNMENT.matcher(variables).results().forEach(found -> environment.put(found.group(2), found.group(3)));
-            for (String file : answer.lines()
+            for (String file : response.lines()
                     .filter(line -> line.startsWith("EnvironmentFiles="))
                     .toList()) {
                 environment.putAll(variables(file.substring(file.indexOf('=') + 1)));
             }
             // A leading minus means that the directory may be missing.
             Path startedIn =
-                    Path.of("/").resolve(value(answer, "WorkingDirectory").replaceFirst("^[-!]", ""));
-            ServerArguments arguments = ServerArguments.plain(words.toArray(String[]::new));
+                    Path.of("/").resolve(value(response, "WorkingDirectory").replaceFirst("^[-!]", ""));
+            ServerArguments arguments = ServerArguments.parseSimple(words.toArray(String[]::new));
             if (arguments == null) {
                 throw new IOException("the local service does not run 'latchkey server' directly");
             }
             Path file = arguments.file() == null ? null : startedIn.resolve(arguments.file());
-            return new Start(file, startedIn, environment, arguments.settings());
+            return new LaunchSpec(file, startedIn, environment, arguments.settings());
         }
 
-        private static String value(String answer, String property) {
-            return answer.lines()
+        private static String value(String response, String property) {
+            return response.lines()
                     .filter(line -> line.startsWith(property + "="))
                     .map(line -> line.substring(property.length() + 1))
                     .findFirst()
@@ -204,16 +208,16 @@ final class ServerDataOptions {
      * @param logDir the journal directory, which may equal the data directory
      * @param start a description of how the server is started
      */
-    record Place(Path dataDir, Path logDir, String start) {}
+    record DataDirectories(Path dataDir, Path logDir, String start) {}
 
     /** @throws CliException if the directory is ambiguous; the message names the option to use */
-    Place find(ProcessContext context) {
+    DataDirectories find(ProcessContext context) {
         return dataDir == null ? configured(context) : typed(dataDir, context);
     }
 
-    private Place configured(ProcessContext context) {
-        Start ofService;
-        Place place;
+    private DataDirectories configured(ProcessContext context) {
+        LaunchSpec ofService;
+        DataDirectories place;
         try {
             ofService = startOfService(context);
             place = ofService != null
@@ -221,48 +225,49 @@ final class ServerDataOptions {
                     ? place(ofService)
                     : placeHere(config, context);
         } catch (ConfigException | IOException e) {
-            throw unclear("cannot determine the server's data directory: " + e.getMessage());
+            throw ambiguous("cannot determine the server's data directory: " + e.getMessage());
         }
         Path here = context.workingDirectory().resolve("data");
-        if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.isUsed(here, here)) {
-            throw unclear("the local service stores its data in " + place.dataDir() + ", but " + here
+        if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.hasData(here, here)) {
+            throw ambiguous("the local service stores its data in " + place.dataDir() + ", but " + here
                     + " also contains server data");
         }
         return place;
     }
 
-    private static CliException unclear(String why) {
-        return new CliException(why + "; specify it with --data-dir DIR");
+    private static CliException ambiguous(String reason) {
+        return new CliException(reason + "; specify it with --data-dir DIR");
     }
 
     /** Returns null if this host has no service. */
-    private @Nullable Start startOfService(ProcessContext context) throws IOException {
-        Start ofUnit = Start.ofUnit(service.systemctl());
+    private @Nullable LaunchSpec startOfService(ProcessContext context) throws IOException {
+        LaunchSpec ofUnit = LaunchSpec.ofUnit(service.systemctl());
         return ofUnit == null && Files.exists(service.config())
-                ? new Start(service.config(), service.startedIn(), context.environment(), Map.of())
+                ? new LaunchSpec(service.config(), service.startedIn(), context.environment(), Map.of())
                 : ofUnit;
     }
 
-    private Place place(Start ofService) throws ConfigException {
+    private DataDirectories place(LaunchSpec ofService) throws ConfigException {
         return place(ofService, "start the service, for example with: systemctl start latchkey");
     }
 
-    private Place placeHere(@Nullable Path file, ProcessContext context) throws ConfigException {
-        Start start = new Start(file, context.workingDirectory(), context.environment(), Map.of());
-        Place place = place(start, "");
+    private DataDirectories placeHere(@Nullable Path file, ProcessContext context) throws ConfigException {
+        LaunchSpec start = new LaunchSpec(file, context.workingDirectory(), context.environment(), Map.of());
+        DataDirectories place = place(start, "");
         Path logs = place.logDir().equals(place.dataDir()) ? null : place.logDir();
-        return new Place(place.dataDir(), place.logDir(), command(file, place.dataDir(), logs));
+        return new DataDirectories(place.dataDir(), place.logDir(), command(file, place.dataDir(), logs));
     }
 
-    private Place place(Start start, String how) throws ConfigException {
+    private DataDirectories place(LaunchSpec start, String how) throws ConfigException {
         ResolvedSettings settings = SettingsLoader.load(start.file(), start.environment(), start.flags());
-        Path data = Objects.requireNonNull(settings.find(Settings.DATA_DIR, start.in()), "it has a default");
-        Path logs = logDir == null ? settings.find(Settings.LOG_DIR, start.in()) : logDir;
-        return new Place(data, logs == null ? data : logs, how);
+        Path data =
+                Objects.requireNonNull(settings.find(Settings.DATA_DIR, start.workingDirectory()), "it has a default");
+        Path logs = logDir == null ? settings.find(Settings.LOG_DIR, start.workingDirectory()) : logDir;
+        return new DataDirectories(data, logs == null ? data : logs, how);
     }
 
-    private Place typed(Path typed, ProcessContext context) {
-        Place ofService = ofService(context);
+    private DataDirectories typed(Path typed, ProcessContext context) {
+        DataDirectories ofService = ofService(context);
         Path wanted = context.workingDirectory().resolve(typed).normalize();
         if (ofService != null && wanted.equals(ofService.dataDir()) && logDir == null) {
             return ofService;
@@ -271,7 +276,7 @@ final class ServerDataOptions {
             throw new CliException("the local service stores its data in " + ofService.dataDir()
                     + " and would not read " + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
         }
-        return new Place(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
+        return new DataDirectories(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
     }
 
     private boolean isAround(Path wanted, Path ofService) {
@@ -281,9 +286,9 @@ final class ServerDataOptions {
     /**
      * Returns null if there is no service or its directories are uncertain. An explicit directory does not need them.
      */
-    private @Nullable Place ofService(ProcessContext context) {
+    private @Nullable DataDirectories ofService(ProcessContext context) {
         try {
-            Start start = startOfService(context);
+            LaunchSpec start = startOfService(context);
             return start == null ? null : place(start);
         } catch (ConfigException | IOException e) {
             return null;

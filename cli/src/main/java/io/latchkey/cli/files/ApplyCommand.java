@@ -57,9 +57,9 @@ public final class ApplyCommand extends ApiCommand {
     private List<String> owned = List.of();
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (!owned.isEmpty() && !prune) {
-            throw misused("--owns requires --prune");
+            throw usageError("--owns requires --prune");
         }
         InputFiles given = InputFiles.read(from);
         SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
@@ -67,7 +67,7 @@ public final class ApplyCommand extends ApiCommand {
         given.files().forEach((path, value) -> {
             int slash = path.indexOf('/');
             if (slash < 0) {
-                say("skipped " + path + ": it is not in a namespace directory");
+                printNote("skipped " + path + ": it is not in a namespace directory");
             } else {
                 folders.computeIfAbsent(path.substring(0, slash), name -> new TreeMap<>())
                         .put(path.substring(slash + 1), value);
@@ -78,7 +78,7 @@ public final class ApplyCommand extends ApiCommand {
                     from + " has no namespace directories with files; for example, the keys of 'orders' belong in "
                             + from + "/orders. Nothing was changed");
         }
-        options.check().refuseStray(given.files());
+        options.check().rejectUnintendedContent(given.files());
         ApiClient client = client();
         for (JsonNode one : owned.isEmpty()
                 ? List.<JsonNode>of()
@@ -95,15 +95,15 @@ public final class ApplyCommand extends ApiCommand {
             plans.add(ChangePlan.of(to, values, RemoteValues.read(client, to), prune));
         }
         PlanExecutor run = options.run();
-        PrintWriter out = forPeople();
-        ArrayNode done = run.perform(client, plans, out, this::say);
+        PrintWriter out = humanOutput();
+        ArrayNode done = run.perform(client, plans, out, this::printNote);
         for (JsonNode one : done) {
-            String back = prune ? run.wayBack(one) : null;
+            String back = prune ? run.undoCommand(one) : null;
             if (back != null) {
                 out.println("undo with: " + back);
             }
         }
-        return new Answer(done, List.of());
+        return new CommandResult(done, List.of());
     }
 
     private static boolean covers(String pattern, String name) {

@@ -27,7 +27,7 @@ final class ChangeHook {
     private static final String DUE_TEXT = "the command has not succeeded since the last change\n";
 
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Duration MERCY = Duration.ofSeconds(10);
+    private static final Duration KILL_GRACE = Duration.ofSeconds(10);
 
     private final @Nullable String command;
     private final Path folder;
@@ -66,12 +66,12 @@ final class ChangeHook {
 
     /** Completes when no further run is pending. */
     private CompletableFuture<Integer> run(String line, int seen) {
-        note(true);
+        setMarker(true);
         try {
             ProcessBuilder shell = new ProcessBuilder(Platform.present().typed(line)).inheritIO();
             shell.environment().put("LATCHKEY_DIR", folder.toString());
             Process process = shell.start();
-            limit(process);
+            enforceTimeout(process);
             return process.onExit().thenCompose(over -> ended(line, seen, over.exitValue()));
         } catch (IOException e) {
             say.accept("cannot run the command: " + e.getMessage());
@@ -81,8 +81,8 @@ final class ChangeHook {
     }
 
     /** Enforces the timeout, because no other run starts until the process exits. */
-    private void limit(Process process) {
-        String limit = DurationConverter.of(atMost.toMillis());
+    private void enforceTimeout(Process process) {
+        String limit = DurationConverter.format(atMost.toMillis());
         if (LONG.compareTo(atMost) < 0) {
             after(
                     LONG,
@@ -94,7 +94,7 @@ final class ChangeHook {
             List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .toList();
             all.forEach(ProcessHandle::destroy);
-            after(MERCY, process, () -> all.forEach(ProcessHandle::destroyForcibly));
+            after(KILL_GRACE, process, () -> all.forEach(ProcessHandle::destroyForcibly));
         });
     }
 
@@ -111,13 +111,13 @@ final class ChangeHook {
         if (exitCode != 0) {
             say.accept("the command exited with " + exitCode + "; it will run again after the next change or restart");
         } else {
-            note(false); // Update the marker before decrementing the count, which lets the next run start.
+            setMarker(false); // Update the marker before decrementing the count, which lets the next run start.
         }
         int left = changes.addAndGet(-seen);
         return left > 0 ? run(line, left) : CompletableFuture.completedFuture(exitCode);
     }
 
-    private void note(boolean due) {
+    private void setMarker(boolean due) {
         try {
             if (due) {
                 Files.writeString(mark, DUE_TEXT);
@@ -125,7 +125,7 @@ final class ChangeHook {
                 RetryingFileOps.delete(mark);
             }
         } catch (IOException e) {
-            say.accept("cannot record the result of the command: " + IoErrorMessages.why(e));
+            say.accept("cannot record the result of the command: " + IoErrorMessages.describe(e));
         }
     }
 

@@ -58,9 +58,9 @@ public final class CopyCommand extends KeyCommand {
     private boolean draft;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (prune && !only.isEmpty()) {
-            throw misused("--prune and --only cannot be combined");
+            throw usageError("--prune and --only cannot be combined");
         }
         KeyName target = ImportCommand.folder(to);
         RemoteValues values = RemoteValues.read(client(), ImportCommand.folder(from), at);
@@ -73,12 +73,14 @@ public final class CopyCommand extends KeyCommand {
         if (draft && !options.isDryRun()) {
             ArrayNode drafts = DraftBatch.save(
                     client, target.namespace(), unsaved, options.run().signed());
-            return new Answer(
+            return new CommandResult(
                     drafts,
                     target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
-                            + " saved; publish with: latchkey drafts publish " + KeyName.typed(target.namespace()));
+                            + " saved; publish with: latchkey drafts publish "
+                            + KeyName.shellQuote(target.namespace()));
         }
-        return new Answer(options.run().perform(client, List.of(plan), forPeople(), this::say), List.of());
+        return new CommandResult(
+                options.run().perform(client, List.of(plan), humanOutput(), this::printNote), List.of());
     }
 
     private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {
@@ -111,7 +113,7 @@ public final class CopyCommand extends KeyCommand {
         private @Nullable Path tokenFile;
 
         ApiClient client(ApiOptions first) {
-            return api == null ? first.client() : first.other(api, tokenFile);
+            return api == null ? first.client() : first.otherClusterClient(api, tokenFile);
         }
     }
 }

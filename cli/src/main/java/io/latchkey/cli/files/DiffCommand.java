@@ -58,7 +58,7 @@ public final class DiffCommand extends ClientCommand {
     private boolean brief;
 
     @Override
-    protected String whereToLook() {
+    protected String notFoundHint() {
         return KeyName.WHERE_TO_LOOK;
     }
 

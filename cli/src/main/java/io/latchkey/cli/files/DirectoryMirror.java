@@ -27,8 +27,8 @@ import java.util.function.Consumer;
  * <p>A release changes its files atomically. Obstacles are checked first and the new contents are staged. The manifest
  * then records the pending operations, so that the next process completes them after a crash.
  */
-final class DirectoryMirror implements SyncCommand.KeptFiles {
-    private static final String LIST = ".latchkey-sync.json";
+final class DirectoryMirror implements SyncCommand.MirroredFiles {
+    private static final String MANIFEST = ".latchkey-sync.json";
     private static final int FORMAT = 1;
 
     private final DirectoryWriter folder;
@@ -36,13 +36,13 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
     private final String source;
     private final boolean overwrite;
     private final Consumer<String> say;
-    private String leftOut = "";
+    private String skipped = "";
     private final Set<String> files = new TreeSet<>();
     private final TreeSet<String> folders = new TreeSet<>();
     /** The destinations of the staged contents, by number. */
-    private final List<String> coming = new ArrayList<>();
+    private final List<String> stagedPaths = new ArrayList<>();
 
-    private final Set<String> going = new TreeSet<>();
+    private final Set<String> pendingDeletions = new TreeSet<>();
     private boolean resumed;
     /** The file contents known to this process. */
     private final Map<String, byte[]> written = new HashMap<>();
@@ -62,7 +62,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
      */
     static DirectoryMirror open(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
         DirectoryMirror mirror = new DirectoryMirror(root, source, overwrite, say);
-        Path list = root.resolve(LIST);
+        Path list = root.resolve(MANIFEST);
         if (Files.exists(list)) {
             mirror.read(root, Files.readString(list));
         }
@@ -75,7 +75,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         try {
             json = ApiClient.JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new CliException(root.resolve(LIST) + " is corrupt; delete it and run again with --overwrite");
+            throw new CliException(root.resolve(MANIFEST) + " is corrupt; delete it and run again with --overwrite");
         }
         if (!json.path("source").asText().equals(source)) {
             throw new CliException(root + " is synchronized with "
@@ -83,19 +83,19 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         }
         json.path("files").forEach(path -> files.add(path.asText()));
         json.path("folders").forEach(path -> folders.add(path.asText()));
-        json.path("coming").forEach(path -> coming.add(path.asText()));
-        json.path("going").forEach(path -> going.add(path.asText()));
+        json.path("coming").forEach(path -> stagedPaths.add(path.asText()));
+        json.path("going").forEach(path -> pendingDeletions.add(path.asText()));
     }
 
     private void save() throws IOException {
         ObjectNode json = ApiClient.object().put("v", FORMAT).put("source", source);
         files.forEach(json.putArray("files")::add);
         folders.forEach(json.putArray("folders")::add);
-        if (!coming.isEmpty() || !going.isEmpty()) {
-            coming.forEach(json.putArray("coming")::add);
-            going.forEach(json.putArray("going")::add);
+        if (!stagedPaths.isEmpty() || !pendingDeletions.isEmpty()) {
+            stagedPaths.forEach(json.putArray("coming")::add);
+            pendingDeletions.forEach(json.putArray("going")::add);
         }
-        folder.write(LIST, json.toPrettyString().getBytes(StandardCharsets.UTF_8));
+        folder.write(MANIFEST, json.toPrettyString().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -110,7 +110,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
 
     @Override
     public List<String> update(SortedMap<String, byte[]> values) throws IOException {
-        SortedMap<String, byte[]> wanted = placed(values);
+        SortedMap<String, byte[]> wanted = toPaths(values);
         List<String> gone =
                 files.stream().filter(path -> !wanted.containsKey(path)).toList();
         for (String path : gone) {
@@ -121,7 +121,7 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         for (Map.Entry<String, byte[]> one : wanted.entrySet()) {
             String path = one.getKey();
             boolean known = Arrays.equals(written.get(path), one.getValue()) && folder.exists(path);
-            if (!known && !folder.holds(path, one.getValue())) {
+            if (!known && !folder.hasContent(path, one.getValue())) {
                 claim(path);
                 fresh.put(path, one.getValue());
             }
@@ -139,49 +139,49 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
     }
 
     /** Maps each value to its path. A directory that remains holds its key's value inside it. */
-    private SortedMap<String, byte[]> placed(SortedMap<String, byte[]> values) throws IOException {
+    private SortedMap<String, byte[]> toPaths(SortedMap<String, byte[]> values) throws IOException {
         SortedMap<String, byte[]> paths = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
                 .forEach((key, path) -> paths.put(path, values.getOrDefault(key, new byte[0])));
-        String odd = folder.leaveOut(paths, files);
-        if (!odd.isEmpty() && !odd.equals(leftOut)) {
+        String odd = folder.removeUnwritable(paths, files);
+        if (!odd.isEmpty() && !odd.equals(skipped)) {
             say.accept(odd);
         }
-        leftOut = odd;
+        skipped = odd;
         SortedMap<String, byte[]> placed = new TreeMap<>();
         for (Map.Entry<String, byte[]> one : paths.entrySet()) {
             String path = one.getKey();
             boolean stays = folder.isFolder(path) && !folder.hasOnly(path, files, folders);
-            placed.put(stays ? KeyPathMapper.within(path) : path, one.getValue());
+            placed.put(stays ? KeyPathMapper.folderValuePath(path) : path, one.getValue());
         }
-        keepNames(placed);
+        preserveExistingCase(placed);
         return placed;
     }
 
     /** On a case-insensitive file system, a file keeps its name if its key changes only in case. */
-    private void keepNames(SortedMap<String, byte[]> wanted) throws IOException {
+    private void preserveExistingCase(SortedMap<String, byte[]> wanted) throws IOException {
         Map<String, String> old = new HashMap<>();
         files.stream()
                 .filter(path -> !wanted.containsKey(path))
-                .forEach(path -> old.put(DirectoryWriter.letters(path), path));
+                .forEach(path -> old.put(DirectoryWriter.foldCase(path), path));
         List<String> renamed = old.isEmpty()
                 ? List.of()
                 : wanted.keySet().stream()
-                        .filter(path -> old.containsKey(DirectoryWriter.letters(path)))
+                        .filter(path -> old.containsKey(DirectoryWriter.foldCase(path)))
                         .toList();
-        if (!renamed.isEmpty() && !folder.letterCaseCounts()) {
+        if (!renamed.isEmpty() && !folder.isCaseSensitive()) {
             renamed.forEach(path -> wanted.put(
-                    old.getOrDefault(DirectoryWriter.letters(path), path), wanted.getOrDefault(path, new byte[0])));
+                    old.getOrDefault(DirectoryWriter.foldCase(path), path), wanted.getOrDefault(path, new byte[0])));
             wanted.keySet().removeAll(renamed);
         }
     }
 
     /** @throws CliException if a foreign file is at the path or in its way */
     private void claim(String path) throws IOException {
-        String inTheWay = folder.fileAbove(path);
+        String inTheWay = folder.blockingAncestor(path);
         String there = inTheWay == null && folder.exists(path) && !folder.isFolder(path) ? path : inTheWay;
         // Users create an empty file to give it a specific owner or mode.
-        boolean replaceable = inTheWay == null && (overwrite || folder.holds(path, new byte[0]));
+        boolean replaceable = inTheWay == null && (overwrite || folder.hasContent(path, new byte[0]));
         if (there != null && !files.contains(there) && !replaceable) {
             throw new CliException(there + " already exists and was not created by 'latchkey sync'; move it"
                     + (inTheWay == null ? " or pass --overwrite" : "") + "; nothing was changed");
@@ -195,29 +195,29 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
         stage.clear();
         try {
             for (Map.Entry<String, byte[]> one : fresh.entrySet()) {
-                stage.add(coming.size(), one.getKey(), one.getValue());
-                coming.add(one.getKey());
+                stage.add(stagedPaths.size(), one.getKey(), one.getValue());
+                stagedPaths.add(one.getKey());
             }
         } catch (IOException e) {
             stage.clear();
             throw e;
         }
-        going.addAll(gone);
+        pendingDeletions.addAll(gone);
         files.addAll(wanted);
-        wanted.forEach(path -> folders.addAll(folder.missingAbove(path)));
+        wanted.forEach(path -> folders.addAll(folder.missingAncestors(path)));
         save();
     }
 
     /** Creates new files before deleting old ones, except where they need the same name. */
     private boolean finish() throws IOException {
-        if (coming.isEmpty() && going.isEmpty()) {
+        if (stagedPaths.isEmpty() && pendingDeletions.isEmpty()) {
             return false;
         }
         placeAll(false);
-        for (String path : going) {
+        for (String path : pendingDeletions) {
             stage.remove(path);
         }
-        files.removeAll(going);
+        files.removeAll(pendingDeletions);
         for (String path : List.copyOf(folders.descendingSet())) { // Process nested directories first.
             boolean used = files.stream().anyMatch(file -> file.startsWith(path + "/"));
             if (!used && folder.deleteEmptyFolder(path)) {
@@ -225,18 +225,18 @@ final class DirectoryMirror implements SyncCommand.KeptFiles {
             }
         }
         placeAll(true);
-        coming.clear();
-        going.clear();
+        stagedPaths.clear();
+        pendingDeletions.clear();
         save();
         stage.clear();
         return true;
     }
 
     private void placeAll(boolean last) throws IOException {
-        for (int i = 0; i < coming.size(); i++) {
-            String path = coming.get(i);
-            if (last || (!folder.isFolder(path) && folder.fileAbove(path) == null)) {
-                stage.place(i, path);
+        for (int i = 0; i < stagedPaths.size(); i++) {
+            String path = stagedPaths.get(i);
+            if (last || (!folder.isFolder(path) && folder.blockingAncestor(path) == null)) {
+                stage.moveIntoPlace(i, path);
             }
         }
     }

@@ -53,13 +53,13 @@ final class DirectoryWriter {
      * @param there the existing names, which take precedence
      * @return a message for the user, or an empty string if nothing was removed
      */
-    String leaveOut(Map<String, byte[]> files, Collection<String> there) throws IOException {
+    String removeUnwritable(Map<String, byte[]> files, Collection<String> there) throws IOException {
         Map<String, String> byLetters = new HashMap<>();
-        there.stream().filter(files::containsKey).forEach(path -> byLetters.put(letters(path), path));
+        there.stream().filter(files::containsKey).forEach(path -> byLetters.put(foldCase(path), path));
         List<String> odd = new ArrayList<>();
         for (String path : List.copyOf(files.keySet())) {
-            String other = byLetters.putIfAbsent(letters(path), path);
-            boolean twin = other != null && !other.equals(path) && !letterCaseCounts();
+            String other = byLetters.putIfAbsent(foldCase(path), path);
+            boolean twin = other != null && !other.equals(path) && !isCaseSensitive();
             if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::canName)) {
                 files.remove(path);
                 odd.add("'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
@@ -72,12 +72,12 @@ final class DirectoryWriter {
     }
 
     /** Returns a form that is equal for names that differ only in case. */
-    static String letters(String path) {
+    static String foldCase(String path) {
         return path.toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether the file system is case-sensitive. */
-    boolean letterCaseCounts() throws IOException {
+    boolean isCaseSensitive() throws IOException {
         Path probe = Files.createTempFile(root, ".latchkey-case", NEW);
         String name = probe.getFileName().toString().toUpperCase(Locale.ROOT);
         boolean counts = !Files.exists(probe.resolveSibling(name));
@@ -89,7 +89,7 @@ final class DirectoryWriter {
         return Files.exists(file(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    boolean holds(String path, byte[] value) throws IOException {
+    boolean hasContent(String path, byte[] value) throws IOException {
         Path file = file(path);
         return Files.isRegularFile(file)
                 && Files.size(file) == value.length
@@ -97,8 +97,8 @@ final class DirectoryWriter {
     }
 
     /** Returns the path to write to. An existing directory holds its key's value inside it. */
-    String place(String path) {
-        return isFolder(path) ? KeyPathMapper.within(path) : path;
+    String targetPath(String path) {
+        return isFolder(path) ? KeyPathMapper.folderValuePath(path) : path;
     }
 
     boolean isFolder(String path) {
@@ -114,7 +114,7 @@ final class DirectoryWriter {
     }
 
     /** Returns a file's ancestor directories under the root, whether or not they exist. */
-    private List<Path> above(String path) {
+    private List<Path> ancestors(String path) {
         List<Path> above = new ArrayList<>();
         Path at = root;
         for (Path name : root.relativize(file(path))) {
@@ -126,8 +126,8 @@ final class DirectoryWriter {
 
     /** Returns the file that occupies an ancestor directory's path, or null. */
     @Nullable
-    String fileAbove(String path) {
-        return above(path).stream()
+    String blockingAncestor(String path) {
+        return ancestors(path).stream()
                 .filter(at -> Files.exists(at, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(at))
                 .map(at -> KeyPathMapper.path(root, at))
                 .findFirst()
@@ -135,8 +135,8 @@ final class DirectoryWriter {
     }
 
     /** Returns the ancestor directories that must still be created. */
-    List<String> missingAbove(String path) {
-        return above(path).stream()
+    List<String> missingAncestors(String path) {
+        return ancestors(path).stream()
                 .filter(at -> !Files.isDirectory(at))
                 .map(at -> KeyPathMapper.path(root, at))
                 .toList();
@@ -149,7 +149,7 @@ final class DirectoryWriter {
      */
     void requireAccess(String path) throws IOException {
         Path folder = root;
-        for (Path at : above(path)) {
+        for (Path at : ancestors(path)) {
             folder = Files.isDirectory(at) ? at : folder;
         }
         if (!folder.toRealPath().startsWith(root)) {
@@ -165,10 +165,10 @@ final class DirectoryWriter {
      * @return whether it was written
      */
     boolean write(String path, byte[] value) throws IOException {
-        if (holds(path, value)) {
+        if (hasContent(path, value)) {
             return false;
         }
-        Path file = withFolders(path);
+        Path file = createParents(path);
         Path fresh = file.resolveSibling("." + file.getFileName() + NEW);
         RetryingFileOps.delete(fresh);
         StagingDirectory.write(fresh, value, file);
@@ -181,8 +181,8 @@ final class DirectoryWriter {
     }
 
     /** Creates the file's parent directories and returns its path. */
-    Path withFolders(String path) throws IOException {
-        for (Path folder : above(path)) {
+    Path createParents(String path) throws IOException {
+        for (Path folder : ancestors(path)) {
             if (!Files.isDirectory(folder)) {
                 Files.createDirectory(folder);
             } else if (!folder.toRealPath().startsWith(root)) {

@@ -37,7 +37,7 @@ final class DraftBatch {
             KeyName key = new KeyName(plan.to().namespace(), step.key());
             if (!existing.contains(step.key())) {
                 unsaved.add(step);
-            } else if (!isSame(client.get(key.in("drafts")), step)) {
+            } else if (!isSame(client.get(key.apiPath("drafts")), step)) {
                 throw new CliException(
                         ExitCode.CONFLICT,
                         key + " already has a different draft; publish or discard it. Nothing was changed");
@@ -53,7 +53,7 @@ final class DraftBatch {
     private static Set<String> existing(ApiClient client, KeyName namespace) throws InterruptedException {
         Set<String> keys = new HashSet<>();
         try {
-            client.get(namespace.ofNamespace() + "/drafts")
+            client.get(namespace.namespaceApiPath() + "/drafts")
                     .path("drafts")
                     .forEach(draft -> keys.add(draft.path("key").asText()));
         } catch (CliException e) {
@@ -78,7 +78,7 @@ final class DraftBatch {
         ArrayNode saved = ApiClient.JSON.createArrayNode();
         for (ChangePlan.Step step : steps) {
             byte[] value = step.value();
-            String path = new KeyName(namespace, step.key()).in("drafts");
+            String path = new KeyName(namespace, step.key()).apiPath("drafts");
             String query = "?base=" + step.version() + (value == null ? "&deletion" : "");
             saved.add(client.send("PUT", path + query, headers, value == null ? new byte[0] : value));
         }

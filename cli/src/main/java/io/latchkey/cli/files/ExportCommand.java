@@ -71,7 +71,7 @@ public final class ExportCommand extends ClientCommand {
             names = "--for",
             paramLabel = "nacos|apollo",
             description = "Write a zip archive for import into the Nacos console or the Apollo portal.")
-    private @Nullable Reader reader;
+    private @Nullable ExportFormat reader;
 
     @Option(
             names = "--as",
@@ -81,20 +81,20 @@ public final class ExportCommand extends ClientCommand {
     private String as = "";
 
     /** The intended consumer of an export. */
-    enum Reader {
+    enum ExportFormat {
         nacos,
         apollo
     }
 
     @Override
-    protected String whereToLook() {
+    protected String notFoundHint() {
         return KeyName.WHERE_TO_LOOK;
     }
 
     @Override
     protected int run() throws InterruptedException {
         if (namespace == null) {
-            throw misused("specify a namespace, or 'zookeeper' to export all data in ZooKeeper's format");
+            throw usageError("specify a namespace, or 'zookeeper' to export all data in ZooKeeper's format");
         }
         KeyName from = KeyName.parsePrefix(namespace);
         if (reader != null) {
@@ -114,31 +114,32 @@ public final class ExportCommand extends ClientCommand {
                 write(from, target, files);
             }
         } catch (IOException e) {
-            throw new CliException("cannot write to " + target + ": " + IoErrorMessages.why(e));
+            throw new CliException("cannot write to " + target + ": " + IoErrorMessages.describe(e));
         }
         return ExitCode.OK;
     }
 
-    private int writeFor(Reader reader, KeyName from) throws InterruptedException {
+    private int writeFor(ExportFormat reader, KeyName from) throws InterruptedException {
         if (to == null || !to.toString().endsWith(ZIP) || !from.key().isEmpty()) {
-            throw misused("--for requires a whole namespace and a zip file: latchkey export " + from.namespace()
+            throw usageError("--for requires a whole namespace and a zip file: latchkey export " + from.namespace()
                     + " FILE.zip --for " + reader);
-        } else if (reader == Reader.apollo && !at.isEmpty()) {
-            throw misused("--at cannot be combined with --for apollo");
+        } else if (reader == ExportFormat.apollo && !at.isEmpty()) {
+            throw usageError("--at cannot be combined with --for apollo");
         }
-        ExportForOthers export = new ExportForOthers(api.client(), from, this::say);
-        SortedMap<String, byte[]> files =
-                reader == Reader.nacos ? export.forNacos(at) : export.forApollo(ApolloArchive.Place.parse(as));
+        CompatExport export = new CompatExport(api.client(), from, this::printNote);
+        SortedMap<String, byte[]> files = reader == ExportFormat.nacos
+                ? export.forNacos(at)
+                : export.forApollo(ApolloArchive.ApolloLocation.parse(as));
         try {
             KeyPathMapper.writeArchive(to, "", files);
         } catch (IOException e) {
-            throw new CliException("cannot write to " + to + ": " + IoErrorMessages.why(e));
+            throw new CliException("cannot write to " + to + ": " + IoErrorMessages.describe(e));
         }
         long written = files.keySet().stream()
                 .filter(path -> !path.endsWith(".metadata") && !path.endsWith(".metadata.yml"))
                 .count();
         out().println(to + " has " + written
-                + (reader == Reader.nacos
+                + (reader == ExportFormat.nacos
                         ? " data IDs of " + from + "; import it into a namespace in the Nacos console"
                         : " Apollo namespaces; import it in the Apollo portal and release them there"));
         return ExitCode.OK;
@@ -148,12 +149,12 @@ public final class ExportCommand extends ClientCommand {
         List<String> others = new ArrayList<>(
                 Files.isDirectory(target) ? InputFiles.read(target).files().keySet() : List.of());
         DirectoryWriter folder = new DirectoryWriter(target);
-        String leftOut = folder.leaveOut(values, others);
+        String leftOut = folder.removeUnwritable(values, others);
         if (!leftOut.isEmpty()) {
-            say(leftOut);
+            printNote(leftOut);
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
-        values.forEach((path, value) -> files.put(folder.place(path), value));
+        values.forEach((path, value) -> files.put(folder.targetPath(path), value));
         others.removeAll(files.keySet());
         Set<String> keys = files.keySet().stream().map(KeyPathMapper::key).collect(Collectors.toSet());
         int stale = 0;
@@ -165,9 +166,9 @@ public final class ExportCommand extends ClientCommand {
             }
         }
         List<String> odd =
-                files.keySet().stream().filter(KeyPathMapper::hasLeftOut).toList();
+                files.keySet().stream().filter(KeyPathMapper::hasIgnoredName).toList();
         if (!odd.isEmpty()) {
-            say("'latchkey import' will skip "
+            printNote("'latchkey import' will skip "
                     + String.join(", ", odd.stream().limit(5).toList()) + (odd.size() > 5 ? ", ..." : "")
                     + " because of their file names; export to a zip archive to preserve them");
         }
@@ -178,16 +179,16 @@ public final class ExportCommand extends ClientCommand {
         out().println("exported " + files.size() + " keys of " + from + " to " + target + ", " + written + " changed"
                 + (prune && stale > 0 ? ", " + stale + " deleted" : ""));
         if (!prune && stale > 0) {
-            say("the directory contains " + stale + " other files, such as " + others.get(0)
+            printNote("the directory contains " + stale + " other files, such as " + others.get(0)
                     + ", which 'latchkey import' would publish as keys; --prune deletes them");
         }
     }
 
     /** Exports namespaces in the import formats of other configuration centers. */
-    private record ExportForOthers(ApiClient client, KeyName from, Consumer<String> say) {
+    private record CompatExport(ApiClient client, KeyName from, Consumer<String> say) {
         SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
             Map<String, String> formats = new TreeMap<>();
-            client.get(from.ofNamespace() + "/formats")
+            client.get(from.namespaceApiPath() + "/formats")
                     .path("keys")
                     .properties()
                     .forEach(key -> formats.put(
@@ -195,7 +196,7 @@ public final class ExportCommand extends ClientCommand {
             return NacosExport.write(RemoteValues.read(client, from, at).bytes(), formats, say);
         }
 
-        SortedMap<String, byte[]> forApollo(ApolloArchive.Place as) throws InterruptedException {
+        SortedMap<String, byte[]> forApollo(ApolloArchive.ApolloLocation as) throws InterruptedException {
             SortedMap<String, Map<String, String>> found = new TreeMap<>();
             String base = from.namespace();
             if (!as.name().isEmpty()) {
@@ -219,11 +220,11 @@ public final class ExportCommand extends ClientCommand {
 
         /** Returns the items as applications would receive them, because values may be properties files. */
         private Map<String, String> items(String namespace, String name) throws InterruptedException {
-            String asked = ApolloArchive.isDocument(name) ? name : "application";
+            String requested = ApolloArchive.isDocument(name) ? name : "application";
             Map<String, String> items = new TreeMap<>();
             try {
                 client.get(ApiClient.APOLLO + "/configfiles/json/" + KeyName.encode(namespace) + "/default/"
-                                + KeyName.encode(asked))
+                                + KeyName.encode(requested))
                         .properties()
                         .forEach(
                                 item -> items.put(item.getKey(), item.getValue().asText()));

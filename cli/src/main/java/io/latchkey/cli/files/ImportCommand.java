@@ -57,7 +57,7 @@ public final class ImportCommand extends ApiCommand {
     }
 
     /** The source format of the files. */
-    enum Origin {
+    enum SourceFormat {
         /** Detect the format. */
         auto,
         /** Each file is a key. */
@@ -119,21 +119,21 @@ public final class ImportCommand extends ApiCommand {
             names = "--from",
             paramLabel = "files|nacos|apollo",
             description = "Source format, if it is not detected automatically.")
-    private Origin origin = Origin.auto;
+    private SourceFormat origin = SourceFormat.auto;
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (all && namespace != null && from == null) {
             from = Path.of(namespace);
             namespace = null;
         }
         if (from == null || all != (namespace == null)) {
-            throw misused(
+            throw usageError(
                     "missing arguments; use 'latchkey import NAMESPACE DIR', 'latchkey import --all FILE' or 'latchkey"
                             + " import zookeeper'");
         }
         InputFiles given = InputFiles.isOneFile(from) ? InputFiles.readOne(from) : InputFiles.read(from);
-        tellLeftOut(given);
+        printSkipped(given);
         List<ImportBatch> incoming = incoming(from, given, namespace == null ? null : folder(namespace));
         ApiClient client = client();
         List<RemoteValues> before = new ArrayList<>();
@@ -144,40 +144,41 @@ public final class ImportCommand extends ApiCommand {
             plans.add(ChangePlan.of(one.to(), one.values(), live, false));
         }
         if (onConflict == OnConflict.abort) {
-            refuseConflicts(plans);
+            rejectConflicts(plans);
         } else if (onConflict == OnConflict.skip) {
-            plans.replaceAll(ChangePlan::keeping);
+            plans.replaceAll(ChangePlan::keepingConflicts);
         }
-        ArrayNode done = options.run().perform(client, plans, forPeople(), this::say);
+        ArrayNode done = options.run().perform(client, plans, humanOutput(), this::printNote);
         for (int i = 0; i < incoming.size(); i++) {
             ImportBatch one = incoming.get(i);
             if (!options.isDryRun() && !one.formats().isEmpty()) {
                 setFormats(client, one.to(), one.formats());
             }
-            tell(one, before.get(i), done.get(i));
+            printSummary(one, before.get(i), done.get(i));
         }
-        return new Answer(done, List.of());
+        return new CommandResult(done, List.of());
     }
 
     private List<ImportBatch> incoming(Path from, InputFiles given, @Nullable KeyName to) throws InterruptedException {
         SortedMap<String, byte[]> files = given.files();
-        boolean asTheyAre = given.isOurs() || origin == Origin.files;
-        if (origin == Origin.apollo || (!asTheyAre && origin == Origin.auto && ApolloExport.isOne(files))) {
+        boolean asTheyAre = given.isLatchkeyExport() || origin == SourceFormat.files;
+        if (origin == SourceFormat.apollo
+                || (!asTheyAre && origin == SourceFormat.auto && ApolloExport.isExport(files))) {
             return ofApollo(files, to);
         } else if (InputFiles.isOneFile(from)) {
-            throw misused(from
+            throw usageError(from
                     + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
                     + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
         } else if (to == null || !environment.isEmpty()) {
-            throw misused("--all and --env require an Apollo export, but " + from + " is not one");
+            throw usageError("--all and --env require an Apollo export, but " + from + " is not one");
         }
         SortedMap<String, byte[]> unpacked = NacosExport.withoutFolder(files);
-        if (origin == Origin.nacos || (!asTheyAre && NacosExport.isOne(unpacked.keySet()))) {
+        if (origin == SourceFormat.nacos || (!asTheyAre && NacosExport.isExport(unpacked.keySet()))) {
             return List.of(NacosExport.read(unpacked, to, below));
         }
-        SortedMap<String, byte[]> chosen = given.below(below).values(to.namespace());
-        if (!given.isOurs()) {
-            options.check().refuseStray(chosen);
+        SortedMap<String, byte[]> chosen = given.under(below).values(to.namespace());
+        if (!given.isLatchkeyExport()) {
+            options.check().rejectUnintendedContent(chosen);
         }
         return List.of(new ImportBatch(to, chosen, chosen.size(), List.of(), Map.of()));
     }
@@ -185,35 +186,35 @@ public final class ImportCommand extends ApiCommand {
     private List<ImportBatch> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to)
             throws InterruptedException {
         ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
-        List<ApolloNamespace> chosen =
-                new ArrayList<>(choice.of(ApolloExport.read(files, path -> say("skipped: " + path)), this::say));
+        List<ApolloNamespace> chosen = new ArrayList<>(
+                choice.select(ApolloExport.read(files, path -> printNote("skipped: " + path)), this::printNote));
         if (released == null) {
-            say("an Apollo export includes unreleased edits; to import only released values, add --released"
+            printNote("an Apollo export includes unreleased edits; to import only released values, add --released"
                     + " http://CONFIG-SERVICE:8080");
         } else {
             ApolloReleases releases = new ApolloReleases(released);
             for (int i = 0; i < chosen.size(); i++) {
-                chosen.set(i, releases.released(chosen.get(i), this::say));
+                chosen.set(i, releases.released(chosen.get(i), this::printNote));
             }
         }
-        return choice.placed(chosen);
+        return choice.toImportBatches(chosen);
     }
 
-    private static void refuseConflicts(List<ChangePlan> plans) {
+    private static void rejectConflicts(List<ChangePlan> plans) {
         List<String> conflicts = plans.stream()
-                .flatMap(plan -> plan.of(ChangePlan.Kind.CHANGE).stream()
+                .flatMap(plan -> plan.of(ChangePlan.StepType.CHANGE).stream()
                         .map(step -> (plans.size() > 1 ? plan.to().namespace() + "/" : "") + step.key()))
                 .toList();
         if (!conflicts.isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    conflicts.size() + " keys have different values: " + Table.some(conflicts)
+                    conflicts.size() + " keys have different values: " + Table.abbreviate(conflicts)
                             + "; nothing was changed. Use --on-conflict overwrite or --on-conflict skip");
         }
     }
 
     /** Reports the number of items read and of resulting keys, and why they differ. */
-    private void tell(ImportBatch one, RemoteValues before, JsonNode done) {
+    private void printSummary(ImportBatch one, RemoteValues before, JsonNode done) {
         Set<String> keys = new HashSet<>(before.byKey().keySet());
         keys.addAll(one.values().keySet());
         ((ObjectNode) done).put("items", one.items()).put("keys", keys.size());
@@ -238,25 +239,26 @@ public final class ImportCommand extends ApiCommand {
                 : new KeyName(name.namespace(), name.key() + "/");
     }
 
-    private void tellLeftOut(InputFiles given) {
-        if (!given.leftOut().isEmpty()) {
-            say("skipped: " + Table.some(given.leftOut()));
+    private void printSkipped(InputFiles given) {
+        if (!given.skipped().isEmpty()) {
+            printNote("skipped: " + Table.abbreviate(given.skipped()));
         }
     }
 
     /** Adds to the namespace's declared formats. Reports if the caller may publish values but not set formats. */
     private void setFormats(ApiClient client, KeyName namespace, Map<String, String> formats)
             throws InterruptedException {
-        String path = namespace.ofNamespace() + "/formats";
+        String path = namespace.namespaceApiPath() + "/formats";
         try {
             ObjectNode settings = client.get(path).deepCopy();
             ObjectNode keys = settings.withObjectProperty("keys");
             formats.forEach((key, format) -> keys.withObjectProperty(key).put("format", format));
             client.sendJson("PUT", path, settings);
         } catch (CliException e) {
-            say("WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"
-                    + formats.keySet().iterator().next() + "': " + e.getMessage()
-                    + "; set them with 'latchkey formats'");
+            printNote(
+                    "WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"
+                            + formats.keySet().iterator().next() + "': " + e.getMessage()
+                            + "; set them with 'latchkey formats'");
         }
     }
 }

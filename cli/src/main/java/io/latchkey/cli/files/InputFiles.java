@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  * The files of a directory or archive, by slash-separated path.
  *
  * @param folders the top-level directories, including empty ones
- * @param leftOut the paths that are not keys
- * @param isOurs whether {@code latchkey export} wrote the archive, in which case every file is a key
+ * @param skipped the paths that are not keys
+ * @param isLatchkeyExport whether {@code latchkey export} wrote the archive, in which case every file is a key
  */
-record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<String> leftOut, boolean isOurs) {
+record InputFiles(
+        SortedMap<String, byte[]> files, Set<String> folders, List<String> skipped, boolean isLatchkeyExport) {
     /** The server's maximum value size. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
@@ -46,7 +47,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
     InputFiles {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
         folders = Set.copyOf(folders);
-        leftOut = List.copyOf(leftOut);
+        skipped = List.copyOf(skipped);
     }
 
     InputFiles(SortedMap<String, byte[]> files) {
@@ -68,7 +69,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         try (InputStream in = Files.newInputStream(file)) {
             found.add(String.valueOf(file.getFileName()), in.readNBytes(VALUE_BYTES_MAX + 1));
         } catch (IOException e) {
-            throw new CliException("cannot read " + file + ": " + IoErrorMessages.why(e));
+            throw new CliException("cannot read " + file + ": " + IoErrorMessages.describe(e));
         }
         return found.files(false);
     }
@@ -78,7 +79,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         private final Path source;
         private final SortedMap<String, byte[]> files = new TreeMap<>();
         private final Set<String> folders = new TreeSet<>();
-        private final List<String> leftOut = new ArrayList<>();
+        private final List<String> skipped = new ArrayList<>();
         private long bytes;
 
         Collector(Path source) {
@@ -91,33 +92,33 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             folders.add(slash < 0 ? path : path.substring(0, slash));
         }
 
-        void leaveOut(String path) {
-            leftOut.add(path);
+        void skip(String path) {
+            skipped.add(path);
         }
 
         /** @param value at most one byte longer than the maximum value size */
         void add(String path, byte[] value) {
             bytes += value.length;
             if (value.length > VALUE_BYTES_MAX) {
-                throw refused(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
+                throw rejection(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
             } else if (files.size() >= FILES_MAX || bytes > BYTES_MAX) {
-                throw refused("it exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX + " bytes");
+                throw rejection("it exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX + " bytes");
             } else if (files.put(path, value) != null) {
-                throw refused("it contains " + path + " twice");
+                throw rejection("it contains " + path + " twice");
             }
         }
 
-        CliException refused(String why) {
-            return new CliException(source + ": " + why + "; nothing was changed");
+        CliException rejection(String reason) {
+            return new CliException(source + ": " + reason + "; nothing was changed");
         }
 
-        InputFiles files(boolean isOurs) {
-            return new InputFiles(files, folders, leftOut, isOurs);
+        InputFiles files(boolean isLatchkeyExport) {
+            return new InputFiles(files, folders, skipped, isLatchkeyExport);
         }
     }
 
     /** Returns the files in a subdirectory, with its name stripped. */
-    InputFiles below(String folder) {
+    InputFiles under(String folder) {
         String prefix = folder.replaceAll("^/+|/+$", "") + "/";
         if (prefix.equals("/")) {
             return this;
@@ -134,7 +135,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                     "nothing found under '" + folder + "'; the source contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
-        return new InputFiles(found, Set.of(), leftOut, isOurs);
+        return new InputFiles(found, Set.of(), skipped, isLatchkeyExport);
     }
 
     /** Returns the values by key. */
@@ -142,7 +143,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         SortedMap<String, byte[]> values = new TreeMap<>();
         files.forEach((path, value) -> {
             String key = KeyPathMapper.key(path);
-            String problem = new ConfigKey(namespace, key).problem();
+            String problem = new ConfigKey(namespace, key).validationError();
             if (problem != null) {
                 throw new CliException("'" + path + "' is not a valid key: " + problem + "; nothing was changed");
             } else if (values.put(key, value) != null) {
@@ -172,7 +173,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                 Files.walkFileTree(folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, reader);
                 return reader.found.files(false);
             } catch (IOException e) {
-                throw new CliException("cannot read " + folder + ": " + IoErrorMessages.why(e));
+                throw new CliException("cannot read " + folder + ": " + IoErrorMessages.describe(e));
             }
         }
 
@@ -180,23 +181,23 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             return KeyPathMapper.path(root, file);
         }
 
-        private boolean isLeftOut(Path file) throws IOException {
+        private boolean isSkipped(Path file) throws IOException {
             if (file.equals(root)) {
                 return false;
-            } else if (KeyPathMapper.isLeftOut(String.valueOf(file.getFileName()))) {
-                found.leaveOut(path(file));
+            } else if (KeyPathMapper.isIgnored(String.valueOf(file.getFileName()))) {
+                found.skip(path(file));
                 return true;
             } else if (Files.isSymbolicLink(file) && !Files.exists(file)) {
-                throw found.refused(path(file) + " is a broken symbolic link to " + Files.readSymbolicLink(file));
+                throw found.rejection(path(file) + " is a broken symbolic link to " + Files.readSymbolicLink(file));
             } else if (!file.toRealPath().startsWith(realRoot)) {
-                throw found.refused(path(file) + " is a symbolic link that points outside the directory");
+                throw found.rejection(path(file) + " is a symbolic link that points outside the directory");
             }
             return false;
         }
 
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-            if (isLeftOut(folder)) {
+            if (isSkipped(folder)) {
                 return FileVisitResult.SKIP_SUBTREE;
             } else if (!folder.equals(root)) {
                 found.folder(path(folder));
@@ -206,10 +207,10 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            if (isLeftOut(file)) {
+            if (isSkipped(file)) {
                 return FileVisitResult.CONTINUE;
             } else if (!attributes.isRegularFile()) {
-                throw found.refused(path(file) + " is not a regular file, or is nested more than " + DEPTH_MAX
+                throw found.rejection(path(file) + " is not a regular file, or is nested more than " + DEPTH_MAX
                         + " directories deep");
             }
             try (InputStream in = Files.newInputStream(file)) {
@@ -224,14 +225,14 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
      * can escape the archive.
      */
     private static final class ArchiveReader {
-        private static final byte[] BEGINNING = {'P', 'K'};
+        private static final byte[] SIGNATURE = {'P', 'K'};
 
         private ArchiveReader() {}
 
         /** Recognizes an archive by its first bytes. */
         static boolean isArchive(Path file) {
             try (InputStream in = Files.newInputStream(file)) {
-                return Arrays.equals(in.readNBytes(BEGINNING.length), BEGINNING);
+                return Arrays.equals(in.readNBytes(SIGNATURE.length), SIGNATURE);
             } catch (IOException e) {
                 return false; // Reading the file reports the error.
             }
@@ -240,26 +241,27 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         static InputFiles read(Path file) {
             InputFiles.Collector found = new InputFiles.Collector(file);
             try (ZipFile zip = open(file, found)) {
-                boolean isOurs = KeyPathMapper.MARK.equals(zip.getComment());
+                boolean isLatchkeyExport = KeyPathMapper.MARK.equals(zip.getComment());
                 for (ZipEntry entry : Collections.list(zip.entries())) {
-                    String path = isOurs ? entry.getName() : entry.getName().replace('\\', '/');
-                    if (isOurs || isFile(path, found)) {
+                    String path =
+                            isLatchkeyExport ? entry.getName() : entry.getName().replace('\\', '/');
+                    if (isLatchkeyExport || isFile(path, found)) {
                         add(path, zip, entry, found);
                     }
                 }
-                return found.files(isOurs);
+                return found.files(isLatchkeyExport);
             } catch (IOException e) {
                 throw new CliException(
-                        "cannot read " + file + " as a directory or zip archive: " + IoErrorMessages.why(e));
+                        "cannot read " + file + " as a directory or zip archive: " + IoErrorMessages.describe(e));
             }
         }
 
         private static boolean isFile(String path, InputFiles.Collector found) {
             List<String> names = Arrays.asList(path.split("/"));
             if (path.startsWith("/") || path.matches("[A-Za-z]:.*") || names.contains("..") || names.contains("")) {
-                throw found.refused("the entry '" + path + "' points outside the archive");
-            } else if (names.stream().anyMatch(KeyPathMapper::isLeftOut)) {
-                found.leaveOut(path);
+                throw found.rejection("the entry '" + path + "' points outside the archive");
+            } else if (names.stream().anyMatch(KeyPathMapper::isIgnored)) {
+                found.skip(path);
                 return false;
             } else if (path.contains("/")) {
                 found.folder(path);
@@ -272,7 +274,7 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             try (InputStream in = zip.getInputStream(entry)) {
                 found.add(path, in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1));
             } catch (ZipException e) {
-                throw found.refused(
+                throw found.rejection(
                         "cannot extract " + path + " (" + e.getMessage() + "); the archive may be password-protected");
             }
         }
@@ -285,9 +287,9 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
                 if (!String.valueOf(e.getMessage()).contains("bad entry name")) {
                     throw e;
                 }
-                Charset names = CodePage.ofNames(file);
+                Charset names = CodePageDetector.ofNames(file);
                 if (names == null) {
-                    throw found.refused(
+                    throw found.rejection(
                             "the entry names are not UTF-8 and their encoding is ambiguous; extract the archive and pass the"
                                     + " directory");
                 }
@@ -296,16 +298,16 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
         }
 
         /** Detects the code page of the names in an archive written by Windows, which does not record it. */
-        private static final class CodePage {
+        private static final class CodePageDetector {
             private static final String CHINA = "GBK";
             /** Covers everyday Chinese characters, but not the rare ones in GBK. */
-            private static final String DAILY = "GB2312";
+            private static final String COMMON_CHINESE = "GB2312";
             /** The code pages of America and of western and central Europe. */
             private static final List<String> WEST = List.of("IBM437", "IBM850", "IBM852");
 
             private static final int ASCII_MAX = 127;
 
-            private CodePage() {}
+            private CodePageDetector() {}
 
             /** Returns null unless exactly one code page decodes the names plausibly. */
             static @Nullable Charset ofNames(Path archive) {
@@ -320,10 +322,10 @@ record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<Str
             }
 
             private static boolean isDaily(String names) {
-                if (!Charset.isSupported(DAILY)) {
+                if (!Charset.isSupported(COMMON_CHINESE)) {
                     return true;
                 }
-                CharsetEncoder encoder = Charset.forName(DAILY).newEncoder();
+                CharsetEncoder encoder = Charset.forName(COMMON_CHINESE).newEncoder();
                 int[] foreign = names.chars().filter(c -> c > ASCII_MAX).toArray();
                 long daily = Arrays.stream(foreign)
                         .filter(c -> Character.isIdeographic(c) && encoder.canEncode((char) c))

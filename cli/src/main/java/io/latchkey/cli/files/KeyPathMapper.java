@@ -25,13 +25,13 @@ final class KeyPathMapper {
     private static final String OWN_VALUE = "/.value";
 
     /** Identifies the internal files of {@code latchkey sync}. */
-    private static final String OF_SYNC = "\\.latchkey-sync\\.(json|lock|new|due)|.*\\.latchkey-new";
+    private static final String SYNC_INTERNAL = "\\.latchkey-sync\\.(json|lock|new|due)|.*\\.latchkey-new";
 
     /** Matches the files that version control, operating systems and editors leave behind. */
-    private static final Pattern LEFT_OUT =
+    private static final Pattern IGNORED =
             Pattern.compile("(?i)\\.git|\\.gitkeep|\\.gitignore|\\.gitattributes|\\.svn|\\.hg"
                     + "|\\.ds_store|__macosx|\\._.*|thumbs\\.db|desktop\\.ini|\\..*\\.sw[a-p]|.*~|~\\$.*|\\.\\..+"
-                    + "|" + OF_SYNC);
+                    + "|" + SYNC_INTERNAL);
 
     /** The timestamp of archive entries, which is the earliest that the format supports. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
@@ -60,13 +60,13 @@ final class KeyPathMapper {
                 throw new CliException("cannot write key '" + key
                         + "' as a file: that name is reserved for the value of the parent key");
             }
-            paths.put(key, folders.contains(key) ? within(key) : key);
+            paths.put(key, folders.contains(key) ? folderValuePath(key) : key);
         }
         return paths;
     }
 
     /** Returns the path of the value of a key that is also this folder. */
-    static String within(String folder) {
+    static String folderValuePath(String folder) {
         return folder + OWN_VALUE;
     }
 
@@ -76,19 +76,19 @@ final class KeyPathMapper {
     }
 
     /** Returns whether {@code latchkey sync} can store the key as a file. */
-    static boolean canBeKept(String key) {
+    static boolean isSyncable(String key) {
         return !("/" + key).endsWith(OWN_VALUE)
-                && Arrays.stream(key.split("/")).noneMatch(name -> name.matches("(?i)" + OF_SYNC));
+                && Arrays.stream(key.split("/")).noneMatch(name -> name.matches("(?i)" + SYNC_INTERNAL));
     }
 
     /** Returns whether any name in the path excludes the file from being a key. */
-    static boolean hasLeftOut(String path) {
-        return Arrays.stream(path.split("/")).anyMatch(KeyPathMapper::isLeftOut);
+    static boolean hasIgnoredName(String path) {
+        return Arrays.stream(path.split("/")).anyMatch(KeyPathMapper::isIgnored);
     }
 
     /** Returns whether a file or directory with this name is not a key. */
-    static boolean isLeftOut(String name) {
-        return LEFT_OUT.matcher(name).matches();
+    static boolean isIgnored(String name) {
+        return IGNORED.matcher(name).matches();
     }
 
     /**

@@ -60,7 +60,7 @@ final class StagingDirectory {
         view.setPermissions(PRIVATE); // Keep it private until it has the original's permissions.
         Files.write(fresh, value);
         PosixFileAttributes wanted = old.readAttributes();
-        giveOwner(wanted, view);
+        copyOwner(wanted, view);
         view.setPermissions(wanted.permissions()); // Set these last, because changing the owner clears some bits.
     }
 
@@ -69,7 +69,7 @@ final class StagingDirectory {
     }
 
     /** Transfers ownership as far as this user is permitted. */
-    private static void giveOwner(PosixFileAttributes wanted, PosixFileAttributeView fresh) throws IOException {
+    private static void copyOwner(PosixFileAttributes wanted, PosixFileAttributeView fresh) throws IOException {
         PosixFileAttributes present = fresh.readAttributes();
         try {
             if (!wanted.group().equals(present.group())) {
@@ -84,12 +84,12 @@ final class StagingDirectory {
     }
 
     /** Moves a staged file into place. Idempotent. */
-    void place(int number, String path) throws IOException {
+    void moveIntoPlace(int number, String path) throws IOException {
         Path fresh = stage.resolve(Integer.toString(number));
         if (!Files.exists(fresh)) {
             return;
         }
-        Path file = folder.withFolders(path);
+        Path file = folder.createParents(path);
         try {
             RetryingFileOps.move(fresh, file);
         } catch (AtomicMoveNotSupportedException e) { // A subdirectory is on another file system.

@@ -57,13 +57,13 @@ import picocli.CommandLine.Parameters;
             "  latchkey sync orders/tls/ /etc/tls --once       for example in an init container"
         })
 public final class SyncCommand extends ClientCommand {
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final long PAUSE_SECONDS = 2;
     /** The retry delay after read permission is lost, which needs an operator to fix. */
-    private static final long PAUSE_SECONDS_SHUT = 5;
+    private static final long DENIED_RETRY_SECONDS = 5;
 
     /** The interval for checking that all files exist. */
-    private static final Duration LOOK = Duration.ofSeconds(3);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
 
     @Mixin
     private final ApiOptions api = new ApiOptions();
@@ -100,14 +100,14 @@ public final class SyncCommand extends ClientCommand {
     private final SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     private KeyName from = new KeyName("", "");
     /** The last reported reason for denied access, since the last update. */
-    private String shutBecause = "";
+    private String deniedReason = "";
     /** Whether the user has been informed of what the command is waiting for. */
-    private boolean told;
+    private boolean waitReported;
     /** The keys already reported as not representable as files. */
-    private final Set<String> leftOut = new HashSet<>();
+    private final Set<String> skippedKeys = new HashSet<>();
 
     /** Whether an earlier process left the command pending. */
-    private boolean due;
+    private boolean hookPending;
     /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
 
@@ -117,7 +117,7 @@ public final class SyncCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         try {
-            return keep();
+            return syncFiles();
         } finally {
             if (lock != null) {
                 lock.close();
@@ -125,19 +125,19 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    private int keep() throws InterruptedException {
+    private int syncFiles() throws InterruptedException {
         ApiClient client = api.client();
         @Nullable ChangeHook hook = null;
-        String trouble = "";
+        String error = "";
         while (true) {
             long pauseSeconds = PAUSE_SECONDS;
             try {
-                KeptFiles mirror = open(client);
+                MirroredFiles mirror = open(client);
                 if (hook == null) {
-                    hook = new ChangeHook(exec, mark(mirror), execTimeout, this::say);
-                    due = hook.isDue();
+                    hook = new ChangeHook(exec, markerFile(mirror), execTimeout, this::printNote);
+                    hookPending = hook.isDue();
                 }
-                due |= mirror.isResumed();
+                hookPending |= mirror.isResumed();
                 RemoteValues all = once ? RemoteValues.read(client, from, "") : RemoteValues.read(client, from);
                 values.clear();
                 values.putAll(all.byKey());
@@ -147,7 +147,7 @@ public final class SyncCommand extends ClientCommand {
                     throw new CliException(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
                 }
                 if (all.isAbsent() && !mirror.isEmpty()) {
-                    say("namespace '" + from.namespace()
+                    printNote("namespace '" + from.namespace()
                             + "' was deleted; the files stay unchanged until it is restored");
                 } else {
                     update(mirror, hook);
@@ -155,35 +155,35 @@ public final class SyncCommand extends ClientCommand {
                 if (once) {
                     return hook.await();
                 }
-                trouble = "";
-                tellOnce();
-                follow(client, all.zxid(), mirror, hook);
+                error = "";
+                printOnce();
+                applyChanges(client, all.zxid(), mirror, hook);
                 continue;
             } catch (CliException e) {
-                boolean shut = told && e instanceof AccessDeniedException;
+                boolean shut = waitReported && e instanceof AccessDeniedException;
                 if (once || (!shut && e.exitCode() != ExitCode.UNAVAILABLE)) {
                     throw e;
                 } else if (shut) {
-                    client = renewed(client);
-                    pauseSeconds = PAUSE_SECONDS_SHUT;
-                    shutBecause = tell(shutBecause, String.valueOf(e.getMessage()));
+                    client = withFreshCredentials(client);
+                    pauseSeconds = DENIED_RETRY_SECONDS;
+                    deniedReason = printIfChanged(deniedReason, String.valueOf(e.getMessage()));
                 } else {
-                    trouble = tell(trouble, String.valueOf(e.getMessage()));
+                    error = printIfChanged(error, String.valueOf(e.getMessage()));
                 }
             } catch (IOException e) {
-                trouble = tell(trouble, "cannot write to " + dir + ": " + IoErrorMessages.why(e));
+                error = printIfChanged(error, "cannot write to " + dir + ": " + IoErrorMessages.describe(e));
                 if (once) {
                     return ExitCode.FAILED;
                 }
             } catch (UncheckedIOException e) {
-                trouble = tell(trouble, "cannot write to " + dir + ": " + e.getMessage());
+                error = printIfChanged(error, "cannot write to " + dir + ": " + e.getMessage());
             }
             TimeUnit.SECONDS.sleep(pauseSeconds);
         }
     }
 
     /** Returns a client with the current token or login. */
-    private ApiClient renewed(ApiClient client) {
+    private ApiClient withFreshCredentials(ApiClient client) {
         try {
             return api.client();
         } catch (CliException e) {
@@ -191,15 +191,15 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    private void tellOnce() {
-        if (!told) {
-            told = true;
+    private void printOnce() {
+        if (!waitReported) {
+            waitReported = true;
             String now = values.isEmpty() ? namespace + " has no keys yet" : dir + " is in sync with " + namespace;
-            say(now + "; watching for changes, press Ctrl-C to stop");
+            printNote(now + "; watching for changes, press Ctrl-C to stop");
         }
     }
 
-    private KeptFiles open(ApiClient client) throws IOException, InterruptedException {
+    private MirroredFiles open(ApiClient client) throws IOException, InterruptedException {
         KeyName name = KeyName.parsePrefix(namespace);
         String key = name.key().substring(name.key().lastIndexOf('/') + 1);
         if (single == null && !key.isEmpty() && isKey(client, name)) {
@@ -214,8 +214,8 @@ public final class SyncCommand extends ClientCommand {
         dir = Files.isDirectory(dir)
                 ? dir.toRealPath()
                 : dir; // Java cannot create a directory where a link to one exists.
-        lock = lock == null ? FolderLock.take(dir, this::say) : lock;
-        return DirectoryMirror.open(dir, from.toString(), overwrite, this::say);
+        lock = lock == null ? FolderLock.acquire(dir, this::printNote) : lock;
+        return DirectoryMirror.open(dir, from.toString(), overwrite, this::printNote);
     }
 
     /** Returns whether the name is a key rather than a folder. */
@@ -226,55 +226,56 @@ public final class SyncCommand extends ClientCommand {
     }
 
     /** Returns the marker file for a pending command. */
-    private Path mark(KeptFiles mirror) {
+    private Path markerFile(MirroredFiles mirror) {
         return mirror instanceof FileMirror one
                 ? one.file().resolveSibling(".." + one.file().getFileName() + ".due")
                 : dir.toAbsolutePath().resolve(ChangeHook.DUE);
     }
 
     /** Prints a message unless it repeats the previous one. */
-    private String tell(String before, String now) {
+    private String printIfChanged(String before, String now) {
         if (!now.equals(before)) {
-            say(now + "; the files are unchanged, retrying");
+            printNote(now + "; the files are unchanged, retrying");
         }
         return now;
     }
 
-    private void update(KeptFiles mirror, ChangeHook hook) throws IOException {
+    private void update(MirroredFiles mirror, ChangeHook hook) throws IOException {
         SortedMap<String, byte[]> bytes = new TreeMap<>();
         values.forEach((key, value) -> {
-            if (single != null || KeyPathMapper.canBeKept(key)) {
+            if (single != null || KeyPathMapper.isSyncable(key)) {
                 bytes.put(key, value.bytes());
-            } else if (leftOut.add(key)) {
-                say("skipped key '" + key + "': its file name is reserved");
+            } else if (skippedKeys.add(key)) {
+                printNote("skipped key '" + key + "': its file name is reserved");
             }
         });
         List<String> changed = mirror.update(bytes);
         changed.forEach(path -> out().println(path));
         out().flush();
-        if (!changed.isEmpty() || due) {
-            due = false;
+        if (!changed.isEmpty() || hookPending) {
+            hookPending = false;
             hook.changed();
         }
     }
 
     /** Applies changes until a full reload is needed. */
-    private void follow(ApiClient client, String zxid, KeptFiles mirror, ChangeHook hook) throws InterruptedException {
-        ChangeStream stream = new ChangeStream(client, from.ofNamespace() + "/events", this::say);
-        stream.resumeBehind(zxid);
-        stream.lookFor(FOR_EVER);
-        stream.inPauses(LOOK, () -> updateOnEvent(mirror, hook)); // A file may have been deleted.
-        stream.follow(event -> {
+    private void applyChanges(ApiClient client, String zxid, MirroredFiles mirror, ChangeHook hook)
+            throws InterruptedException {
+        ChangeStream stream = new ChangeStream(client, from.namespaceApiPath() + "/events", this::printNote);
+        stream.resumeAfter(zxid);
+        stream.retryInitialConnectFor(FOREVER);
+        stream.onIdle(CHECK_INTERVAL, () -> updateOnEvent(mirror, hook)); // A file may have been deleted.
+        stream.consume(event -> {
             if (event.type().equals("resync")) {
-                say(ChangeStream.reason(event) + ": reloading all keys");
+                printNote(ChangeStream.reason(event) + ": reloading all keys");
                 return false;
             }
             JsonNode content = ChangeStream.content(event);
             if (event.type().equals("refused")) {
                 throw new AccessDeniedException(content.path("detail").asText());
             }
-            shutBecause = "";
-            take(event, content);
+            deniedReason = "";
+            acquire(event, content);
             // Only a transaction's last event has its own ID. Before it, the files would be inconsistent.
             if (!event.id().isEmpty()
                     && Long.parseLong(event.id()) >= content.path("zxid").asLong()) {
@@ -284,7 +285,7 @@ public final class SyncCommand extends ClientCommand {
         });
     }
 
-    private void updateOnEvent(KeptFiles mirror, ChangeHook hook) {
+    private void updateOnEvent(MirroredFiles mirror, ChangeHook hook) {
         try {
             update(mirror, hook);
         } catch (IOException e) {
@@ -292,7 +293,7 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    private void take(Event event, JsonNode content) {
+    private void acquire(Event event, JsonNode content) {
         String key = content.path("key").asText();
         if (!key.startsWith(from.key())) {
             return;
@@ -315,7 +316,7 @@ public final class SyncCommand extends ClientCommand {
      *
      * @param key the key within the values
      */
-    private record FileMirror(Path file, String key) implements KeptFiles {
+    private record FileMirror(Path file, String key) implements MirroredFiles {
         @Override
         public boolean isEmpty() {
             return !Files.exists(file);
@@ -348,7 +349,7 @@ public final class SyncCommand extends ClientCommand {
     }
 
     /** Files that mirror keys. */
-    static interface KeptFiles {
+    static interface MirroredFiles {
         /** Returns whether nothing has been created yet. */
         boolean isEmpty();
 
@@ -373,7 +374,7 @@ public final class SyncCommand extends ClientCommand {
         /**
          * The offset of the locked region, beyond the file's content, because Windows blocks reads of locked regions.
          */
-        private static final long PLACE = Long.MAX_VALUE - 1;
+        private static final long LOCK_OFFSET = Long.MAX_VALUE - 1;
 
         private static final int TEXT_BYTES_MAX = 200;
 
@@ -383,7 +384,7 @@ public final class SyncCommand extends ClientCommand {
          * @param say receives a warning if the file system does not support locks
          * @throws CliException if another process holds the lock
          */
-        static FolderLock take(Path folder, Consumer<String> say) throws IOException {
+        static FolderLock acquire(Path folder, Consumer<String> say) throws IOException {
             Files.createDirectories(folder);
             FileChannel file = FileChannel.open(
                     folder.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -405,7 +406,7 @@ public final class SyncCommand extends ClientCommand {
         /** Returns null if the lock is already held. */
         private static @Nullable Object tryLock(FileChannel file, Path folder, Consumer<String> say) {
             try {
-                return file.tryLock(PLACE, 1, false);
+                return file.tryLock(LOCK_OFFSET, 1, false);
             } catch (OverlappingFileLockException e) {
                 return null; // Held within this process.
             } catch (IOException e) {

@@ -87,14 +87,14 @@ public final class ElectCommand extends PrintingCommand {
     @Override
     protected int run() throws InterruptedException {
         if (observe && (rejoin || !command.isEmpty())) {
-            throw misused("--observe cannot be combined with a command or --rejoin");
+            throw usageError("--observe cannot be combined with a command or --rejoin");
         }
         if (!observe && command.isEmpty()) {
-            throw misused("specify a command after --, or use --observe to show the leader");
+            throw usageError("specify a command after --, or use --observe to show the leader");
         }
         LockedProcessOptions.checkName(name);
-        try (LockClient client = holding.connect(timeout, this::say);
-                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::say)) {
+        try (LockClient client = holding.connect(timeout, this::printNote);
+                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::printNote)) {
             return observe ? observe(client, runs) : campaign(client, runs);
         } catch (LatchkeyException e) {
             throw LockedProcessOptions.unavailable(e);
@@ -112,23 +112,23 @@ public final class ElectCommand extends PrintingCommand {
                     return exitCode;
                 }
             } catch (ExecutionException e) {
-                if (runs.ending()) {
+                if (runs.terminating()) {
                     return ExitCode.INTERRUPTED;
                 }
                 if (!rejoin || !(e.getCause() instanceof LatchkeyException failure)) {
                     throw LockedProcessOptions.unavailable(e.getCause() == null ? e : e.getCause());
                 }
-                say(failure.getMessage() + "; rejoining the election");
+                printNote(failure.getMessage() + "; rejoining the election");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }
     }
 
-    private LockedProcessRunner.Held held(Leadership leadership) {
+    private LockedProcessRunner.HeldResource held(Leadership leadership) {
         String epoch = String.valueOf(leadership.epoch().zxid());
         CompletableFuture<LossReason> lost = new CompletableFuture<>();
         leadership.onLost(lost::complete, Runnable::run);
-        return new LockedProcessRunner.Held(
+        return new LockedProcessRunner.HeldResource(
                 "the leadership of " + name,
                 Map.of("LATCHKEY_ELECTION", name, "LATCHKEY_EPOCH", epoch, "LATCHKEY_FENCING_TOKEN", epoch),
                 lost,
@@ -156,16 +156,16 @@ public final class ElectCommand extends PrintingCommand {
                 }
                 troubled = false;
             } catch (ExecutionException e) {
-                if (!troubled && !runs.ending()) {
-                    say("cannot determine the leader: " + (e.getCause() == null ? e : e.getCause()).getMessage());
+                if (!troubled && !runs.terminating()) {
+                    printNote("cannot determine the leader: " + (e.getCause() == null ? e : e.getCause()).getMessage());
                 }
                 troubled = true;
             }
-            awaitNews(client, news, troubled);
+            awaitChange(client, news, troubled);
         }
     }
 
-    private static void awaitNews(LockClient client, Semaphore news, boolean troubled) throws InterruptedException {
+    private static void awaitChange(LockClient client, Semaphore news, boolean troubled) throws InterruptedException {
         boolean due = false;
         while (!due) {
             due = news.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
@@ -196,6 +196,6 @@ public final class ElectCommand extends PrintingCommand {
                     + name + ", epoch " + leader.token().zxid() + ", candidate since "
                     + Table.time(leader.since().toEpochMilli())));
         }
-        expectReader();
+        flushOrExit();
     }
 }

@@ -85,15 +85,15 @@ public final class LockCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         if (onlyIfFree && timeout != null) {
-            throw misused("--try and --timeout cannot be combined");
+            throw usageError("--try and --timeout cannot be combined");
         }
         if (shared && !others.isEmpty()) {
-            throw misused("--shared and --and cannot be combined");
+            throw usageError("--shared and --and cannot be combined");
         }
         names().forEach(LockedProcessOptions::checkName);
         long beginNanos = System.nanoTime();
-        try (LockClient client = holding.connect(timeout == null ? Duration.ZERO : timeout, this::say);
-                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::say)) {
+        try (LockClient client = holding.connect(timeout == null ? Duration.ZERO : timeout, this::printNote);
+                LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::printNote)) {
             timeout = timeout == null ? null : rest(timeout, beginNanos);
             return runHolding(client, runs);
         } catch (LatchkeyException e) {
@@ -109,11 +109,11 @@ public final class LockCommand extends ClientCommand {
     }
 
     private int runHolding(LockClient client, LockedProcessRunner runs) throws InterruptedException {
-        Optional<LockedProcessRunner.Held> granted;
+        Optional<LockedProcessRunner.HeldResource> granted;
         try {
             granted = others.isEmpty() ? acquireOne(client) : acquireAll(client);
         } catch (LockUnavailableException e) {
-            if (runs.ending()) {
+            if (runs.terminating()) {
                 return ExitCode.INTERRUPTED;
             } else if (client.state()
                     == ConnectionState.CONNECTED) { // A server is reachable, so the failure has another cause.
@@ -122,13 +122,13 @@ public final class LockCommand extends ClientCommand {
             throw e;
         }
         if (granted.isEmpty()) {
-            say("another client holds " + what() + "; the command was not run");
+            printNote("another client holds " + what() + "; the command was not run");
             return ExitCode.NOT_GRANTED;
         }
         return runs.run(command, granted.get());
     }
 
-    private Optional<LockedProcessRunner.Held> acquireOne(LockClient client) throws InterruptedException {
+    private Optional<LockedProcessRunner.HeldResource> acquireOne(LockClient client) throws InterruptedException {
         DLock lock = (shared ? client.readWriteLock(name).readLock() : client.lock(name)).throughOutages();
         Optional<LockLease> granted = onlyIfFree
                 ? lock.tryAcquire()
@@ -136,7 +136,7 @@ public final class LockCommand extends ClientCommand {
         return granted.map(lease -> held(lease.token(), lease.lost(), lease::releaseAsync));
     }
 
-    private Optional<LockedProcessRunner.Held> acquireAll(LockClient client) throws InterruptedException {
+    private Optional<LockedProcessRunner.HeldResource> acquireAll(LockClient client) throws InterruptedException {
         MultiLock locks = client.all(names().toArray(String[]::new)).throughOutages();
         Optional<MultiLease> granted = onlyIfFree
                 ? locks.tryAcquire()
@@ -145,11 +145,11 @@ public final class LockCommand extends ClientCommand {
         return granted.map(lease -> held(lease.tokens().get(0), lease.lost(), lease::releaseAsync));
     }
 
-    private LockedProcessRunner.Held held(
+    private LockedProcessRunner.HeldResource held(
             FencingToken token, CompletionStage<LossReason> lost, Supplier<CompletionStage<Boolean>> release) {
         Map<String, String> variables = Map.of(
                 "LATCHKEY_LOCK", String.join("\n", names()), "LATCHKEY_FENCING_TOKEN", String.valueOf(token.zxid()));
-        return new LockedProcessRunner.Held(what(), variables, lost.toCompletableFuture(), release);
+        return new LockedProcessRunner.HeldResource(what(), variables, lost.toCompletableFuture(), release);
     }
 
     private List<String> names() {

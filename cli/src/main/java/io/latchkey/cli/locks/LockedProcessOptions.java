@@ -30,7 +30,7 @@ final class LockedProcessOptions {
     private static final String READ_ONLY = "READ_ONLY";
 
     /** The delay before the command reports that it is still connecting. */
-    private static final int PATIENCE_MS = 2_500;
+    private static final int SLOW_CONNECT_MS = 2_500;
 
     private static final String REFUSED = "authentication failed";
     private static final String NO_TLS = "TLS handshake failed";
@@ -58,7 +58,7 @@ final class LockedProcessOptions {
     private boolean tls;
 
     @Mixin
-    private final CredentialOptions signIn = new CredentialOptions.Usual();
+    private final CredentialOptions signIn = new CredentialOptions.DefaultOptions();
 
     @Option(
             names = "--session",
@@ -106,7 +106,7 @@ final class LockedProcessOptions {
         // A long session timeout suggests a busy host, which may also be slow to connect.
         Duration connect =
                 atMost.isZero() ? longer(session.dividedBy(2), CONNECT_DEFAULT) : longer(atMost, CONNECT_MIN);
-        PortDiscovery.Clients ports = PortDiscovery.clients(servers, tls, signIn, connect);
+        PortDiscovery.ClientPorts ports = PortDiscovery.clients(servers, tls, signIn, connect);
         servers = ports.servers();
         tls = ports.tls();
         ClientOptions.Builder options =
@@ -124,46 +124,47 @@ final class LockedProcessOptions {
 
     /** Describes a failed or lost connection, with advice. */
     static CliException unavailable(Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
-        if (isDenied(why)) {
+        String reason = String.valueOf(cause.getMessage());
+        if (isDenied(reason)) {
             return notGranted(cause);
         }
-        if (why.contains(REFUSED)) {
-            return new CliException(why.substring(0, why.indexOf(REFUSED)) + REFUSED
+        if (reason.contains(REFUSED)) {
+            return new CliException(reason.substring(0, reason.indexOf(REFUSED)) + REFUSED
                     + ": the access token is unknown, revoked or expired, or the user name or password is incorrect;"
                     + " use --token-file FILE, --user NAME or 'latchkey login'");
         }
-        if (why.contains(ApiClient.REFUSED)) {
-            return new CliException(ExitCode.UNAVAILABLE, why + ApiClient.refusedBy("client.tlsAuthority"));
+        if (reason.contains(ApiClient.REFUSED)) {
+            return new CliException(
+                    ExitCode.UNAVAILABLE, reason + ApiClient.clientCertificateAdvice("client.tlsAuthority"));
         }
-        String advice = why.contains(NO_TLS)
-                ? ApiClient.whatHelps(why)
-                : why.contains("unknown host")
+        String advice = reason.contains(NO_TLS)
+                ? ApiClient.trustAdvice(reason)
+                : reason.contains("unknown host")
                         ? "; check the host name in --server"
-                        : why.contains("closed by the server")
+                        : reason.contains("closed by the server")
                                 ? "; check that --server is a client port, and add --tls if it is the TLS port"
                                 : "; set the address with --server, or start a local server with bin/latchkey dev";
-        return new CliException(ExitCode.UNAVAILABLE, why + advice);
+        return new CliException(ExitCode.UNAVAILABLE, reason + advice);
     }
 
     /** Describes a lock request that a reachable server rejected. */
     static CliException notGranted(Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
-        String advice = isDenied(why)
-                ? refusal()
-                : why.contains(READ_ONLY)
+        String reason = String.valueOf(cause.getMessage());
+        String advice = isDenied(reason)
+                ? rejection()
+                : reason.contains(READ_ONLY)
                         ? ": the server is read-only because its disk is nearly full; free disk space, or choose another --server"
                         : "";
-        return new CliException(ExitCode.NOT_GRANTED, why + advice);
+        return new CliException(ExitCode.NOT_GRANTED, reason + advice);
     }
 
-    private static String refusal() {
+    private static String rejection() {
         return ": your roles do not permit this, or you are not authenticated (--token-file, --user or latchkey login);"
                 + " a lock requires the rule 'lock NAME', and an election the rule 'lock election:NAME'";
     }
 
-    private static boolean isDenied(String why) {
-        return why.contains(NOT_ALLOWED) || why.contains("SIGN_IN_REQUIRED");
+    private static boolean isDenied(String reason) {
+        return reason.contains(NOT_ALLOWED) || reason.contains("SIGN_IN_REQUIRED");
     }
 
     /** Leaves a margin, because part of the session timeout may have elapsed when this process dies. */
@@ -198,10 +199,10 @@ final class LockedProcessOptions {
         try {
             try {
                 return client.get(
-                        Math.min(options.connectTimeout().toMillis() / 2, PATIENCE_MS), TimeUnit.MILLISECONDS);
+                        Math.min(options.connectTimeout().toMillis() / 2, SLOW_CONNECT_MS), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 say.accept("no response from " + servers + " yet; retrying for up to "
-                        + DurationConverter.of(options.connectTimeout().toMillis()));
+                        + DurationConverter.format(options.connectTimeout().toMillis()));
                 return client.get();
             }
         } catch (ExecutionException e) {

@@ -44,7 +44,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     private final Consumer<String> say;
     private final Thread onSignal = new Thread(this::end, "latchkey-stop");
     private final ReentrantLock lock = new ReentrantLock();
-    private volatile boolean ending;
+    private volatile boolean terminating;
     private volatile @Nullable Running running;
 
     /**
@@ -55,13 +55,13 @@ public final class LockedProcessRunner implements AutoCloseable {
      * @param lost completes if it is lost
      * @param release releases it
      */
-    record Held(
+    record HeldResource(
             String what,
             Map<String, String> variables,
             CompletableFuture<LossReason> lost,
             Supplier<CompletionStage<Boolean>> release) {}
 
-    private record Running(ChildCommand child, Held held) {}
+    private record Running(ChildCommand child, HeldResource held) {}
 
     /**
      * Installs the signal handling.
@@ -79,7 +79,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     /**
      * Runs a command until it exits or the lock is lost, and then releases the lock. Returns one of {@link ExitCode}.
      */
-    int run(List<String> command, Held held) throws InterruptedException {
+    int run(List<String> command, HeldResource held) throws InterruptedException {
         try {
             ChildCommand child = start(command, held);
             return child == null ? ExitCode.INTERRUPTED : follow(child, held);
@@ -89,15 +89,15 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     /** Returns whether this process is terminating, which explains any failure from then on. */
-    boolean ending() {
-        return ending;
+    boolean terminating() {
+        return terminating;
     }
 
     /** Returns null if this process is terminating. */
-    private @Nullable ChildCommand start(List<String> command, Held held) {
+    private @Nullable ChildCommand start(List<String> command, HeldResource held) {
         lock.lock();
         try {
-            if (ending) {
+            if (terminating) {
                 return null;
             }
             ChildCommand child =
@@ -109,7 +109,7 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
     }
 
-    private int follow(ChildCommand child, Held held) throws InterruptedException {
+    private int follow(ChildCommand child, HeldResource held) throws InterruptedException {
         try {
             CompletableFuture.anyOf(child.process().onExit(), held.lost()).get();
         } catch (ExecutionException e) {
@@ -139,7 +139,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     private void end() {
         lock.lock();
         try {
-            ending = true; // No further command is started.
+            terminating = true; // No further command is started.
         } finally {
             lock.unlock();
         }
@@ -158,7 +158,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     /** Releases the lock and waits briefly for confirmation. Otherwise it is released when the session ends. */
-    private static void release(Held held) throws InterruptedException {
+    private static void release(HeldResource held) throws InterruptedException {
         CompletionStage<Boolean> released = held.release().get();
         try {
             released.toCompletableFuture().get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
@@ -190,20 +190,20 @@ public final class LockedProcessRunner implements AutoCloseable {
                 List<String> command, Map<String, String> variables, Duration killAfter, Duration afterDeath) {
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
             builder.environment().putAll(variables);
-            KeeperWatch watch = KeeperWatch.start(afterDeath);
+            Watchdog watch = Watchdog.start(afterDeath);
             try {
                 Process process = builder.start();
-                watch.over(process.pid());
+                watch.watch(process.pid());
                 var unused = process.onExit().thenRun(watch::end);
                 return new ChildCommand(process, killAfter);
             } catch (IOException e) {
                 watch.end();
-                throw new CliException("cannot run " + command.get(0) + ": " + why(e));
+                throw new CliException("cannot run " + command.get(0) + ": " + describeFailure(e));
             }
         }
 
         /** Strips the program name and error number from Java's message. */
-        private static String why(IOException failure) {
+        private static String describeFailure(IOException failure) {
             String message = String.valueOf(failure.getMessage());
             if (message.matches("(?s).*error[=:] ?2\\b.*")) {
                 return "program not found; check its name, "
@@ -222,7 +222,7 @@ public final class LockedProcessRunner implements AutoCloseable {
          * @return the processes that belong to another user and cannot be terminated
          */
         List<ProcessHandle> stop() throws InterruptedException {
-            return KeeperWatch.endAll(process.toHandle(), killAfter);
+            return Watchdog.terminateTree(process.toHandle(), killAfter);
         }
     }
 
@@ -231,7 +231,7 @@ public final class LockedProcessRunner implements AutoCloseable {
      * the lock then passes to another client. A small shell script waits for its input to close, which happens when
      * this process exits. Without a shell, {@link KeeperProgram} is used.
      */
-    record KeeperWatch(Process watcher) {
+    record Watchdog(Process watcher) {
         /** The message that makes the watchdog exit. */
         static final String OVER = "over";
 
@@ -242,11 +242,11 @@ public final class LockedProcessRunner implements AutoCloseable {
          *
          * @param killAfter the grace period for the command and its descendants
          */
-        static KeeperWatch start(Duration killAfter) {
+        static Watchdog start(Duration killAfter) {
             String seconds = Long.toString(Math.max(1, killAfter.toSeconds()));
             try {
-                return new KeeperWatch(
-                        new ProcessBuilder(Platform.present().hasShell() ? inShell(seconds) : inJava(seconds))
+                return new Watchdog(
+                        new ProcessBuilder(Platform.present().hasShell() ? shellCommand(seconds) : javaCommand(seconds))
                                 .redirectOutput(Redirect.DISCARD)
                                 .redirectError(Redirect.DISCARD)
                                 .start());
@@ -255,8 +255,8 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
         }
 
-        private static List<String> inShell(String seconds) throws IOException {
-            try (InputStream script = KeeperWatch.class.getResourceAsStream(SCRIPT)) {
+        private static List<String> shellCommand(String seconds) throws IOException {
+            try (InputStream script = Watchdog.class.getResourceAsStream(SCRIPT)) {
                 if (script == null) {
                     throw new IllegalStateException("resource " + SCRIPT + " is missing from the jar");
                 }
@@ -266,10 +266,9 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /** Returns a command line for the same JVM with minimal resources. */
-        static List<String> inJava(String seconds) throws IOException {
+        static List<String> javaCommand(String seconds) throws IOException {
             String java = ProcessHandle.current().info().command().orElse("java");
-            URL program =
-                    KeeperWatch.class.getProtectionDomain().getCodeSource().getLocation();
+            URL program = Watchdog.class.getProtectionDomain().getCodeSource().getLocation();
             try {
                 String classPath = Path.of(program.toURI()).toString();
                 String main = KeeperProgram.class.getName();
@@ -288,16 +287,16 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /** Makes the watchdog terminate that process if this one dies. */
-        void over(long pid) {
-            tell(Long.toString(pid));
+        void watch(long pid) {
+            send(Long.toString(pid));
         }
 
         /** Stops the watchdog once the command has exited. */
         void end() {
-            tell(OVER);
+            send(OVER);
         }
 
-        private void tell(String word) {
+        private void send(String word) {
             OutputStream ear = watcher.getOutputStream();
             try {
                 ear.write((word + "\n").getBytes(StandardCharsets.UTF_8));
@@ -313,15 +312,15 @@ public final class LockedProcessRunner implements AutoCloseable {
 
             /** @param args the grace period, in seconds */
             public static void main(String[] args) throws IOException, InterruptedException {
-                stayUntilEndOf(Thread.currentThread());
+                ignoreSignalsUntil(Thread.currentThread());
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
                 String pid = in.readLine();
-                if (pid == null || pid.equals(KeeperWatch.OVER) || in.readLine() != null) {
+                if (pid == null || pid.equals(Watchdog.OVER) || in.readLine() != null) {
                     return;
                 }
                 Optional<ProcessHandle> command = ProcessHandle.of(Long.parseLong(pid));
                 if (command.isPresent()) {
-                    endAll(command.get(), Duration.ofSeconds(Long.parseLong(args[0])));
+                    terminateTree(command.get(), Duration.ofSeconds(Long.parseLong(args[0])));
                 }
             }
 
@@ -329,7 +328,7 @@ public final class LockedProcessRunner implements AutoCloseable {
              * Survives Ctrl-C, which reaches every process on the console, because the watched process may still need
              * the watchdog.
              */
-            private static void stayUntilEndOf(Thread watching) {
+            private static void ignoreSignalsUntil(Thread watching) {
                 Runtime.getRuntime()
                         .addShutdownHook(new Thread(
                                 () -> {
@@ -349,7 +348,7 @@ public final class LockedProcessRunner implements AutoCloseable {
          *
          * @return the processes that belong to another user and cannot be terminated; all others have exited
          */
-        static List<ProcessHandle> endAll(ProcessHandle root, Duration killAfter) throws InterruptedException {
+        static List<ProcessHandle> terminateTree(ProcessHandle root, Duration killAfter) throws InterruptedException {
             // List the descendants first, because they cannot be found once the command has exited. Signal the command
             // before them, so that a script does not continue with its next line.
             List<ProcessHandle> all = from(root).toList();
@@ -369,7 +368,7 @@ public final class LockedProcessRunner implements AutoCloseable {
         private static List<ProcessHandle> kill(List<ProcessHandle> all) {
             List<ProcessHandle> late = all.stream()
                     .filter(ProcessHandle::isAlive)
-                    .flatMap(KeeperWatch::from)
+                    .flatMap(Watchdog::from)
                     .distinct()
                     .toList();
             Map<Boolean, List<ProcessHandle>> killed =

@@ -41,7 +41,7 @@ public final class LocksCommand extends ApiCommand {
     private static final String CLEAR = "\033[H\033[2J";
     private static final long PAUSE_MILLIS = 1_000;
     /** Requests a linearizable read, because the responding server may lag behind the one that reported the change. */
-    private static final String NEWEST = "&consistency=linearizable";
+    private static final String LINEARIZABLE = "&consistency=linearizable";
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
     private @Nullable String name;
@@ -54,7 +54,7 @@ public final class LocksCommand extends ApiCommand {
             paramLabel = "WHAT",
             defaultValue = "waiting",
             description = "Sort order: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
-    private Order order = Order.waiting;
+    private SortOrder order = SortOrder.waiting;
 
     @Option(
             names = "--limit",
@@ -77,10 +77,10 @@ public final class LocksCommand extends ApiCommand {
     private JsonNode shown = MissingNode.getInstance();
 
     /** Whether no server could respond last time. */
-    private boolean troubled;
+    private boolean unavailable;
 
     /** The sort order of locks. */
-    enum Order {
+    enum SortOrder {
         /** Longest queue first. */
         waiting,
         /** Sorted by name. */
@@ -88,19 +88,19 @@ public final class LocksCommand extends ApiCommand {
     }
 
     @Override
-    protected Answer answer() throws InterruptedException {
+    protected CommandResult execute() throws InterruptedException {
         if (election && name == null) {
-            throw misused("--election requires NAME");
+            throw usageError("--election requires NAME");
         }
         if (limit < 1 || limit > 1_000) {
-            throw misused("--limit must be between 1 and 1000, but is " + limit);
+            throw usageError("--limit must be between 1 and 1000, but is " + limit);
         }
         if (deadlocks && (name != null || watch || forcing.wanted)) {
-            throw misused("--deadlocks cannot be combined with NAME, --watch or --force-release");
+            throw usageError("--deadlocks cannot be combined with NAME, --watch or --force-release");
         }
-        String problem = forcing.problem(name, watch);
+        String problem = forcing.validationError(name, watch);
         if (problem != null) {
-            throw misused(problem);
+            throw usageError(problem);
         }
         if (deadlocks) {
             return deadlocks(client().get("/locks/deadlocks"));
@@ -111,12 +111,12 @@ public final class LocksCommand extends ApiCommand {
         }
         if (!watch) {
             print(client().get(address));
-            return Answer.NONE;
+            return CommandResult.NONE;
         }
-        return follow(address);
+        return watchLocks(address);
     }
 
-    private Answer forceRelease(String address) throws InterruptedException {
+    private CommandResult forceRelease(String address) throws InterruptedException {
         JsonNode lock = client().get(address).path("locks").path(0);
         if (lock.isMissingNode()) {
             throw new CliException(ExitCode.NOT_FOUND, free(name));
@@ -128,7 +128,8 @@ public final class LocksCommand extends ApiCommand {
                     + "? The next waiter acquires it immediately, even if the holder is still running.");
         }
         JsonNode done = forcing.send(client(), lock, entry);
-        return new Answer(done, "force-released " + name + "; the previous holder " + whom + " may still be running");
+        return new CommandResult(
+                done, "force-released " + name + "; the previous holder " + whom + " may still be running");
     }
 
     private static String free(@Nullable String name) {
@@ -154,7 +155,7 @@ public final class LocksCommand extends ApiCommand {
             out().println(Table.time(answer.path("nowMs")));
             print(answer);
         }
-        expectReader();
+        flushOrExit();
     }
 
     private void print(JsonNode answer) {
@@ -187,11 +188,11 @@ public final class LocksCommand extends ApiCommand {
         }
         table.print(out());
         int certain = answer.path("certainDeadlocks").asInt();
-        sayDeadlocks(certain, "deadlock");
-        sayDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
+        printDeadlocks(certain, "deadlock");
+        printDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
         int total = answer.path("total").asInt();
         if (total > answer.path("locks").size()) {
-            say("showing " + answer.path("locks").size() + " of " + total + " locks; use --limit to show more");
+            printNote("showing " + answer.path("locks").size() + " of " + total + " locks; use --limit to show more");
         }
     }
 
@@ -205,28 +206,28 @@ public final class LocksCommand extends ApiCommand {
         table.print(out());
         int more = lock.path("waiting").asInt() - lock.path("queue").size();
         if (more > 0) {
-            say(more + " more waiters; use --limit to show them");
+            printNote(more + " more waiters; use --limit to show them");
         }
         if (lock.path("mixed").asBoolean()) {
-            say(
+            printNote(
                     "kazoo and other clients share this lock; mutual exclusion is not guaranteed unless the kazoo lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
         }
     }
 
-    private void sayDeadlocks(int count, String kind) {
+    private void printDeadlocks(int count, String kind) {
         if (count > 0) {
-            say(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
+            printNote(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
         }
     }
 
-    private static Answer deadlocks(JsonNode answer) {
+    private static CommandResult deadlocks(JsonNode answer) {
         List<String> lines = new ArrayList<>();
         for (JsonNode deadlock : answer.path("deadlocks")) {
             lines.add(Table.printable(Table.time(deadlock.path("sinceMs")) + "  "
                     + (deadlock.path("certain").asBoolean() ? "deadlock: " : "possible deadlock: ")
                     + deadlock.path("text").asText()));
         }
-        return new Answer(answer, lines.isEmpty() ? List.of("no deadlocks") : lines);
+        return new CommandResult(answer, lines.isEmpty() ? List.of("no deadlocks") : lines);
     }
 
     private static void row(Table table, String place, JsonNode entry, long nowMs) {
@@ -237,7 +238,7 @@ public final class LocksCommand extends ApiCommand {
                 entry.path("session").asText(),
                 entry.path("token").asText(),
                 Table.time(entry.path("sinceMs")),
-                DurationConverter.of(nowMs - entry.path("sinceMs").asLong()),
+                DurationConverter.format(nowMs - entry.path("sinceMs").asLong()),
                 Table.time(entry.path("heldSinceMs")));
     }
 
@@ -247,31 +248,31 @@ public final class LocksCommand extends ApiCommand {
     }
 
     /** Shows the locks, and again whenever a server reports a change. Runs until the thread ends. */
-    private Answer follow(String address) throws InterruptedException {
+    private CommandResult watchLocks(String address) throws InterruptedException {
         shown = client().get(address);
         again(shown);
         ChangeStream events = new ChangeStream(client(), "/locks/events", this::note);
         while (true) {
-            events.follow(event -> !event.type().equals("locks") || look(address + NEWEST));
+            events.consume(event -> !event.type().equals("locks") || refresh(address + LINEARIZABLE));
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS); // Then open a new stream, which starts with an event.
         }
     }
 
     private void note(String text) {
-        if (!troubled) {
-            say(text);
+        if (!unavailable) {
+            printNote(text);
         }
     }
 
     /** Shows the locks if they have changed. Returns false if no server can respond. */
-    private boolean look(String address) {
+    private boolean refresh(String address) {
         try {
             JsonNode answer = client().get(address);
-            if (troubled || !answer.path("locks").equals(shown.path("locks"))) {
+            if (unavailable || !answer.path("locks").equals(shown.path("locks"))) {
                 again(answer);
                 shown = answer;
             }
-            troubled = false;
+            unavailable = false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -280,9 +281,9 @@ public final class LocksCommand extends ApiCommand {
                 throw e;
             }
             note(e.getMessage() + "; retrying every second");
-            troubled = true;
+            unavailable = true;
         }
-        return !troubled;
+        return !unavailable;
     }
 
     /** The options of {@code latchkey locks} that force-release a lock. */
@@ -320,7 +321,7 @@ public final class LocksCommand extends ApiCommand {
 
         /** Returns why the options are invalid, or null if they are valid. */
         @Nullable
-        String problem(@Nullable String name, boolean watch) {
+        String validationError(@Nullable String name, boolean watch) {
             if (!wanted) {
                 return reason.isEmpty() && token == null && !confirmed
                         ? null

@@ -18,10 +18,13 @@ import java.util.TreeMap;
  * @param application its Apollo app ID
  * @param environment the environment as named in the portal
  * @param cluster the cluster in that environment
- * @param ofNamespaces the items of each namespace, by name
+ * @param itemsByNamespace the items of each namespace, by name
  */
 public record ApolloArchive(
-        String application, String environment, String cluster, SortedMap<String, Map<String, String>> ofNamespaces) {
+        String application,
+        String environment,
+        String cluster,
+        SortedMap<String, Map<String, String>> itemsByNamespace) {
     /** The default owner in a new portal. */
     private static final String OWNER = "apollo";
 
@@ -30,8 +33,8 @@ public record ApolloArchive(
      *
      * @param name empty for an application with all of its namespaces
      */
-    public record Place(String application, String environment, String cluster, String name) {
-        public static Place parse(String text) {
+    public record ApolloLocation(String application, String environment, String cluster, String name) {
+        public static ApolloLocation parse(String text) {
             List<String> parts = Arrays.asList(text.split("/", -1));
             if (parts.size() < 2 || parts.size() > 4 || parts.stream().anyMatch(part -> !part.matches("[\\w.-]+"))) {
                 throw new CliException(
@@ -39,7 +42,7 @@ public record ApolloArchive(
                         "invalid --as '" + text
                                 + "'; expected APPLICATION/ENVIRONMENT[/CLUSTER[/NAMESPACE]], such as shop/PRO or shop/PRO/default/db");
             }
-            return new Place(
+            return new ApolloLocation(
                     parts.get(0),
                     parts.get(1),
                     parts.size() > 2 ? parts.get(2) : "default",
@@ -70,7 +73,7 @@ public record ApolloArchive(
                         .put("ownerName", OWNER)
                         .put("ownerEmail", OWNER + "@" + application + ".invalid"));
         put(files, folder + environment + "/" + cluster + ".cluster.metadata", named(cluster));
-        ofNamespaces.forEach((name, items) -> {
+        itemsByNamespace.forEach((name, items) -> {
             boolean isDocument = isDocument(name);
             String format = isDocument ? name.substring(name.lastIndexOf('.') + 1) : "properties";
             put( // The portal rejects it without a comment.

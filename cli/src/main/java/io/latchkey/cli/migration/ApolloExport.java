@@ -33,12 +33,12 @@ public final class ApolloExport {
     private static final Pattern IN_FOLDERS = Pattern.compile("(?:.*/)?([^/+]+)/[^/+]+/\\1\\+[^/+]+\\+[^/]+");
     private static final String PROPERTIES = ".properties";
     /** Matches the start of an item list, allowing for a prefix that an editor or chat tool may have added. */
-    private static final Pattern DAMAGED = Pattern.compile("(?:\\s|`|json|//.*+)*+\\[\\s*+\\{");
+    private static final Pattern CORRUPT_ITEM_LIST = Pattern.compile("(?:\\s|`|json|//.*+)*+\\[\\s*+\\{");
 
     private ApolloExport() {}
 
     /** Returns whether the files can only be an Apollo export. */
-    public static boolean isOne(SortedMap<String, byte[]> files) {
+    public static boolean isExport(SortedMap<String, byte[]> files) {
         return files.keySet().stream().anyMatch(path -> IN_FOLDERS.matcher(path).matches())
                 || (!files.isEmpty()
                         && files.entrySet().stream()
@@ -110,9 +110,9 @@ public final class ApolloExport {
                     .toString()
                     .replaceFirst("^\uFEFF", "");
         } catch (CharacterCodingException e) {
-            throw unreadable(path, IoErrorMessages.why(e) + "; save it as UTF-8");
+            throw unreadable(path, IoErrorMessages.describe(e) + "; save it as UTF-8");
         }
-        if (!ApolloItems.isDocument(name) && DAMAGED.matcher(text).lookingAt()) {
+        if (!ApolloItems.isDocument(name) && CORRUPT_ITEM_LIST.matcher(text).lookingAt()) {
             throw unreadable(path, "the item list is not valid JSON; export it again");
         }
         if (ApolloItems.isDocument(name)) {
@@ -129,8 +129,8 @@ public final class ApolloExport {
         return properties;
     }
 
-    private static CliException unreadable(String path, String why) {
-        return new CliException("cannot read " + path + ": " + why + "; nothing was changed");
+    private static CliException unreadable(String path, String reason) {
+        return new CliException("cannot read " + path + ": " + reason + "; nothing was changed");
     }
 
     /**

@@ -55,13 +55,13 @@ public record ApolloNamespace(
      *
      * @param base the application's Latchkey namespace
      */
-    String place(String base) {
+    String targetNamespace(String base) {
         return isShared()
                 ? name
                 : base + (isInDefaultCluster() ? "" : "-" + cluster) + (name.equals(APPLICATION) ? "" : "+" + name);
     }
 
-    ImportBatch incoming(String namespace) {
+    ImportBatch toImportBatch(String namespace) {
         KeyName to = KeyName.parsePrefix(namespace);
         if (ApolloExport.ApolloItems.isDocument(name)) {
             SortedMap<String, byte[]> document = new TreeMap<>();
@@ -75,10 +75,10 @@ public record ApolloNamespace(
         List<String> remarks = new ArrayList<>();
         if (!keys.inFile().isEmpty()) {
             remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
-                    + " because their names are not valid keys: " + Table.some(keys.inFile()));
+                    + " because their names are not valid keys: " + Table.abbreviate(keys.inFile()));
         }
         if (!keys.leftOut().isEmpty()) {
-            remarks.add("skipped because they have an effect only inside files: " + Table.some(keys.leftOut()));
+            remarks.add("skipped because they have an effect only inside files: " + Table.abbreviate(keys.leftOut()));
         }
         return new ImportBatch(to, keys.values(), items.size(), remarks, Map.of());
     }
@@ -95,14 +95,14 @@ public record ApolloNamespace(
     static record ItemKeys(SortedMap<String, byte[]> values, List<String> inFile, List<String> leftOut) {
         static final String FILE = "application.properties";
 
-        private static final Pattern WITHIN_FILES =
+        private static final Pattern FILE_DIRECTIVES =
                 Pattern.compile("spring\\.config\\.activate\\..*|spring\\.profiles(\\[.*)?");
         /** Applications do not receive the line break of such a value. */
         private static final Pattern LINE = Pattern.compile("[^\\r\\n]*[\\r\\n]+");
 
         static ItemKeys of(Map<String, String> items) {
             List<String> leftOut = items.keySet().stream()
-                    .filter(name -> WITHIN_FILES
+                    .filter(name -> FILE_DIRECTIVES
                             .matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
                             .matches())
                     .toList();
@@ -139,7 +139,7 @@ public record ApolloNamespace(
         private static boolean isKey(String name, String value) {
             return !name.contains("/")
                     && !name.equals(".value") // Stands for a folder when keys are stored as files.
-                    && new ConfigKey("n", name).problem() == null
+                    && new ConfigKey("n", name).validationError() == null
                     && ValueFormat.ofKey(name) == ValueFormat.ANY
                     && !LINE.matcher(value).matches()
                     && !value.startsWith("\uFEFF")

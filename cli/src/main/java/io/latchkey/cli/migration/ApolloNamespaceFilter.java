@@ -30,7 +30,7 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
      *
      * @param say receives a message for each namespace that cannot be imported
      */
-    public List<ApolloNamespace> of(List<ApolloNamespace> all, Consumer<String> say) {
+    public List<ApolloNamespace> select(List<ApolloNamespace> all, Consumer<String> say) {
         List<ApolloNamespace> chosen = all.stream()
                 .filter(each -> (each.path() + "/").startsWith(below.isEmpty() ? "" : below + "/"))
                 .filter(each -> environment.isEmpty() || environment.equalsIgnoreCase(each.environment()))
@@ -72,10 +72,10 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
     }
 
     /** Maps each namespace to the one in which its applications look for it. */
-    public List<ImportBatch> placed(List<ApolloNamespace> chosen) {
+    public List<ImportBatch> toImportBatches(List<ApolloNamespace> chosen) {
         Map<String, ApolloNamespace> byPlace = new TreeMap<>();
         for (ApolloNamespace each : chosen) {
-            String place = place(each);
+            String place = targetOf(each);
             ApolloNamespace other = byPlace.put(place, each);
             if (other != null) {
                 throw new CliException(
@@ -85,16 +85,16 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
             }
         }
         return byPlace.entrySet().stream()
-                .map(each -> each.getValue().incoming(each.getKey()))
+                .map(each -> each.getValue().toImportBatch(each.getKey()))
                 .toList();
     }
 
-    private String place(ApolloNamespace each) {
+    private String targetOf(ApolloNamespace each) {
         if (to == null) {
-            return each.place(each.application());
+            return each.targetNamespace(each.application());
         }
         boolean isNamed = each.path().equals(below) || to.namespace().endsWith("+" + each.name());
-        String place = isNamed ? to.namespace() : each.place(to.namespace());
+        String place = isNamed ? to.namespace() : each.targetNamespace(to.namespace());
         if (!to.key().isEmpty()) {
             throw usage("an Apollo namespace cannot be imported under a key prefix; nothing was changed. Run: latchkey"
                     + " import " + to.namespace() + "+" + each.name() + " FILE ...");
@@ -107,7 +107,7 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
     }
 
     private static String some(Collection<ApolloNamespace> all, Function<ApolloNamespace, String> what) {
-        return Table.some(distinct(all, what));
+        return Table.abbreviate(distinct(all, what));
     }
 
     private static CliException usage(String text) {

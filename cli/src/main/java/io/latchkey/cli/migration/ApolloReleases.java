@@ -40,10 +40,10 @@ public final class ApolloReleases {
                     "the file does not name its application, so its releases cannot be queried; --released requires the"
                             + " zip archive exported by Apollo's portal");
         }
-        Map<String, String> released = ask(exported.application(), exported);
+        Map<String, String> released = fetch(exported.application(), exported);
         if (!exported.owner().isEmpty() && !exported.isShared()) {
             // The service returns the shared values overlaid with the application's own.
-            ask(exported.owner(), exported).forEach((name, value) -> {
+            fetch(exported.owner(), exported).forEach((name, value) -> {
                 if (!value.equals(exported.items().get(name))) {
                     released.remove(name, value);
                 }
@@ -61,34 +61,35 @@ public final class ApolloReleases {
         return exported.with(released);
     }
 
-    private Map<String, String> ask(String application, ApolloNamespace of) throws InterruptedException {
+    private Map<String, String> fetch(String application, ApolloNamespace of) throws InterruptedException {
         String cluster = of.cluster().isEmpty() ? "default" : of.cluster();
         URI uri = URI.create(service + "/configfiles/json/" + KeyName.encode(application) + "/"
                 + KeyName.encode(cluster) + "/" + KeyName.encode(of.name()));
         try {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     http.send(HttpRequest.newBuilder(uri).timeout(WAIT).build(), HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() == NOT_FOUND) {
+            if (response.statusCode() == NOT_FOUND) {
                 return new TreeMap<>(); // The namespace was never released.
-            } else if (answer.statusCode() != OK) {
+            } else if (response.statusCode() != OK) {
                 throw failure(
                         uri,
-                        "HTTP " + answer.statusCode()
-                                + (answer.statusCode() == 401
+                        "HTTP " + response.statusCode()
+                                + (response.statusCode() == 401
                                         ? "; disable the access key of " + application
                                                 + " in Apollo's portal during the import"
                                         : ""));
             }
-            return new TreeMap<>(ApiClient.JSON.readValue(answer.body(), new TypeReference<Map<String, String>>() {}));
+            return new TreeMap<>(
+                    ApiClient.JSON.readValue(response.body(), new TypeReference<Map<String, String>>() {}));
         } catch (IOException e) {
             throw failure(uri, String.valueOf(e.getMessage() == null ? e : e.getMessage()));
         }
     }
 
-    private static CliException failure(URI uri, String why) {
+    private static CliException failure(URI uri, String reason) {
         return new CliException(
                 ExitCode.UNAVAILABLE,
-                "cannot read " + uri + ": " + why
+                "cannot read " + uri + ": " + reason
                         + "; nothing was changed. --released must be the URL of Apollo's config service, as in apollo.meta");
     }
 }

@@ -34,7 +34,7 @@ public final class NacosExport {
     private NacosExport() {}
 
     /** Returns whether the files can only be a Nacos export. Before Nacos 2, most exports had no metadata. */
-    public static boolean isOne(Set<String> paths) {
+    public static boolean isExport(Set<String> paths) {
         return paths.contains(METADATA)
                 || paths.contains(OLD_METADATA)
                 || (paths.stream().anyMatch(path -> path.startsWith(DEFAULT_GROUP))
@@ -75,9 +75,9 @@ public final class NacosExport {
             }
             values.put(place, value);
             String type = types.getOrDefault(path, "");
-            ValueFormat format = ValueFormat.named(type);
+            ValueFormat format = ValueFormat.fromName(type);
             if (format != null && format != ValueFormat.ofKey(place) && (format != ValueFormat.TEXT || isFile(place))) {
-                formats.put(to.key() + place, format.word());
+                formats.put(to.key() + place, format.externalName());
             }
         });
         if (values.isEmpty()) {
@@ -145,15 +145,15 @@ public final class NacosExport {
             }
             String path = key.contains("/") ? key : DEFAULT_GROUP + key;
             files.put(path, value);
-            String type = formats.getOrDefault(key, ValueFormat.ofKey(key).word());
-            String other = key.matches("(?i).*\\.html?") ? "html" : ValueFormat.TEXT.word();
+            String type = formats.getOrDefault(key, ValueFormat.ofKey(key).externalName());
+            String other = key.matches("(?i).*\\.html?") ? "html" : ValueFormat.TEXT.externalName();
             int slash = path.indexOf('/');
             metadata.append("- group: '")
                     .append(path, 0, slash)
                     .append("'\n  dataId: '")
                     .append(path.substring(slash + 1))
                     .append("'\n  type: ")
-                    .append(type.equals(ValueFormat.ANY.word()) ? other : type)
+                    .append(type.equals(ValueFormat.ANY.externalName()) ? other : type)
                     .append('\n');
         });
         if (!files.isEmpty()) {

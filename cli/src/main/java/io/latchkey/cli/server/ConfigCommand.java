@@ -41,7 +41,7 @@ public final class ConfigCommand extends ClientCommand {
                     SettingsLoader.load(file, context().environment(), SettingOptions.given(spec()));
             ServerConfig config = ServerConfig.of(settings);
             CertificateCheck.run(config);
-            settings.notices().forEach(this::say);
+            settings.notices().forEach(this::printNote);
             if (effective) {
                 out().print(EffectiveYaml.print(settings));
             } else {
@@ -49,13 +49,13 @@ public final class ConfigCommand extends ClientCommand {
             }
             return ExitCode.OK;
         } catch (ConfigException e) {
-            complain(this, e);
+            printProblems(this, e);
             return ExitCode.USAGE;
         }
     }
 
     /** Prints one line per problem. */
-    static void complain(ClientCommand command, ConfigException problems) {
-        String.valueOf(problems.getMessage()).lines().forEach(command::say);
+    static void printProblems(ClientCommand command, ConfigException problems) {
+        String.valueOf(problems.getMessage()).lines().forEach(command::printNote);
     }
 }

@@ -169,7 +169,10 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
             lines.add("  port: " + httpPort);
             lines.add("  adminKeyRequired: false");
             lines.add("  clientsOf: "
-                    + clientsOf.stream().distinct().map(OtherCenter::word).toList());
+                    + clientsOf.stream()
+                            .distinct()
+                            .map(OtherCenter::externalName)
+                            .toList());
             if (clientsOf.contains(OtherCenter.APOLLO)) {
                 lines.add("  apolloKeyFile: " + quoted(apolloKeyFile.toString()));
             }
@@ -190,7 +193,7 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
          * respond or is not serving.
          */
         static @Nullable String mode(int port) {
-            return PortDiscovery.ask(HOST, port, null, "srvr")
+            return PortDiscovery.sendWord(HOST, port, null, "srvr")
                     .lines()
                     .filter(line -> line.startsWith(MODE))
                     .map(line -> line.substring(MODE.length()))

@@ -76,7 +76,7 @@ public final class DevCommand extends ClientCommand {
             names = "--clients-of",
             paramLabel = "NAME",
             split = ",",
-            converter = OtherCenterWord.class,
+            converter = CenterConverter.class,
             description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
     private List<OtherCenter> clientsOf = List.of();
 
@@ -86,15 +86,15 @@ public final class DevCommand extends ClientCommand {
         List<String> unused = data.unused(nodes); // Check before the current directory is created.
         DevClusterSpec plan = DevClusterSpec.of(nodes, data.dir(), clientPort, httpPort);
         plan.prepare(clientsOf);
-        DevEnsemble ensemble = new DevEnsemble(plan);
+        DevCluster ensemble = new DevCluster(plan);
         context().onShutdown().accept(ensemble::stop);
-        say(nodes == 1 ? "starting 1 server ..." : "starting " + nodes + " servers ...");
+        printNote(nodes == 1 ? "starting 1 server ..." : "starting " + nodes + " servers ...");
         if (!ensemble.start()) {
             ensemble.stop();
             return ExitCode.FAILED;
         }
         print(plan, unused);
-        ensemble.watch();
+        ensemble.supervise();
         return ExitCode.FAILED;
     }
 
@@ -132,7 +132,7 @@ public final class DevCommand extends ClientCommand {
         unused.forEach(other -> out.println("unused data: " + other));
         clientsOf.stream()
                 .distinct()
-                .forEach(center -> out.println(center.word() + " clients: "
+                .forEach(center -> out.println(center.externalName() + " clients: "
                         + setting(center, plan.nodes().get(0))));
         out.println();
         out.println("Try these in another terminal:");
@@ -153,25 +153,25 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** Parses a configuration center's name, as in the setting {@code http.clientsOf}. */
-    private static final class OtherCenterWord implements ITypeConverter<OtherCenter> {
+    private static final class CenterConverter implements ITypeConverter<OtherCenter> {
         @Override
         public OtherCenter convert(String word) {
             return Stream.of(OtherCenter.values())
-                    .filter(center -> center.word().equals(word.strip()))
+                    .filter(center -> center.externalName().equals(word.strip()))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(
-                            "must be one of " + OtherCenter.allWords() + ", not '" + word + "'"));
+                            "must be one of " + OtherCenter.allNames() + ", not '" + word + "'"));
         }
     }
 
     /**
      * The data location of {@code dev}, with one directory per cluster size.
      *
-     * @param usual the default directory: in the project root, or in the working directory outside a project, or in the
+     * @param defaultDir the default directory: in the project root, or in the working directory outside a project, or in the
      *     home directory if that is not writable
-     * @param near the directories that earlier runs may have used, including {@code dir}
+     * @param candidates the directories that earlier runs may have used, including {@code dir}
      */
-    record DevData(Path dir, Path usual, Set<Path> near) {
+    record DevData(Path dir, Path defaultDir, Set<Path> candidates) {
         private static final String NAME = ".latchkey";
 
         /**
@@ -179,23 +179,23 @@ public final class DevCommand extends ClientCommand {
          * @param wanted null for the default
          */
         static DevData of(Path workingDirectory, @Nullable Path home, @Nullable Path wanted) {
-            Set<Path> near = new LinkedHashSet<>();
+            Set<Path> candidates = new LinkedHashSet<>();
             Path project = null;
             for (Path at = workingDirectory; at != null; at = at.getParent()) {
-                near.add(at.resolve(NAME));
+                candidates.add(at.resolve(NAME));
                 if (project == null && Files.exists(at.resolve(".git"))) {
                     project = at;
                 }
             }
-            Path usual = usual(project == null ? workingDirectory : project, home);
+            Path defaultDir = defaultDir(project == null ? workingDirectory : project, home);
             if (wanted == null) {
-                return new DevData(usual, usual, near);
+                return new DevData(defaultDir, defaultDir, candidates);
             }
             Path dir = workingDirectory.resolve(wanted).normalize();
-            return new DevData(dir, usual, Set.of(dir));
+            return new DevData(dir, defaultDir, Set.of(dir));
         }
 
-        private static Path usual(Path here, @Nullable Path home) {
+        private static Path defaultDir(Path here, @Nullable Path home) {
             boolean readOnly = !Files.isWritable(here) && !Files.isDirectory(here.resolve(NAME));
             return (readOnly && home != null ? home : here).resolve(NAME);
         }
@@ -203,12 +203,12 @@ public final class DevCommand extends ClientCommand {
         /** Lists the data of earlier runs that is not used now, each with the command that would use it. */
         List<String> unused(int nodes) {
             List<String> unused = new ArrayList<>();
-            for (Path other : near) {
+            for (Path other : candidates) {
                 for (int n = 1; n <= DevClusterSpec.NODES_MAX; n++) {
                     Path home = DevClusterSpec.home(other, n);
                     if (Files.isDirectory(home) && !(other.equals(dir) && n == nodes)) {
                         unused.add(home + "; to use it: latchkey dev" + (n == 1 ? "" : " --nodes " + n)
-                                + (other.equals(usual) ? "" : " --data-dir " + other));
+                                + (other.equals(defaultDir) ? "" : " --data-dir " + other));
                     }
                 }
             }
@@ -220,7 +220,7 @@ public final class DevCommand extends ClientCommand {
      * Supervises the processes of a {@link DevClusterSpec}: starts them, restarts them after a crash, and stops them
      * together.
      */
-    private final class DevEnsemble {
+    private final class DevCluster {
         private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(120);
         /** A process that exits sooner than this is not restarted, because it would only fail again. */
         private static final long LIFE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
@@ -236,7 +236,7 @@ public final class DevCommand extends ClientCommand {
         private final ReentrantLock lock = new ReentrantLock();
         private volatile boolean stopping;
 
-        DevEnsemble(DevClusterSpec plan) {
+        DevCluster(DevClusterSpec plan) {
             this.plan = plan;
             this.ends = new ArrayBlockingQueue<>(plan.nodes().size());
         }
@@ -252,13 +252,13 @@ public final class DevCommand extends ClientCommand {
                 waiting.removeIf(node -> DevClusterSpec.DevNode.mode(node.clientPort()) != null);
                 DevClusterSpec.DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (dead != null) {
-                    say(lastWords(dead));
+                    printNote(exitDetails(dead));
                     return false;
                 }
                 if (!waiting.isEmpty() && System.nanoTime() > giveUp) {
                     DevClusterSpec.DevNode late = waiting.get(0);
-                    say("server " + late.id() + " is not ready after " + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX)
-                            + " s; see " + late.logFile());
+                    printNote("server " + late.id() + " is not ready after "
+                            + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX) + " s; see " + late.logFile());
                     return false;
                 }
             }
@@ -292,7 +292,7 @@ public final class DevCommand extends ClientCommand {
         }
 
         /** Restarts nodes that exit, unless they ran only briefly. Returns when no node is left. */
-        void watch() throws InterruptedException {
+        void supervise() throws InterruptedException {
             while (running.values().stream().anyMatch(r -> r.process().isAlive()) || !ends.isEmpty()) {
                 DevClusterSpec.DevNode dead = ends.take();
                 Running was = running.get(dead);
@@ -300,15 +300,15 @@ public final class DevCommand extends ClientCommand {
                     return;
                 }
                 if (System.nanoTime() - was.sinceNanos() < LIFE_NANOS_MIN) {
-                    say(lastWords(dead) + "; not restarting it");
+                    printNote(exitDetails(dead) + "; not restarting it");
                 } else {
-                    say(lastWords(dead) + "; restarting it");
+                    printNote(exitDetails(dead) + "; restarting it");
                     start(dead);
                 }
             }
         }
 
-        private String lastWords(DevClusterSpec.DevNode node) {
+        private String exitDetails(DevClusterSpec.DevNode node) {
             Running was = running.get(node);
             String code = was == null ? "" : " with exit code " + was.process().exitValue();
             String words = lastError(node);
@@ -335,7 +335,7 @@ public final class DevCommand extends ClientCommand {
         }
 
         /** Requests termination with a signal or, where there are none, by closing standard input. */
-        private static void askToEnd(Process process) {
+        private static void requestTermination(Process process) {
             if (process.supportsNormalTermination()) {
                 process.destroy();
                 return;
@@ -359,7 +359,7 @@ public final class DevCommand extends ClientCommand {
             }
             List<Process> processes =
                     running.values().stream().map(Running::process).toList();
-            processes.forEach(DevEnsemble::askToEnd);
+            processes.forEach(DevCluster::requestTermination);
             long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
             for (Process process : processes) {
                 try {

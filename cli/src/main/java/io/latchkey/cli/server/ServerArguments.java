@@ -40,7 +40,7 @@ public record ServerArguments(
      * @return the same as {@link ServerCommand#arguments}, or null if the command line contains anything else, such as
      *     an error or {@code --help}, which {@link LatchkeyCommand} must handle
      */
-    public static @Nullable ServerArguments plain(String... args) {
+    public static @Nullable ServerArguments parseSimple(String... args) {
         if (args.length % 2 == 0 || !args[0].equals(COMMAND)) {
             return null;
         }

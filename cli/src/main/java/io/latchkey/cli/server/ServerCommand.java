@@ -43,7 +43,7 @@ public final class ServerCommand extends ClientCommand {
 
     @Override
     protected int run() throws InterruptedException {
-        return new ServerLauncher(context(), arguments(), this::say).run();
+        return new ServerLauncher(context(), arguments(), this::printNote).run();
     }
 
     /** Returns the arguments of the command line that was just parsed. */

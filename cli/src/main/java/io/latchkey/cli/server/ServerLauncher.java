@@ -56,8 +56,8 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
      * @param err receives the configuration errors
      * @return the exit code, or null if the command line is not simple and nothing was done
      */
-    public static @Nullable Integer plainly(ProcessContext context, PrintWriter err, String... args) {
-        ServerArguments arguments = ServerArguments.plain(args);
+    public static @Nullable Integer runIfSimple(ProcessContext context, PrintWriter err, String... args) {
+        ServerArguments arguments = ServerArguments.parseSimple(args);
         if (arguments == null) {
             return null;
         }
@@ -88,18 +88,18 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             String.valueOf(e.getMessage()).lines().forEach(say);
             return ExitCode.USAGE;
         }
-        if (!config.ignoreZooKeeper() && isZooKeepers(config)) {
+        if (!config.ignoreZooKeeper() && hasZooKeeperData(config)) {
             return ExitCode.FAILED;
         }
         if (arguments.rehearse()) {
             new ClassArchiveRun(config.dataDir().resolve("rehearsal")).run();
         }
-        return new NodeProcess(config, context).run(end()) ? ExitCode.OK : ExitCode.FAILED;
+        return new NodeProcess(config, context).run(shutdownTrigger()) ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private boolean isZooKeepers(ServerConfig config) {
+    private boolean hasZooKeeperData(ServerConfig config) {
         try {
-            String problem = ZooKeeperData.problem(
+            String problem = ZooKeeperDataCheck.problem(
                     config.dataDir(), config.logDir(), config.logDir().resolve("journal"));
             if (problem != null) {
                 say.accept(problem);
@@ -115,7 +115,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
      * Completes when the parent process exits, so that its crash leaves no orphaned nodes, or when standard input
      * closes, which the parent can also trigger deliberately.
      */
-    private CompletableFuture<?> end() {
+    private CompletableFuture<?> shutdownTrigger() {
         Long parent = arguments.parent();
         if (parent == null) {
             return new CompletableFuture<>();
@@ -140,11 +140,11 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
      * zoo.cfg}. It must be imported first, or the server would serve an empty tree to applications that expect their
      * data.
      */
-    static final class ZooKeeperData {
+    static final class ZooKeeperDataCheck {
         private static final String DIRECTORY = "version-2";
         private static final String FILES = "{snapshot,log}.*";
 
-        private ZooKeeperData() {}
+        private ZooKeeperDataCheck() {}
 
         /**
          * Returns why the server must not start there, and what to do.
@@ -212,8 +212,8 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             }
             Vertx vertx = NodeProcess.vertx(configs.get(0));
             try {
-                live(vertx, configs, true);
-                live(vertx, configs, false);
+                runNodes(vertx, configs, true);
+                runNodes(vertx, configs, false);
             } finally {
                 await(vertx.close());
             }
@@ -252,7 +252,8 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             }
         }
 
-        private static void live(Vertx vertx, List<ServerConfig> configs, boolean writing) throws InterruptedException {
+        private static void runNodes(Vertx vertx, List<ServerConfig> configs, boolean writing)
+                throws InterruptedException {
             List<NodeVerticle> nodes = new ArrayList<>();
             List<Future<String>> deployed = new ArrayList<>();
             for (ServerConfig config : configs) {

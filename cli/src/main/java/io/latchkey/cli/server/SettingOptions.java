@@ -38,7 +38,7 @@ public final class SettingOptions {
     }
 
     private static OptionSpec option(Setting<?> setting) {
-        String fallback = setting.fallback() == null ? "" : " Default: " + setting.fallback() + ".";
+        String fallback = setting.defaultValue() == null ? "" : " Default: " + setting.defaultValue() + ".";
         String seen = setting.secret()
                 ? " Visible to all users of the machine when passed as a flag; prefer " + setting.variable() + "."
                 : "";

@@ -44,19 +44,19 @@ public class AccessDeniedException extends CliException {
      * process on that port could be malicious and name any file to obtain its contents, so only a generated key of a
      * local server is returned.
      */
-    final @Nullable String keyOfTheNode() {
-        if (keyFile.isEmpty() || node == null || !isHere(node)) {
+    final @Nullable String localAdminKey() {
+        if (keyFile.isEmpty() || node == null || !isLocal(node)) {
             return null;
         }
         try (InputStream in = Files.newInputStream(Path.of(keyFile))) {
             String text = new String(in.readNBytes(KEY_BYTES_MAX), StandardCharsets.UTF_8).strip();
-            return AdminKey.isOwn(text) ? text : null;
+            return AdminKey.isGenerated(text) ? text : null;
         } catch (IOException | InvalidPathException e) {
             return null; // The server's message explains what to do.
         }
     }
 
-    private static boolean isHere(URI node) {
+    private static boolean isLocal(URI node) {
         try {
             return InetAddress.getByName(node.getHost()).isLoopbackAddress();
         } catch (UnknownHostException e) {
@@ -65,7 +65,7 @@ public class AccessDeniedException extends CliException {
     }
 
     /** Thrown when the server requires authentication and the command has no credentials. */
-    public static final class SignInRequired extends AccessDeniedException {
+    public static final class AuthenticationRequiredException extends AccessDeniedException {
         @Serial
         private static final long serialVersionUID = 1L;
 
@@ -76,7 +76,7 @@ public class AccessDeniedException extends CliException {
         private final String detail;
 
         /** Appends advice to the server's message. */
-        SignInRequired(URI node, String detail, String keyFile) {
+        AuthenticationRequiredException(URI node, String detail, String keyFile) {
             super(
                     (NO_CREDENTIALS.matcher(detail).lookingAt() ? "authentication required" : detail)
                             + "; run 'latchkey login --api " + node + "', or pass --token-file FILE or --user NAME",

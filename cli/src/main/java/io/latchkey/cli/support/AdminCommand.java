@@ -29,7 +29,7 @@ public abstract class AdminCommand extends ApiCommand {
         super(api);
     }
 
-    protected final JsonNode ask(String path) throws InterruptedException {
+    protected final JsonNode queryNode(String path) throws InterruptedException {
         return send("GET", path, null);
     }
 
@@ -43,7 +43,7 @@ public abstract class AdminCommand extends ApiCommand {
     }
 
     /** Queries one server, without failover. */
-    protected final JsonNode ask(URI node, String path) throws InterruptedException {
+    protected final JsonNode queryNode(URI node, String path) throws InterruptedException {
         return adminKey.send(api().client(List.of(node)), "GET", path, Map.of(), null);
     }
 
@@ -72,12 +72,12 @@ public abstract class AdminCommand extends ApiCommand {
             try {
                 return client.sendJson(method, path, all, body);
             } catch (AccessDeniedException e) {
-                String own = file == null ? e.keyOfTheNode() : null;
+                String own = file == null ? e.localAdminKey() : null;
                 if (own != null) {
                     all.put("Authorization", "Bearer " + own);
                     return client.sendJson(method, path, all, body);
                 }
-                throw file != null || !(e instanceof AccessDeniedException.SignInRequired)
+                throw file != null || !(e instanceof AccessDeniedException.AuthenticationRequiredException)
                         ? e
                         : new CliException(
                                 e.exitCode(),
@@ -89,12 +89,12 @@ public abstract class AdminCommand extends ApiCommand {
         private static String read(Path file) {
             try {
                 String key = Files.readString(file).strip();
-                if (key.isEmpty() || !AdminKey.fits(key)) {
+                if (key.isEmpty() || !AdminKey.isValid(key)) {
                     throw new CliException(file + " does not contain a valid admin key: " + AdminKey.EXPECTED);
                 }
                 return key;
             } catch (IOException e) {
-                throw new CliException("cannot read the admin key from " + file + ": " + IoErrorMessages.why(e));
+                throw new CliException("cannot read the admin key from " + file + ": " + IoErrorMessages.describe(e));
             }
         }
     }

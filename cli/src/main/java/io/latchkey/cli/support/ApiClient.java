@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
-import io.latchkey.cli.support.CredentialOptions.SignInProof;
+import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -35,25 +35,26 @@ public final class ApiClient {
     public static final String APOLLO = "/apollo";
 
     /** Identifies the CLI in the audit log. */
-    private static final String PROGRAM = program(ApiClient.class.getPackage().getImplementationVersion());
+    private static final String USER_AGENT =
+            userAgent(ApiClient.class.getPackage().getImplementationVersion());
 
     /** The text with which Java reports that the peer rejected the certificate. */
     public static final String REFUSED = "Received fatal alert";
 
     private static final Duration CONNECT = Duration.ofSeconds(15);
     /** The connect timeout when another server is available. */
-    private static final Duration CONNECT_OR_NEXT = Duration.ofSeconds(3);
+    private static final Duration FAILOVER_CONNECT_TIMEOUT = Duration.ofSeconds(3);
     /** Longer than for plaintext, because the key exchange is slow on a busy host. */
-    private static final Duration CONNECT_BY_TLS = Duration.ofSeconds(30);
+    private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration ANSWER = Duration.ofSeconds(15);
     /** The response timeout when another server is available. */
-    private static final Duration ANSWER_OR_NEXT = Duration.ofSeconds(5);
+    private static final Duration FAILOVER_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     final HttpClient http;
     final List<URI> nodes;
     /** Returns the credentials for each server, or null to send none. */
-    private final Function<URI, @Nullable SignInProof> proofs;
+    private final Function<URI, @Nullable ClientCredentials> credentials;
 
     private final Exchange exchange;
 
@@ -65,7 +66,7 @@ public final class ApiClient {
     }
 
     /** @param version null for a build without a jar */
-    private static String program(@Nullable String version) {
+    private static String userAgent(@Nullable String version) {
         return "latchkey-cli" + (version == null ? "" : "/" + version);
     }
 
@@ -75,13 +76,13 @@ public final class ApiClient {
     }
 
     /** @param tls the trust configuration, or null for the JVM truststore */
-    ApiClient(List<URI> nodes, @Nullable SSLContext tls, Function<URI, @Nullable SignInProof> proofs) {
+    ApiClient(List<URI> nodes, @Nullable SSLContext tls, Function<URI, @Nullable ClientCredentials> credentials) {
         this.nodes = List.copyOf(nodes);
-        this.proofs = proofs;
+        this.credentials = credentials;
         boolean byTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(byTls ? CONNECT_BY_TLS : nodes.size() > 1 ? CONNECT_OR_NEXT : CONNECT);
+                .connectTimeout(byTls ? TLS_CONNECT_TIMEOUT : nodes.size() > 1 ? FAILOVER_CONNECT_TIMEOUT : CONNECT);
         this.http = (tls == null ? builder : builder.sslContext(tls)).build();
         this.exchange = (client, request, wait) ->
                 client.send(request.timeout(wait).build(), HttpResponse.BodyHandlers.ofString());
@@ -90,7 +91,7 @@ public final class ApiClient {
     private ApiClient(ApiClient other, Exchange exchange) {
         this.http = other.http;
         this.nodes = other.nodes;
-        this.proofs = other.proofs;
+        this.credentials = other.credentials;
         this.exchange = exchange;
     }
 
@@ -100,7 +101,7 @@ public final class ApiClient {
     }
 
     /** Returns a copy that receives responses through another exchange. */
-    public ApiClient by(Exchange other) {
+    public ApiClient withExchange(Exchange other) {
         return new ApiClient(this, other);
     }
 
@@ -133,8 +134,8 @@ public final class ApiClient {
             throws InterruptedException {
         try {
             return send(nodes, method, path, headers, body);
-        } catch (AccessDeniedException.SignInRequired e) {
-            String key = e.keyOfTheNode();
+        } catch (AccessDeniedException.AuthenticationRequiredException e) {
+            String key = e.localAdminKey();
             if (key == null || !method.equals("GET")) {
                 throw e;
             }
@@ -149,9 +150,9 @@ public final class ApiClient {
             throws InterruptedException {
         boolean question = method.equals("GET");
         URI last = nodes.get(nodes.size() - 1);
-        CliException trouble = new CliException(ExitCode.UNAVAILABLE, nobody(nodes));
+        CliException error = new CliException(ExitCode.UNAVAILABLE, noServerReachable(nodes));
         for (URI node : nodes) {
-            Duration wait = question && !node.equals(last) ? ANSWER_OR_NEXT : ANSWER;
+            Duration wait = question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER;
             HttpRequest.Builder request = request(node, path)
                     .method(
                             method,
@@ -160,92 +161,94 @@ public final class ApiClient {
                                     : HttpRequest.BodyPublishers.ofByteArray(body));
             headers.forEach(request::setHeader);
             try {
-                return answer(node, exchange.send(http, request, wait));
+                return readResponse(node, exchange.send(http, request, wait));
             } catch (SSLHandshakeException e) {
-                trouble = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
+                error = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
                 continue; // The request has not been sent yet.
             } catch (HttpConnectTimeoutException e) {
-                trouble = new CliException(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
+                error = new CliException(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
                 continue;
             } catch (ConnectException e) {
                 if (node.equals(nodes.get(0))
                         && e.getCause() instanceof ConnectException cause
                         && cause.getCause() instanceof UnresolvedAddressException) {
-                    trouble = new CliException(
+                    error = new CliException(
                             ExitCode.UNAVAILABLE, "cannot resolve host " + node.getHost() + " of " + node);
                 }
                 continue; // Try the next server. An error from a reachable server is more useful than this one.
             } catch (HttpTimeoutException e) {
-                trouble = unknown(question, node + " did not respond within " + wait.toSeconds() + " s");
+                error = outcomeUnknown(question, node + " did not respond within " + wait.toSeconds() + " s");
             } catch (IOException e) {
-                trouble = unknown(
+                error = outcomeUnknown(
                         question,
-                        "connection to " + node + " was lost (" + e.getMessage() + ")" + otherScheme(node, e));
+                        "connection to " + node + " was lost (" + e.getMessage() + ")" + schemeMismatch(node, e));
             } catch (CliException e) {
-                trouble = e;
+                error = e;
             }
-            if (!question || trouble.exitCode() != ExitCode.UNAVAILABLE) {
-                throw trouble;
+            if (!question || error.exitCode() != ExitCode.UNAVAILABLE) {
+                throw error;
             }
         }
-        throw trouble;
+        throw error;
     }
 
     /** Detects a plaintext request to a TLS port, or vice versa. */
-    private static String otherScheme(URI node, IOException failure) {
-        String why = String.valueOf(failure.getMessage());
-        if ("http".equals(node.getScheme()) && why.contains("received no bytes")) {
+    private static String schemeMismatch(URI node, IOException failure) {
+        String reason = String.valueOf(failure.getMessage());
+        if ("http".equals(node.getScheme()) && reason.contains("received no bytes")) {
             return "; check that this is the HTTP port, and use https:// if it has TLS enabled";
         }
-        return why.contains("plaintext connection")
+        return reason.contains("plaintext connection")
                 ? "; this port does not use TLS, so use http://" + node.getAuthority()
                 : "";
     }
 
-    private static CliException unknown(boolean question, String why) {
+    private static CliException outcomeUnknown(boolean question, String reason) {
         return new CliException(
                 ExitCode.UNAVAILABLE,
-                question ? why : why + "; the change may have been applied, so check before retrying");
+                question ? reason : reason + "; the change may have been applied, so check before retrying");
     }
 
     /** Starts a request that accepts JSON. */
     HttpRequest.Builder request(URI node, String path) {
         String address = path.startsWith(APOLLO + "/") ? path : ROOT + path;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + address))
-                .headers("Accept", "application/json", "User-Agent", PROGRAM);
-        SignInProof proof = proofs.apply(node);
+                .headers("Accept", "application/json", "User-Agent", USER_AGENT);
+        ClientCredentials proof = credentials.apply(node);
         return proof == null ? request : request.header("Authorization", proof.header());
     }
 
-    /** @param asked all servers tried, which are listed because none is more relevant than another */
-    static String nobody(List<URI> asked) {
-        return "cannot connect to " + asked.stream().map(URI::toString).collect(Collectors.joining(" or "))
+    /** @param requested all servers tried, which are listed because none is more relevant than another */
+    static String noServerReachable(List<URI> requested) {
+        return "cannot connect to " + requested.stream().map(URI::toString).collect(Collectors.joining(" or "))
                 + "; specify a server with --api, or start a local one with: bin/latchkey dev";
     }
 
     /** Describes a failed TLS handshake. */
     static String untrusted(URI node, SSLHandshakeException failure) {
-        String why = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.why(failure) + ")";
-        return why.contains(REFUSED) ? why + refusedBy("http.tlsAuthority") : why + whatHelps(why);
+        String reason = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.why(failure) + ")";
+        return reason.contains(REFUSED)
+                ? reason + clientCertificateAdvice("http.tlsAuthority")
+                : reason + trustAdvice(reason);
     }
 
     /** Returns advice for when the CLI rejects the server's certificate. */
-    public static String whatHelps(String why) {
-        return why.contains(TlsHandshakeDiagnostics.SHOWN_EXPIRED)
+    public static String trustAdvice(String reason) {
+        return reason.contains(TlsHandshakeDiagnostics.SHOWN_EXPIRED)
                 ? "; replace the certificate file on the server, which reloads it automatically"
                 : "; pass the CA certificate with --ca FILE, and use a host name listed in the server's certificate";
     }
 
     /** Returns advice for when the server rejects the handshake. The setting names the server's trusted CAs. */
-    public static String refusedBy(String setting) {
+    public static String clientCertificateAdvice(String setting) {
         return ": the server rejected the connection; pass a client certificate with --cert FILE that is signed by"
                 + " the CA in the server's " + setting + " and is neither expired nor revoked";
     }
 
-    private static JsonNode answer(URI node, HttpResponse<String> response) {
+    private static JsonNode readResponse(URI node, HttpResponse<String> response) {
         JsonNode body = parse(response);
         if (response.statusCode() / 100 != 2) {
-            throw refusal(node, response.statusCode(), body);
+            throw toFailure(node, response.statusCode(), body);
         }
         return body;
     }
@@ -264,21 +267,22 @@ public final class ApiClient {
     }
 
     /** Converts an RFC 9457 problem to a command failure. */
-    static CliException refusal(URI node, int status, JsonNode problem) {
+    static CliException toFailure(URI node, int status, JsonNode problem) {
         String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
         if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
-            return new AccessDeniedException.SignInRequired(
+            return new AccessDeniedException.AuthenticationRequiredException(
                     node, detail, problem.path("keyFile").asText());
         } else if (status == 401) {
             // Remove the advice that applies only to raw HTTP requests.
-            String told = detail.replace(": send it as Authorization: Bearer KEY, or ", ": ");
-            return new AccessDeniedException(told, node, problem.path("keyFile").asText());
+            String notified = detail.replace(": send it as Authorization: Bearer KEY, or ", ": ");
+            return new AccessDeniedException(
+                    notified, node, problem.path("keyFile").asText());
         }
         if (status == 403) {
             return new AccessDeniedException(detail);
         }
         if (problem.has("longestMs")) {
-            return tokenOutlivesProof(problem.path("longestMs").asLong());
+            return tokenOutlivesParent(problem.path("longestMs").asLong());
         }
         boolean otherScheme = problem.path("type").asText().endsWith(":other-scheme");
         int exitCode = switch (otherScheme ? 503 : status) {
@@ -291,7 +295,7 @@ public final class ApiClient {
     }
 
     /** Reports that a new token would outlive the token used to create it. */
-    private static CliException tokenOutlivesProof(long longestMs) {
+    private static CliException tokenOutlivesParent(long longestMs) {
         long hours = TimeUnit.MILLISECONDS.toHours(longestMs);
         String longest = hours > 0 ? hours + "h" : TimeUnit.MILLISECONDS.toSeconds(longestMs) + "s";
         return new CliException(

@@ -18,11 +18,11 @@ public abstract class ApiCommand extends PrintingCommand {
         this.api = api;
     }
 
-    protected abstract Answer answer() throws InterruptedException;
+    protected abstract CommandResult execute() throws InterruptedException;
 
     @Override
     protected final int run() throws InterruptedException {
-        return print(answer());
+        return print(execute());
     }
 
     protected final ApiOptions api() {
@@ -40,7 +40,7 @@ public abstract class ApiCommand extends PrintingCommand {
     /** A command that operates on something that {@code latchkey ls} lists. */
     public abstract static class KeyCommand extends ApiCommand {
         @Override
-        protected String whereToLook() {
+        protected String notFoundHint() {
             return KeyName.WHERE_TO_LOOK;
         }
     }

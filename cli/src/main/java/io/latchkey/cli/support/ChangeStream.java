@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Streams the changes of a namespace across reconnections and servers, without missing any. */
 public final class ChangeStream {
     /** The server sends a heartbeat at least every 15 s. */
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(45);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(45);
 
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS_MIN = 200;
     private static final long PAUSE_MILLIS_MAX = 5_000;
 
@@ -40,8 +40,8 @@ public final class ChangeStream {
     private long pauseMillis = PAUSE_MILLIS_MIN;
     private boolean everConnected;
     private final long beginNanos = System.nanoTime();
-    private long lookNanos;
-    private Duration pause = SILENCE_MAX;
+    private long initialRetryNanos;
+    private Duration pause = IDLE_TIMEOUT;
     private Runnable onPause = () -> {};
     private Runnable onConnection = () -> {};
 
@@ -56,17 +56,17 @@ public final class ChangeStream {
     }
 
     /** Resumes after a previously seen event. */
-    public void resumeBehind(String id) {
+    public void resumeAfter(String id) {
         lastId = id;
     }
 
     /** Sets how long to retry the first connection. By default, each server is tried once. */
-    public void lookFor(Duration time) {
-        lookNanos = time.toNanos();
+    public void retryInitialConnectFor(Duration time) {
+        initialRetryNanos = time.toNanos();
     }
 
     /** Runs a task on the reader's thread whenever the stream has been idle for this long, at most 45 s. */
-    public void inPauses(Duration every, Runnable task) {
+    public void onIdle(Duration every, Runnable task) {
         pause = every;
         onPause = task;
     }
@@ -82,22 +82,22 @@ public final class ChangeStream {
      *
      * @param consumer receives the events in order, and returns false to stop
      */
-    public void follow(Predicate<Event> consumer) throws InterruptedException {
+    public void consume(Predicate<Event> consumer) throws InterruptedException {
         while (true) {
-            String trouble;
+            String error;
             LineQueue lines = new LineQueue();
             try {
                 connect(lines);
                 if (read(lines, consumer)) {
                     return;
                 }
-                trouble = "the event stream was closed or timed out";
+                error = "the event stream was closed or timed out";
             } catch (ExecutionException | TimeoutException e) {
-                trouble = unreachable(e);
+                error = unreachable(e);
             } finally {
                 lines.cancel();
             }
-            notes.accept(trouble + "; retrying");
+            notes.accept(error + "; retrying");
             node = (node + 1) % client.nodes.size();
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
             pauseMillis = Math.min(PAUSE_MILLIS_MAX, pauseMillis * 2);
@@ -105,21 +105,21 @@ public final class ChangeStream {
     }
 
     private void connect(LineQueue lines) throws InterruptedException, ExecutionException, TimeoutException {
-        URI asked = client.nodes.get(node);
-        HttpRequest.Builder request = client.request(asked, path).setHeader("Accept", "text/event-stream");
+        URI requested = client.nodes.get(node);
+        HttpRequest.Builder request = client.request(requested, path).setHeader("Accept", "text/event-stream");
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
         var unused = client.http
-                .sendAsync(request.build(), info -> receiver(asked, info.statusCode(), lines, answered))
+                .sendAsync(request.build(), info -> receiver(requested, info.statusCode(), lines, answered))
                 .whenComplete((response, failure) -> {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     }
                 });
         try {
-            answered.get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+            answered.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (root(e) instanceof CliException refused && refused.exitCode() != ExitCode.UNAVAILABLE) {
                 throw refused;
@@ -136,22 +136,22 @@ public final class ChangeStream {
 
     /** Routes a response body to the reader line by line, or to a failure if it is an error. */
     private static HttpResponse.BodySubscriber<Void> receiver(
-            URI asked, int status, LineQueue lines, CompletableFuture<Void> answered) {
+            URI requested, int status, LineQueue lines, CompletableFuture<Void> answered) {
         if (status == 200) {
             answered.complete(null);
             return HttpResponse.BodySubscribers.fromLineSubscriber(lines);
         }
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8), body -> {
-                    throw refusal(asked, status, body);
+                    throw toFailure(requested, status, body);
                 });
     }
 
-    private static CliException refusal(URI asked, int status, String body) {
+    private static CliException toFailure(URI requested, int status, String body) {
         try {
-            return ApiClient.refusal(asked, status, ApiClient.JSON.readTree(body));
+            return ApiClient.toFailure(requested, status, ApiClient.JSON.readTree(body));
         } catch (JsonProcessingException e) {
-            return ApiClient.refusal(asked, status, ApiClient.object());
+            return ApiClient.toFailure(requested, status, ApiClient.object());
         }
     }
 
@@ -159,7 +159,7 @@ public final class ChangeStream {
     private boolean read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
         EventParser parser = new EventParser();
         Duration silence = Duration.ZERO;
-        while (silence.compareTo(SILENCE_MAX) < 0) {
+        while (silence.compareTo(IDLE_TIMEOUT) < 0) {
             LineQueue.Line next = lines.take(pause);
             if (next == null) {
                 silence = silence.plus(pause);
@@ -180,20 +180,20 @@ public final class ChangeStream {
     }
 
     private String unreachable(Exception e) {
-        URI asked = client.nodes.get(node);
+        URI requested = client.nodes.get(node);
         Throwable cause = root(e);
-        String trouble = cause instanceof ConnectException
-                ? ApiClient.nobody(List.of(asked))
+        String error = cause instanceof ConnectException
+                ? ApiClient.noServerReachable(List.of(requested))
                 : cause instanceof SSLHandshakeException untrusted
-                        ? ApiClient.untrusted(asked, untrusted)
+                        ? ApiClient.untrusted(requested, untrusted)
                         : cause instanceof TimeoutException || cause instanceof HttpTimeoutException
-                                ? asked + " is not responding"
-                                : asked + ": " + cause.getMessage();
+                                ? requested + " is not responding"
+                                : requested + ": " + cause.getMessage();
         boolean lastNode = node == client.nodes.size() - 1;
-        if (!everConnected && lastNode && System.nanoTime() - beginNanos >= lookNanos) {
-            throw new CliException(ExitCode.UNAVAILABLE, trouble);
+        if (!everConnected && lastNode && System.nanoTime() - beginNanos >= initialRetryNanos) {
+            throw new CliException(ExitCode.UNAVAILABLE, error);
         }
-        return trouble;
+        return error;
     }
 
     private static Throwable root(Throwable failure) {
@@ -224,22 +224,22 @@ public final class ChangeStream {
     }
 
     /**
-     * Hands the lines of a response to the reading thread. At most {@link #AHEAD} lines are buffered before reading
+     * Hands the lines of a response to the reading thread. At most {@link #BUFFERED_LINES_MAX} lines are buffered before reading
      * pauses.
      */
     private static final class LineQueue implements Flow.Subscriber<String> {
         /** @param text null at the end of the stream */
         record Line(@Nullable String text) {}
 
-        private static final int AHEAD = 64;
+        private static final int BUFFERED_LINES_MAX = 64;
 
-        private final BlockingQueue<Line> queue = new LinkedBlockingQueue<>(AHEAD + 1);
+        private final BlockingQueue<Line> queue = new LinkedBlockingQueue<>(BUFFERED_LINES_MAX + 1);
         private volatile Flow.@Nullable Subscription subscription;
 
         @Override
         public void onSubscribe(Flow.Subscription subscription) {
             this.subscription = subscription;
-            subscription.request(AHEAD);
+            subscription.request(BUFFERED_LINES_MAX);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.latchkey.cli.support;
 
+import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
 import io.latchkey.cli.support.CredentialOptions.SecretFile;
-import io.latchkey.cli.support.CredentialOptions.SignInProof;
 import io.latchkey.server.ProcessContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,7 +44,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     protected abstract int run() throws InterruptedException, IOException;
 
     /** Returns a hint for a not-found error: the command that lists what exists. */
-    protected String whereToLook() {
+    protected String notFoundHint() {
         return "";
     }
 
@@ -53,12 +53,12 @@ public abstract class ClientCommand implements Callable<Integer> {
         try {
             return run();
         } catch (CliException e) {
-            say(e.getMessage() + (e.exitCode() == ExitCode.NOT_FOUND ? whereToLook() : ""));
+            printNote(e.getMessage() + (e.exitCode() == ExitCode.NOT_FOUND ? notFoundHint() : ""));
             return e.exitCode();
         } catch (IOException e) {
-            say(String.valueOf(e.getMessage()));
+            printNote(String.valueOf(e.getMessage()));
             return ExitCode.FAILED;
-        } catch (Unread e) {
+        } catch (OutputClosedException e) {
             return ExitCode.OK;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -69,12 +69,12 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     /** The root of all commands. */
-    public interface Program {
+    public interface RootCommand {
         ProcessContext context();
     }
 
     protected final ProcessContext context() {
-        return ((Program) spec.root().userObject()).context();
+        return ((RootCommand) spec.root().userObject()).context();
     }
 
     /** Returns the writer for results. */
@@ -86,20 +86,20 @@ public abstract class ClientCommand implements Callable<Integer> {
      * Thrown when output can no longer be written because a pipe is closed or a disk is full. The exit code
      * distinguishes the two.
      */
-    private static final class Unread extends RuntimeException {
+    private static final class OutputClosedException extends RuntimeException {
         @Serial
         private static final long serialVersionUID = 1L;
     }
 
     /** Flushes the output and ends the command if it cannot be written. For commands that run indefinitely. */
-    protected final void expectReader() {
+    protected final void flushOrExit() {
         if (out().checkError()) { // checkError() also flushes.
-            throw new Unread();
+            throw new OutputClosedException();
         }
     }
 
     /** Prints a message that is not a result to standard error. */
-    public final void say(String text) {
+    public final void printNote(String text) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + Table.printable(text));
         err.flush();
@@ -111,14 +111,14 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CliException unless the user confirms
      */
     protected final void confirm(String question) {
-        say(question + " Type 'yes' to confirm:");
-        Scanner answer = new Scanner(context().stdin(), StandardCharsets.UTF_8);
-        if (!answer.hasNextLine() || !answer.nextLine().strip().equals("yes")) {
+        printNote(question + " Type 'yes' to confirm:");
+        Scanner response = new Scanner(context().stdin(), StandardCharsets.UTF_8);
+        if (!response.hasNextLine() || !response.nextLine().strip().equals("yes")) {
             throw new CliException("not confirmed, so nothing was changed; type 'yes' or pass --yes");
         }
     }
 
-    protected final ParameterException misused(String message) {
+    protected final ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
@@ -155,7 +155,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         protected final int run() {
             List<String> words = new ArrayList<>(spec().subcommands().keySet());
             String last = words.remove(words.size() - 1);
-            throw misused("missing subcommand: " + String.join(", ", words) + " or " + last);
+            throw usageError("missing subcommand: " + String.join(", ", words) + " or " + last);
         }
     }
 
@@ -178,7 +178,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         private final CredentialOptions signIn;
 
         public ApiOptions() {
-            this(new CredentialOptions.Usual());
+            this(new CredentialOptions.DefaultOptions());
         }
 
         public ApiOptions(CredentialOptions signIn) {
@@ -192,20 +192,20 @@ public abstract class ClientCommand implements Callable<Integer> {
 
         /** Returns a client for a subset of the servers. */
         public ApiClient client(List<URI> nodes) {
-            return client(nodes, signIn.proof(), !signIn.hasCertificate());
+            return client(nodes, signIn.credentials(), !signIn.hasCertificate());
         }
 
         /** @param keptLogins whether to fall back to stored logins if there are no credentials */
-        private ApiClient client(List<URI> nodes, @Nullable SignInProof proof, boolean keptLogins) {
+        private ApiClient client(List<URI> nodes, @Nullable ClientCredentials proof, boolean keptLogins) {
             return client(nodes, node -> {
                 TokenStore.Login kept =
                         proof == null && keptLogins ? signIn.logins().of(node) : null;
-                return kept == null ? proof : SignInProof.token(kept.token());
+                return kept == null ? proof : ClientCredentials.token(kept.token());
             });
         }
 
         /** Returns a client that uses these credentials regardless of the options. */
-        public ApiClient client(SignInProof proof) {
+        public ApiClient client(ClientCredentials proof) {
             return client(nodes(), node -> proof);
         }
 
@@ -214,12 +214,12 @@ public abstract class ClientCommand implements Callable<Integer> {
          *
          * @param tokenFile null to use the stored login for that cluster
          */
-        public ApiClient other(String others, @Nullable Path tokenFile) {
-            SignInProof proof = tokenFile == null ? null : SignInProof.token(SecretFile.token(tokenFile));
+        public ApiClient otherClusterClient(String others, @Nullable Path tokenFile) {
+            ClientCredentials proof = tokenFile == null ? null : ClientCredentials.token(SecretFile.token(tokenFile));
             return client(nodes(List.of(others.split(",", -1))), proof, true);
         }
 
-        private ApiClient client(List<URI> nodes, Function<URI, @Nullable SignInProof> proofs) {
+        private ApiClient client(List<URI> nodes, Function<URI, @Nullable ClientCredentials> proofs) {
             return new ApiClient(nodes, signIn.tls(authority(nodes)), proofs);
         }
 
@@ -244,7 +244,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
         /** Returns all listed servers. */
         public List<URI> nodes() {
-            if (urls.stream().anyMatch(url -> url.startsWith(PortDiscovery.OF_CLIENTS))) {
+            if (urls.stream().anyMatch(url -> url.startsWith(PortDiscovery.CLIENT_PORT_PREFIX))) {
                 urls = PortDiscovery.apis(urls, signIn.tls(signIn.authority()));
             }
             return nodes(urls);
@@ -256,7 +256,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
         private static URI parse(String text) {
             if (text.matches("https?:/[^/].*")) {
-                throw wrong(text);
+                throw invalidUrl(text);
             }
             String[] parts = text.split("://", 2);
             String url = parts.length == 2 ? parts[0].toLowerCase(Locale.ROOT) + "://" + parts[1] : "http://" + text;
@@ -268,9 +268,9 @@ public abstract class ClientCommand implements Callable<Integer> {
                     return uri;
                 }
             } catch (IllegalArgumentException e) {
-                throw wrong(text);
+                throw invalidUrl(text);
             }
-            throw wrong(text);
+            throw invalidUrl(text);
         }
 
         /** Strips the user info from a URL, because it is not used for authentication and would appear in messages. */
@@ -278,7 +278,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             return url.replaceFirst("^((?:[A-Za-z]+:/*)?)[^/?#]*@", "$1");
         }
 
-        private static CliException wrong(String text) {
+        private static CliException invalidUrl(String text) {
             return new CliException(
                     ExitCode.USAGE,
                     "invalid HTTP API URL '" + withoutPassword(text) + "'; expected a URL such as " + DEFAULT_API);

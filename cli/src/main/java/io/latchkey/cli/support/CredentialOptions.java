@@ -63,13 +63,13 @@ public abstract class CredentialOptions {
     @Option(names = "--login-file", paramLabel = "FILE", hidden = true)
     private @Nullable Path loginFile;
 
-    private @Nullable SignInProof proof;
+    private @Nullable ClientCredentials credentials;
 
     /** Returns the password file for {@code --user}, or null to prompt. */
     abstract @Nullable Path passwordFile();
 
     /** The variant for all commands except the user commands. */
-    public static final class Usual extends CredentialOptions {
+    public static final class DefaultOptions extends CredentialOptions {
         @Option(
                 names = "--password-file",
                 paramLabel = "FILE",
@@ -85,7 +85,7 @@ public abstract class CredentialOptions {
     }
 
     /** The variant for the user commands, which distinguish a user's new password from the caller's. */
-    public static final class ForOthers extends CredentialOptions {
+    public static final class UserCommandOptions extends CredentialOptions {
         @Option(
                 names = "--own-password-file",
                 paramLabel = "FILE",
@@ -101,21 +101,21 @@ public abstract class CredentialOptions {
     }
 
     /** Returns the credentials from the options, or null to use a stored login. Prompts for a password at most once. */
-    public final @Nullable SignInProof proof() {
+    public final @Nullable ClientCredentials credentials() {
         if (tokenFile != null && user != null) {
             throw new CliException(ExitCode.USAGE, "--token-file and --user cannot be combined");
         }
         if (tokenFile != null) {
-            return SignInProof.token(
+            return ClientCredentials.token(
                     SecretFile.token(tokenFile)); // Reread the file, because the token may have been rotated.
-        } else if (proof == null && user != null) {
-            proof = password(user, NO_TERMINAL);
+        } else if (credentials == null && user != null) {
+            credentials = password(user, NO_TERMINAL);
         }
-        return proof;
+        return credentials;
     }
 
     /** Returns name and password credentials, prompting for any that are missing. */
-    public final SignInProof byPassword(String question) {
+    public final ClientCredentials passwordCredentials(String question) {
         if (tokenFile != null) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -127,13 +127,13 @@ public abstract class CredentialOptions {
                 "pass the password with --password-file FILE");
     }
 
-    private SignInProof password(String name, String otherwise) {
+    private ClientCredentials password(String name, String otherwise) {
         if (name.isEmpty() || name.indexOf(':') >= 0) {
             throw new CliException(
                     ExitCode.USAGE, "invalid user name '" + name + "'; it must not be empty or contain a colon");
         }
         Path file = passwordFile();
-        return new SignInProof(
+        return new ClientCredentials(
                 name,
                 file != null
                         ? SecretFile.read(file, "the password")
@@ -173,7 +173,7 @@ public abstract class CredentialOptions {
         String password =
                 certificatePasswordFile == null ? null : SecretFile.read(certificatePasswordFile, "the password");
         try {
-            return ClientTls.showing(
+            return ClientTls.contextWithCertificate(
                     new KeyStoreSource(certificate, key, password),
                     trusted == null ? null : new KeyStoreSource(trusted, null, null));
         } catch (NoSuchFileException e) {
@@ -196,7 +196,7 @@ public abstract class CredentialOptions {
         } else if (tls) {
             options.tls();
         }
-        SignInProof given = proof();
+        ClientCredentials given = credentials();
         if (given != null) {
             given.addTo(options);
         } else if (login != null) {
@@ -206,7 +206,7 @@ public abstract class CredentialOptions {
 
     /** Returns whether no option identifies the caller, so that a stored login applies. */
     public final boolean needsLogin() {
-        return proof() == null && !hasCertificate();
+        return credentials() == null && !hasCertificate();
     }
 
     /** Returns a TLS context that trusts only the CAs in the file. */
@@ -225,9 +225,9 @@ public abstract class CredentialOptions {
      * @param user the user name, or null if the secret is a token
      * @param secret the password or token
      */
-    public record SignInProof(@Nullable String user, String secret) {
-        public static SignInProof token(String text) {
-            return new SignInProof(null, text);
+    public record ClientCredentials(@Nullable String user, String secret) {
+        public static ClientCredentials token(String text) {
+            return new ClientCredentials(null, text);
         }
 
         /** Returns the value of the {@code Authorization} header. */
@@ -282,7 +282,7 @@ public abstract class CredentialOptions {
             try {
                 text = Files.readString(file);
             } catch (IOException e) {
-                throw new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.why(e));
+                throw new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.describe(e));
             }
             String secret = text.replaceFirst("^\uFEFF", "").replaceFirst("\\R\\z", "");
             if (secret.length() > CHARS_MAX) {
@@ -305,13 +305,13 @@ public abstract class CredentialOptions {
          * @param otherwise advice for when there is no terminal
          */
         static String line(String question, String otherwise) {
-            return answered(console(otherwise).readLine("%s: ", question), question);
+            return requireInput(console(otherwise).readLine("%s: ", question), question);
         }
 
         /** Prompts for a password without echoing it. */
         static String password(String question, String otherwise) {
             char[] typed = console(otherwise).readPassword("%s: ", question);
-            return answered(typed == null ? null : new String(typed), question);
+            return requireInput(typed == null ? null : new String(typed), question);
         }
 
         /** Prompts twice, because the input is not echoed. */
@@ -335,11 +335,11 @@ public abstract class CredentialOptions {
             return console;
         }
 
-        private static String answered(@Nullable String answer, String question) {
-            if (answer == null || answer.isEmpty()) {
+        private static String requireInput(@Nullable String response, String question) {
+            if (response == null || response.isEmpty()) {
                 throw new CliException("no input for '" + question + "'; nothing was changed");
             }
-            return answer;
+            return response;
         }
     }
 }

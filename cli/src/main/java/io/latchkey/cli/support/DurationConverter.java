@@ -29,7 +29,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
     }
 
     /** Formats milliseconds in the two largest significant units. A negative value is treated as 0. */
-    public static String of(long millis) {
+    public static String format(long millis) {
         long seconds = Math.max(0, millis) / 1_000;
         if (seconds < 60) {
             return seconds + "s";

@@ -22,14 +22,14 @@ public record KeyName(String namespace, String key) {
     public static KeyName parse(String text) {
         KeyName name = parsePrefix(text);
         if (name.key().isEmpty()) {
-            throw wrong(text, "is missing the key; expected NAMESPACE/KEY, such as orders/pool.max");
+            throw invalid(text, "is missing the key; expected NAMESPACE/KEY, such as orders/pool.max");
         }
         if (name.key().endsWith("/")) {
             throw strayed(text);
         }
-        String problem = new ConfigKey(name.namespace(), name.key()).problem();
+        String problem = new ConfigKey(name.namespace(), name.key()).validationError();
         if (problem != null) {
-            throw wrong(text, "is not a valid key: " + problem);
+            throw invalid(text, "is not a valid key: " + problem);
         }
         return name;
     }
@@ -42,9 +42,9 @@ public record KeyName(String namespace, String key) {
         if (path.contains("//") || path.startsWith("/")) {
             throw strayed(text);
         }
-        String problem = ConfigKey.namespaceProblem(namespace);
+        String problem = ConfigKey.namespaceValidationError(namespace);
         if (problem != null) {
-            throw wrong(text, "is not a valid namespace: " + problem);
+            throw invalid(text, "is not a valid namespace: " + problem);
         }
         return new KeyName(namespace, slash < 0 ? "" : path.substring(slash + 1));
     }
@@ -52,31 +52,31 @@ public record KeyName(String namespace, String key) {
     private static CliException strayed(String text) {
         String path = text.startsWith(ROOT) ? text.substring(ROOT.length()) : text;
         String clean = path.replaceAll("/+", "/").replaceAll("^/|/$", "");
-        return wrong(text, "has an extra slash; use " + (clean.isEmpty() ? "NAMESPACE/KEY" : clean));
+        return invalid(text, "has an extra slash; use " + (clean.isEmpty() ? "NAMESPACE/KEY" : clean));
     }
 
-    private static CliException wrong(String text, String why) {
-        return new CliException(ExitCode.USAGE, "'" + text + "' " + why);
+    private static CliException invalid(String text, String reason) {
+        return new CliException(ExitCode.USAGE, "'" + text + "' " + reason);
     }
 
     /**
      * Returns the key's API path in a collection of the namespace: {@code keys}, {@code history} or {@code rollback}.
      */
-    public String in(String collection) {
+    public String apiPath(String collection) {
         List<String> segments = new ArrayList<>();
         for (String segment : key.split("/", -1)) {
             segments.add(encode(segment));
         }
-        return ofNamespace() + "/" + collection + "/" + String.join("/", segments);
+        return namespaceApiPath() + "/" + collection + "/" + String.join("/", segments);
     }
 
     /** Returns the namespace's API path. */
-    public String ofNamespace() {
+    public String namespaceApiPath() {
         return "/namespaces/" + encode(namespace);
     }
 
     /** Quotes a name for a shell. */
-    public static String typed(String name) {
+    public static String shellQuote(String name) {
         return name.matches("[\\w./:@%+,=-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Discovers a server's HTTP port from its client port and vice versa, so that users can specify either. */
 public final class PortDiscovery {
     /** Marks a client port that was given where an HTTP API is needed. */
-    public static final String OF_CLIENTS = "clients://";
+    public static final String CLIENT_PORT_PREFIX = "clients://";
 
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
-    private static final int PATIENCE_MS = 3_000;
-    private static final int ANSWER_BYTES_MAX = 4_096;
+    private static final int TIMEOUT_MS = 3_000;
+    private static final int RESPONSE_BYTES_MAX = 4_096;
     private static final int PAUSE_MS = 300;
-    private static final int USUAL_API = 8080;
+    private static final int DEFAULT_API_PORT = 8080;
 
     private PortDiscovery() {}
 
@@ -34,7 +34,7 @@ public final class PortDiscovery {
      *
      * @param tls whether they use TLS
      */
-    public record Clients(String servers, boolean tls) {}
+    public record ClientPorts(String servers, boolean tls) {}
 
     public static boolean isLoopback(String host) {
         return LOOPBACK.contains(host);
@@ -43,12 +43,12 @@ public final class PortDiscovery {
     /**
      * Discovers the servers' HTTP APIs.
      *
-     * @param clients their client ports, each prefixed with {@link #OF_CLIENTS}
+     * @param clients their client ports, each prefixed with {@link #CLIENT_PORT_PREFIX}
      * @param tls the TLS context, or null for plaintext
      * @throws CliException if no server reports its API, because the default port may belong to a different server
      */
     static List<String> apis(List<String> clients, @Nullable SSLContext tls) {
-        String named = String.join(",", clients).replace(OF_CLIENTS, "");
+        String named = String.join(",", clients).replace(CLIENT_PORT_PREFIX, "");
         try {
             List<String> apis = ConnectString.parse(named).hosts().stream()
                     .map(server -> api(server, tls))
@@ -71,10 +71,10 @@ public final class PortDiscovery {
      * default HTTP port.
      */
     private static String api(ConnectString.HostPort server, @Nullable SSLContext tls) {
-        String told = ask(server.host(), server.port(), tls, "http");
-        String answer = told.matches("https?:[1-9][0-9]*") ? told : "";
-        String usual = server.port() == ConnectString.DEFAULT_PORT ? "http:" + USUAL_API : "";
-        String[] parts = (answer.isEmpty() ? usual : answer).split(":", 2);
+        String notified = sendWord(server.host(), server.port(), tls, "http");
+        String response = notified.matches("https?:[1-9][0-9]*") ? notified : "";
+        String usual = server.port() == ConnectString.DEFAULT_PORT ? "http:" + DEFAULT_API_PORT : "";
+        String[] parts = (response.isEmpty() ? usual : response).split(":", 2);
         String host = server.host().contains(":") ? "[" + server.host() + "]" : server.host();
         return parts.length == 2 ? parts[0] + "://" + host + ":" + parts[1] : "";
     }
@@ -97,12 +97,12 @@ public final class PortDiscovery {
     }
 
     /** Sends a four-letter word and returns the response, or an empty string if there is none. */
-    public static String ask(String host, int port, @Nullable SSLContext tls, String word) {
+    public static String sendWord(String host, int port, @Nullable SSLContext tls, String word) {
         try (Socket socket = tls == null ? new Socket() : tls.getSocketFactory().createSocket()) {
-            socket.connect(new InetSocketAddress(host, port), PATIENCE_MS);
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.US_ASCII);
+            return new String(socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.US_ASCII);
         } catch (IOException e) {
             return "";
         }
@@ -115,10 +115,10 @@ public final class PortDiscovery {
      * @param patience how long to wait for one of them to respond
      * @throws CliException if none responds, because the default port may belong to a different server
      */
-    public static Clients clients(String named, boolean byTls, CredentialOptions signIn, Duration patience)
+    public static ClientPorts clients(String named, boolean byTls, CredentialOptions signIn, Duration patience)
             throws InterruptedException {
         if (!named.contains("://")) {
-            return new Clients(named, byTls);
+            return new ClientPorts(named, byTls);
         }
         ApiOptions api = new ApiOptions(signIn);
         List<URI> nodes = ApiOptions.nodes(List.of(named.split(",")));
@@ -129,12 +129,12 @@ public final class PortDiscovery {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {
             try {
-                return new Clients(clients(api, nodes, tls), tls);
+                return new ClientPorts(clients(api, nodes, tls), tls);
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.UNAVAILABLE || System.nanoTime() - end > 0) {
-                    String why = String.valueOf(e.getMessage());
+                    String reason = String.valueOf(e.getMessage());
                     throw new CliException(
-                            e.exitCode(), why.replace("--api", "--server")); // These commands use --server instead.
+                            e.exitCode(), reason.replace("--api", "--server")); // These commands use --server instead.
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }

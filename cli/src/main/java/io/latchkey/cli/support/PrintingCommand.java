@@ -31,20 +31,20 @@ public abstract class PrintingCommand extends ClientCommand {
     }
 
     /** Returns the writer for output that appears only in the human-readable format. */
-    protected final PrintWriter forPeople() {
+    protected final PrintWriter humanOutput() {
         return asJson() ? new PrintWriter(Writer.nullWriter()) : out();
     }
 
     /** Prints the result and returns the exit code. */
-    protected final int print(Answer answer) {
+    protected final int print(CommandResult response) {
         if (!asJson()) {
-            answer.lines().forEach(out()::println);
-        } else if (answer.json() != null) {
-            printJson(answer.json());
+            response.lines().forEach(out()::println);
+        } else if (response.json() != null) {
+            printJson(response.json());
         }
         out().flush(); // Flush before the notes that follow.
-        answer.notes().forEach(this::say);
-        return answer.exitCode();
+        response.notes().forEach(this::printNote);
+        return response.exitCode();
     }
 
     protected final void printJson(JsonNode value) {
@@ -67,33 +67,33 @@ public abstract class PrintingCommand extends ClientCommand {
      * @param notes additional messages for standard error
      * @param exitCode one of {@link ExitCode}
      */
-    public record Answer(@Nullable JsonNode json, List<String> lines, List<String> notes, int exitCode) {
+    public record CommandResult(@Nullable JsonNode json, List<String> lines, List<String> notes, int exitCode) {
         /** A result with nothing left to print. */
-        public static final Answer NONE = new Answer(null, List.of());
+        public static final CommandResult NONE = new CommandResult(null, List.of());
 
-        public Answer(@Nullable JsonNode json, List<String> lines) {
+        public CommandResult(@Nullable JsonNode json, List<String> lines) {
             this(json, lines, List.of(), ExitCode.OK);
         }
 
-        public Answer(@Nullable JsonNode json, String line) {
+        public CommandResult(@Nullable JsonNode json, String line) {
             this(json, List.of(Table.printable(line)));
         }
 
-        public Answer(JsonNode json, Table table) {
+        public CommandResult(JsonNode json, Table table) {
             this(json, table.lines());
         }
 
-        public Answer noting(String note) {
-            return new Answer(
+        public CommandResult withNote(String note) {
+            return new CommandResult(
                     json, lines, Stream.concat(notes.stream(), Stream.of(note)).toList(), exitCode);
         }
 
-        public Answer noting(Optional<String> note) {
-            return note.map(this::noting).orElse(this);
+        public CommandResult withNote(Optional<String> note) {
+            return note.map(this::withNote).orElse(this);
         }
 
-        public Answer with(int code) {
-            return new Answer(json, lines, notes, code);
+        public CommandResult with(int code) {
+            return new CommandResult(json, lines, notes, code);
         }
     }
 }

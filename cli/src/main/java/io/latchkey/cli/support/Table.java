@@ -85,7 +85,7 @@ public final class Table {
     }
 
     /** Lists the first few names, for messages. */
-    public static String some(Collection<String> names) {
+    public static String abbreviate(Collection<String> names) {
         return names.stream().limit(SHOWN).collect(Collectors.joining(", ")) + (names.size() > SHOWN ? ", ..." : "");
     }
 

@@ -74,7 +74,7 @@ public record TokenStore(@Nullable Path file) {
     }
 
     /** Stores a login for the URLs of one cluster. */
-    public void keep(List<URI> apis, Login login) {
+    public void save(List<URI> apis, Login login) {
         ObjectNode all = read();
         for (URI api : apis) {
             ObjectNode kept = all.putObject(api.toString());
@@ -87,7 +87,7 @@ public record TokenStore(@Nullable Path file) {
     }
 
     /** Removes a token for all URLs. */
-    public void forget(String id) {
+    public void remove(String id) {
         ObjectNode all = read();
         ObjectNode rest = ApiClient.object();
         all.properties().stream()
@@ -97,7 +97,7 @@ public record TokenStore(@Nullable Path file) {
     }
 
     /** @throws CliException if there is no location for the file */
-    public Path place() {
+    public Path requireFile() {
         if (file == null) {
             throw new CliException("cannot store the login without a home directory; set $LATCHKEY_LOGIN_FILE");
         }
@@ -124,7 +124,7 @@ public record TokenStore(@Nullable Path file) {
 
     /** Writes the file atomically. It is restricted to its owner before any content is written. */
     private void write(ObjectNode logins) {
-        Path to = place().toAbsolutePath();
+        Path to = requireFile().toAbsolutePath();
         try {
             Path dir = to.getParent();
             if (dir != null && !Files.isDirectory(dir)) {

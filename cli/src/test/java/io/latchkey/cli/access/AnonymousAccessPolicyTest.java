@@ -192,7 +192,7 @@ class AnonymousAccessPolicyTest {
         for (ZooKeeper stranger : strangers) {
             expectServed(stranger);
         }
-        assertThat(ann("", "roles", "list").out()).doesNotContain(AnonymousAccessPolicy.KEPT);
+        assertThat(ann("", "roles", "list").out()).doesNotContain(AnonymousAccessPolicy.BACKUP_ROLE);
         assertThat(ann("", "roles", "remove", "anonymous").err()).contains("already has its default rules");
     }
 
@@ -204,13 +204,13 @@ class AnonymousAccessPolicyTest {
         assertThat(ann("", "access", "close", "--yes", "-o", "json").out())
                 .contains("\"open\" : false", "\"rulesWhenOpen\" : [ \"read config:orders\" ]");
         assertThat(ann("", "roles", "list").out())
-                .containsPattern(AnonymousAccessPolicy.KEPT + " +own +read config:orders")
+                .containsPattern(AnonymousAccessPolicy.BACKUP_ROLE + " +own +read config:orders")
                 .containsPattern("anonymous +own +-");
         assertThat(ann("", "access", "open", "--dry-run").out()).contains("nothing was changed", "read config:orders");
         assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
         assertThat(ann("", "roles", "list").out())
                 .containsPattern("anonymous +own +read config:orders")
-                .doesNotContain(AnonymousAccessPolicy.KEPT);
+                .doesNotContain(AnonymousAccessPolicy.BACKUP_ROLE);
         assertThat(ann("", "access", "open").out()).contains("is already open");
     }
 
@@ -218,7 +218,7 @@ class AnonymousAccessPolicyTest {
     @Test
     void half_a_change_leaves_the_port_no_more_open_than_it_was() throws Exception {
         ann("", "roles", "set", "anonymous", "read config:orders");
-        ann("", "roles", "set", AnonymousAccessPolicy.KEPT, "read config:", "write config:"); // of another time
+        ann("", "roles", "set", AnonymousAccessPolicy.BACKUP_ROLE, "read config:", "write config:"); // of another time
         assertThat(ann("", "access", "close", "--yes").exitCode()).isZero();
         assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
         ann("", "roles", "set", "anonymous", "--no-rules");

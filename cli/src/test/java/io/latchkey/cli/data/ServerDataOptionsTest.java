@@ -3,7 +3,7 @@ package io.latchkey.cli.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.cli.data.ServerDataOptions.Place;
+import io.latchkey.cli.data.ServerDataOptions.DataDirectories;
 import io.latchkey.cli.data.ServerDataOptions.Service;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.server.ProcessContext;
@@ -36,11 +36,11 @@ class ServerDataOptionsTest {
         here = Files.createDirectory(dir.resolve("here"));
     }
 
-    private Place find(String... options) {
+    private DataDirectories find(String... options) {
         return find(Map.of(), options);
     }
 
-    private Place find(Map<String, String> environment, String... options) {
+    private DataDirectories find(Map<String, String> environment, String... options) {
         ProcessContext context =
                 new ProcessContext(environment, "", here, InputStream.nullInputStream(), List.of(), action -> {});
         ServerDataOptions data = new ServerDataOptions(
@@ -57,7 +57,7 @@ class ServerDataOptionsTest {
     void the_data_of_the_service_is_where_the_service_looks_for_it() throws Exception {
         install("  dir: data\n  logDir: /journal\n");
         assertThat(find())
-                .isEqualTo(new Place(
+                .isEqualTo(new DataDirectories(
                         home.resolve("data"),
                         Path.of("/journal"),
                         "start the service, for example with: systemctl start latchkey"));
@@ -81,9 +81,9 @@ class ServerDataOptionsTest {
     @Test
     void any_other_directory_is_taken_as_it_was_typed() throws Exception {
         install("  dir: data\n");
-        Place copy = find("--data-dir", "/copy", "--data-log-dir", "/logs");
+        DataDirectories copy = find("--data-dir", "/copy", "--data-log-dir", "/logs");
         assertThat(copy)
-                .isEqualTo(new Place(
+                .isEqualTo(new DataDirectories(
                         Path.of("/copy"),
                         Path.of("/logs"),
                         "start with: latchkey server --data-dir /copy --data-log-dir /logs"));
@@ -117,7 +117,7 @@ class ServerDataOptionsTest {
         String usual = "latchkey server --config " + installed;
         systemd(usual, "WorkingDirectory=/srv", "Environment=JAVA_HOME=/opt/jdk-25 LATCHKEY_HTTP_PORT=8081");
         assertThat(find())
-                .isEqualTo(new Place(
+                .isEqualTo(new DataDirectories(
                         Path.of("/srv/data"),
                         Path.of("/srv/data"),
                         "start the service, for example with: systemctl start latchkey"));

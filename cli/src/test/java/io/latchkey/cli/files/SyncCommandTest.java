@@ -269,14 +269,14 @@ class SyncCommandTest {
                 .start();
         try {
             assertThat(holder.inputReader().readLine()).isEqualTo("taken");
-            assertThatThrownBy(() -> SyncCommand.FolderLock.take(folder, said -> {}))
+            assertThatThrownBy(() -> SyncCommand.FolderLock.acquire(folder, said -> {}))
                     .isInstanceOf(CliException.class)
                     .hasMessageContaining("process " + holder.pid() + " since ");
         } finally {
             holder.destroyForcibly().waitFor();
         }
-        SyncCommand.FolderLock.take(folder, said -> {}).close();
-        SyncCommand.FolderLock.take(folder, said -> {}).close();
+        SyncCommand.FolderLock.acquire(folder, said -> {}).close();
+        SyncCommand.FolderLock.acquire(folder, said -> {}).close();
     }
 
     /** Takes a folder and keeps it until it is killed. */
@@ -284,7 +284,7 @@ class SyncCommandTest {
         private FolderHolder() {}
 
         public static void main(String[] args) throws Exception {
-            SyncCommand.FolderLock lock = SyncCommand.FolderLock.take(Path.of(args[0]), said -> {});
+            SyncCommand.FolderLock lock = SyncCommand.FolderLock.acquire(Path.of(args[0]), said -> {});
             System.out.println("taken");
             System.in.read();
             lock.close();

@@ -2,7 +2,7 @@ package io.latchkey.cli.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.cli.locks.LockedProcessRunner.KeeperWatch;
+import io.latchkey.cli.locks.LockedProcessRunner.Watchdog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProcessWatchdogTest {
     private static String script() throws IOException {
-        try (var script = KeeperWatch.class.getResourceAsStream("keeper-watch.sh")) {
+        try (var script = Watchdog.class.getResourceAsStream("keeper-watch.sh")) {
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -28,7 +28,7 @@ class ProcessWatchdogTest {
     /** Windows has no {@code sh}. */
     @Test
     void it_does_so_without_a_shell() throws Exception {
-        endsWithItsKeeper(KeeperWatch.inJava("60"));
+        endsWithItsKeeper(Watchdog.javaCommand("60"));
     }
 
     private static void endsWithItsKeeper(List<String> keeper) throws Exception {

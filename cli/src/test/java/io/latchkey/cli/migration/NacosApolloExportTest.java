@@ -45,10 +45,10 @@ class NacosApolloExportTest {
     /** By namespace. */
     private Map<String, Map<String, String>> apollo(
             SortedMap<String, byte[]> files, @Nullable KeyName to, String below, String environment) {
-        assertThat(ApolloExport.isOne(files)).isTrue();
+        assertThat(ApolloExport.isExport(files)).isTrue();
         ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
         Map<String, Map<String, String>> found = new TreeMap<>();
-        choice.placed(choice.of(ApolloExport.read(files, said::add), said::add))
+        choice.toImportBatches(choice.select(ApolloExport.read(files, said::add), said::add))
                 .forEach(each -> found.put(each.to().toString(), values(each)));
         return found;
     }
@@ -136,9 +136,9 @@ class NacosApolloExportTest {
                 .isEqualTo(Map.of("shop+db", Map.of("a", "1")));
         assertThat(apollo(files("rules.yml", "[{\"key\":\"content\",\"value\":\"a: 1\"}]"), SHOP, "", ""))
                 .isEqualTo(Map.of("shop+rules.yml", Map.of("rules.yml", "a: 1")));
-        assertThat(ApolloExport.isOne(files("tags.json", "[{\"key\":\"a\",\"value\":\"1\"}]")))
+        assertThat(ApolloExport.isExport(files("tags.json", "[{\"key\":\"a\",\"value\":\"1\"}]")))
                 .isFalse();
-        assertThat(ApolloExport.isOne(files("a.yaml", "[1]", "b.properties", "[x")))
+        assertThat(ApolloExport.isExport(files("a.yaml", "[1]", "b.properties", "[x")))
                 .isFalse();
     }
 
@@ -180,7 +180,7 @@ class NacosApolloExportTest {
                 "PAY/limits", "{}",
                 "PAY/note", "x",
                 "PAY/a.json", "no json");
-        assertThat(NacosExport.isOne(files.keySet())).as("as before Nacos 2").isTrue();
+        assertThat(NacosExport.isExport(files.keySet())).as("as before Nacos 2").isTrue();
         assertThat(NacosExport.read(files, SHOP, "").formats()).isEmpty();
         files.putAll(files(".metadata.yml", """
                 metadata:
@@ -229,8 +229,9 @@ class NacosApolloExportTest {
                         "shop", Map.of("a", "1", ApolloNamespace.ItemKeys.FILE, "b/c=2\\n\n"),
                         "shop+db", Map.of("url", "x"),
                         "shop+rules.yaml", Map.of("rules.yaml", "a: 1")));
-        assertThat(ApolloArchive.Place.parse("shop/PRO/east/db").name()).isEqualTo("db");
-        assertThatThrownBy(() -> ApolloArchive.Place.parse("shop")).hasMessageContaining("shop/PRO");
+        assertThat(ApolloArchive.ApolloLocation.parse("shop/PRO/east/db").name())
+                .isEqualTo("db");
+        assertThatThrownBy(() -> ApolloArchive.ApolloLocation.parse("shop")).hasMessageContaining("shop/PRO");
     }
 
     @Test

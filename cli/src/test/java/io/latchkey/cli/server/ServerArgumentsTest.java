@@ -138,16 +138,16 @@ class ServerArgumentsTest {
 
     @Test
     void another_command_or_none_is_not_its_matter() {
-        assertThat(ServerArguments.plain()).isNull();
-        assertThat(ServerArguments.plain("config")).isNull();
-        assertThat(ServerArguments.plain("config", "--client-port", "1")).isNull();
-        assertThat(ServerArguments.plain("--client-port", "1", "server")).isNull();
+        assertThat(ServerArguments.parseSimple()).isNull();
+        assertThat(ServerArguments.parseSimple("config")).isNull();
+        assertThat(ServerArguments.parseSimple("config", "--client-port", "1")).isNull();
+        assertThat(ServerArguments.parseSimple("--client-port", "1", "server")).isNull();
     }
 
     /** Whether the short way takes the line; then the long way takes it too, for the same. */
     private boolean same(List<String> line) {
         String[] args = line.toArray(String[]::new);
-        ServerArguments plain = ServerArguments.plain(args);
+        ServerArguments plain = ServerArguments.parseSimple(args);
         if (plain == null) {
             return false;
         }
@@ -180,7 +180,7 @@ class ServerArgumentsTest {
     void a_configuration_that_is_wrong_ends_in_the_same_words_either_way(String options) {
         String[] args = ("server " + options).split(" ", -1);
         StringWriter shortly = new StringWriter();
-        Integer code = ServerLauncher.plainly(context, new PrintWriter(shortly), args);
+        Integer code = ServerLauncher.runIfSimple(context, new PrintWriter(shortly), args);
         StringWriter wholly = new StringWriter();
         int wholeCode = whole.setErr(new PrintWriter(wholly)).execute(args);
         assertThat(code).isEqualTo(wholeCode).isEqualTo(ExitCode.USAGE);

@@ -23,7 +23,7 @@ class ZooKeeperDataTest {
     Path dir;
 
     private String problem() throws IOException {
-        return ServerLauncher.ZooKeeperData.problem(
+        return ServerLauncher.ZooKeeperDataCheck.problem(
                 dir.resolve("data"), dir.resolve("log"), dir.resolve("log/journal"));
     }
 
@@ -73,7 +73,7 @@ class ZooKeeperDataTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ProcessContext context = new ProcessContext(
                     Map.of(), "ann", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
-            Integer code = ServerLauncher.plainly(
+            Integer code = ServerLauncher.runIfSimple(
                     context,
                     new PrintWriter(said),
                     "server",

@@ -151,7 +151,7 @@ class ApiClientTest {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
         ApiClient saving = new ApiClient(List.of(uri(healthy)))
-                .by(new BackupCommand.Download(full, () -> Files.newOutputStream(full), progress -> {}));
+                .withExchange(new BackupCommand.Download(full, () -> Files.newOutputStream(full), progress -> {}));
         assertThatThrownBy(() -> saving.get("/cluster/backup"))
                 .hasMessageStartingWith("cannot write /dev/full: No space left");
     }

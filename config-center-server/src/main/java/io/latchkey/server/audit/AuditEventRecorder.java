@@ -38,13 +38,13 @@ public final class AuditEventRecorder {
 
     private static final Logger log = LoggerFactory.getLogger(AuditEventRecorder.class);
     /** The number of consecutive records that may be written without delay. */
-    private static final int AT_ONCE = 5;
+    private static final int BURST_SIZE = 5;
     /** The interval between records once the burst is exhausted. */
     private static final long PAUSE_NANOS = TimeUnit.HOURS.toNanos(6);
 
     private final LongSupplier nanos;
     private final ReadAuditor reads;
-    private final AtomicReference<RefusedSignIns> refused = new AtomicReference<>(RefusedSignIns.NONE);
+    private final AtomicReference<FailedSignIns> refused = new AtomicReference<>(FailedSignIns.NONE);
     /** The time at which the last record would have been written if every record had waited for its interval. */
     private final AtomicLong paidUntilNanos;
 
@@ -64,8 +64,8 @@ public final class AuditEventRecorder {
      *
      * @param known whether a user with this name exists
      */
-    public void refused(String name, boolean known, String address, String door) {
-        refused.updateAndGet(counted -> counted.and(name, known, address, door));
+    public void recordFailedSignIn(String name, boolean known, String address, String door) {
+        refused.updateAndGet(counted -> counted.plus(name, known, address, door));
     }
 
     /** Writes the aggregated failures if they are due, and the audited reads. Call on the view's event loop. */
@@ -73,33 +73,33 @@ public final class AuditEventRecorder {
         if (!view.state().serving()) {
             return Future.succeededFuture();
         }
-        Future<?> told = reads.tell(view);
-        RefusedSignIns due = due();
+        Future<?> notified = reads.audit(view);
+        FailedSignIns due = drainDue();
         return due.count() == 0
-                ? told
+                ? notified
                 : add(view, due.sources(), "sign in", "session", "refused " + due.count() + " times")
-                        .compose(done -> told);
+                        .compose(done -> notified);
     }
 
     /** Returns the failures that are due to be written, and resets the counts. */
-    public RefusedSignIns due() {
+    public FailedSignIns drainDue() {
         boolean some = requireNonNull(refused.get()).count() > 0;
-        return some && mayWrite() ? requireNonNull(refused.getAndSet(RefusedSignIns.NONE)) : RefusedSignIns.NONE;
+        return some && tryAcquirePermit() ? requireNonNull(refused.getAndSet(FailedSignIns.NONE)) : FailedSignIns.NONE;
     }
 
     /** Acquires a permit to write one record, if one is available. */
-    private boolean mayWrite() {
+    private boolean tryAcquirePermit() {
         long now = nanos.getAsLong();
         long paid = paidUntilNanos.get();
         long from = paid - now > 0 ? paid : now;
-        return from - now <= (AT_ONCE - 1) * PAUSE_NANOS && paidUntilNanos.compareAndSet(paid, from + PAUSE_NANOS);
+        return from - now <= (BURST_SIZE - 1) * PAUSE_NANOS && paidUntilNanos.compareAndSet(paid, from + PAUSE_NANOS);
     }
 
     /**
      * Records a membership change if the leader runs an earlier release. A newer leader includes the record in the
      * change's transaction. Call on the view's event loop.
      */
-    public static void changedMembers(LocalTreeView view, Caller by, DataTree changed) {
+    public static void recordMembershipChange(LocalTreeView view, Caller by, DataTree changed) {
         if (by.ids().isEmpty() || AuditTrail.end(changed).zxid() == changed.zxid()) {
             return;
         }
@@ -114,8 +114,9 @@ public final class AuditEventRecorder {
         if (AuditTrail.node(tree) == null) {
             return null;
         }
-        byte[] record =
-                AuditRecord.tell(by, action, target, result, "").toBuffer().getBytes();
+        byte[] record = AuditRecord.buildFields(by, action, target, result, "")
+                .toBuffer()
+                .getBytes();
         return new Request.SetData(AuditTrail.PATH, record, Request.ANY_VERSION);
     }
 
@@ -143,7 +144,7 @@ public final class AuditEventRecorder {
         }
         TraceLogContext trace = TraceLogContext.current();
         return view.submit(new Submission(0, 0, by.caller(), null, record))
-                .onFailure(e -> trace.during(() -> log.warn(
+                .onFailure(e -> trace.runWith(() -> log.warn(
                         "cannot write audit record: {} {}, {} by {}: {}", action, target, result, by, e.toString())))
                 .transform(done -> Future.succeededFuture());
     }
@@ -152,20 +153,20 @@ public final class AuditEventRecorder {
      * Aggregated failed sign-ins: their count, user names, source addresses and channels. Only the most frequent values
      * are retained, however many an attacker uses, and invented names never displace those of real users.
      */
-    public record RefusedSignIns(int count, Tally names, Tally addresses, Tally doors) {
-        static final RefusedSignIns NONE = new RefusedSignIns(0, Tally.EMPTY, Tally.EMPTY, Tally.EMPTY);
+    public record FailedSignIns(int count, Tally names, Tally addresses, Tally channels) {
+        static final FailedSignIns NONE = new FailedSignIns(0, Tally.EMPTY, Tally.EMPTY, Tally.EMPTY);
 
         /** @param known whether a user with this name exists */
-        RefusedSignIns and(String name, boolean known, String address, String door) {
-            return new RefusedSignIns(
+        FailedSignIns plus(String name, boolean known, String address, String door) {
+            return new FailedSignIns(
                     count == Integer.MAX_VALUE ? count : count + 1,
-                    names.and(User.isName(name) ? name : "?", known),
-                    addresses.and(address, false),
-                    doors.and(door, false));
+                    names.plus(User.isValidName(name) ? name : "?", known),
+                    addresses.plus(address, false),
+                    channels.plus(door, false));
         }
 
         RequestAttribution sources() {
-            return new RequestAttribution(names.toString(), addresses.toString(), doors.toString());
+            return new RequestAttribution(names.toString(), addresses.toString(), channels.toString());
         }
 
         /**
@@ -173,22 +174,22 @@ public final class AuditEventRecorder {
          * in a short array, which is ten times faster to copy and search than a map.
          */
         static final class Tally {
-            static final Tally EMPTY = new Tally(new Counted[0], false);
+            static final Tally EMPTY = new Tally(new TallyEntry[0], false);
             static final int KEPT_MAX = 100;
             private static final int SHOWN_MAX = 3;
 
-            private final Counted[] kept;
+            private final TallyEntry[] kept;
             /** Whether any values were dropped. */
-            private final boolean others;
+            private final boolean truncated;
 
-            private Tally(Counted[] kept, boolean others) {
+            private Tally(TallyEntry[] kept, boolean truncated) {
                 this.kept = kept;
-                this.others = others;
+                this.truncated = truncated;
             }
 
             /** @param important whether the entry outranks all unimportant entries, regardless of their counts */
-            private record Counted(String text, int hash, boolean important, int count) {
-                boolean isLessThan(Counted other) {
+            private record TallyEntry(String text, int hash, boolean important, int count) {
+                boolean isLessThan(TallyEntry other) {
                     return important == other.important ? count < other.count : other.important;
                 }
             }
@@ -197,35 +198,35 @@ public final class AuditEventRecorder {
                 return kept.length;
             }
 
-            Tally and(String text, boolean important) {
+            Tally plus(String text, boolean important) {
                 int hash = text.hashCode();
                 int least = 0;
                 for (int i = 0; i < kept.length; i++) {
-                    Counted one = kept[i];
+                    TallyEntry one = kept[i];
                     if (one.hash == hash && one.text.equals(text)) {
-                        return with(i, new Counted(text, hash, important, next(one.count)), others);
+                        return with(i, new TallyEntry(text, hash, important, next(one.count)), truncated);
                     } else if (one.isLessThan(kept[least])) {
                         least = i;
                     }
                 }
                 if (kept.length < KEPT_MAX) {
-                    return with(kept.length, new Counted(text, hash, important, 1), others);
+                    return with(kept.length, new TallyEntry(text, hash, important, 1), truncated);
                 }
-                Counted displaced = kept[least];
+                TallyEntry displaced = kept[least];
                 if (displaced.important && !important) {
-                    return others ? this : new Tally(kept, true);
+                    return truncated ? this : new Tally(kept, true);
                 }
                 // A late arrival may be more frequent, so it inherits the count of the entry that it displaces.
                 int before = displaced.important == important ? displaced.count : 0;
-                return with(least, new Counted(text, hash, important, next(before)), true);
+                return with(least, new TallyEntry(text, hash, important, next(before)), true);
             }
 
             private static int next(int count) {
                 return count == Integer.MAX_VALUE ? count : count + 1;
             }
 
-            private Tally with(int place, Counted one, boolean more) {
-                Counted[] next = Arrays.copyOf(kept, Math.max(kept.length, place + 1));
+            private Tally with(int place, TallyEntry one, boolean more) {
+                TallyEntry[] next = Arrays.copyOf(kept, Math.max(kept.length, place + 1));
                 next[place] = one;
                 return new Tally(next, more);
             }
@@ -234,14 +235,14 @@ public final class AuditEventRecorder {
             @Override
             public String toString() {
                 String shown = Arrays.stream(kept)
-                        .sorted(Comparator.comparing(Counted::important)
-                                .thenComparing(Counted::count)
+                        .sorted(Comparator.comparing(TallyEntry::important)
+                                .thenComparing(TallyEntry::count)
                                 .reversed()
-                                .thenComparing(Counted::text))
+                                .thenComparing(TallyEntry::text))
                         .limit(SHOWN_MAX)
-                        .map(Counted::text)
+                        .map(TallyEntry::text)
                         .collect(Collectors.joining(", "));
-                return others || kept.length > SHOWN_MAX ? shown + " and others" : shown;
+                return truncated || kept.length > SHOWN_MAX ? shown + " and others" : shown;
             }
         }
     }

@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
  * that a crash cannot split. Because the file may also be rotated while the server is down, the server writes through a
  * hard link that stays in place. A truncated file carries no position, so the last line is also stored separately.
  */
-public final class AuditFile implements AuditForwarder.Receiver {
+public final class AuditFile implements AuditForwarder.Sink {
     private static final Logger log = LoggerFactory.getLogger(AuditFile.class);
 
     /** Longer than any line. */
     private static final int TAIL_BYTES = 1 << 20;
 
-    private static final String LINE_BEGINS = "{\"who\":\"";
+    private static final String LINE_PREFIX = "{\"who\":\"";
     private static final Set<OpenOption> APPEND =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.WRITE);
 
@@ -67,7 +67,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
     }
 
     @Override
-    public Future<?> take(List<AuditRecord> records) {
+    public Future<?> deliver(List<AuditRecord> records) {
         return done(() -> {
             write(records);
             return records;
@@ -79,7 +79,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
     }
 
     private void succeeded() {
-        if (attention.over(ActiveAlerts.AUDIT_FILE)) {
+        if (attention.clear(ActiveAlerts.AUDIT_FILE)) {
             log.info("writing the audit log to {} has resumed", file);
         }
     }
@@ -91,33 +91,33 @@ public final class AuditFile implements AuditForwarder.Receiver {
                 : why instanceof NoSuchFileException ? "the directory does not exist" : why.toString();
         String what = "cannot write the audit log to " + file + ": " + reason
                 + "; retrying for as long as the servers retain the records";
-        if (attention.lasts(ActiveAlerts.AUDIT_FILE, what)) {
+        if (attention.raise(ActiveAlerts.AUDIT_FILE, what)) {
             log.warn("{}", what);
         }
     }
 
     /** @param end the end of the audit log */
     private AuditPosition position(AuditPosition end) throws IOException {
-        Files.newByteChannel(file, APPEND, rights(file)).close(); // Check that the file is writable.
+        Files.newByteChannel(file, APPEND, permissions(file)).close(); // Check that the file is writable.
         if (!Files.isRegularFile(file)) {
             return end; // A pipe or a terminal.
         }
-        AuditPosition here = lastIn(file);
-        AuditPosition moved = lastIn(last);
+        AuditPosition here = lastPositionIn(file);
+        AuditPosition moved = lastPositionIn(last);
         if (here == null || (moved != null && here.isBefore(moved))) {
             here = moved;
         }
         if (here == null && Files.exists(position)) {
-            here = AuditPosition.in(Files.readString(position));
+            here = AuditPosition.parse(Files.readString(position));
         }
         // A new file starts with all existing records, unless that would happen repeatedly.
-        return here != null ? here : keep("") ? AuditPosition.START : end;
+        return here != null ? here : savePosition("") ? AuditPosition.START : end;
     }
 
     /**
      * Returns the position of the last record in a file, or null if there is none. Truncates an incomplete last line.
      */
-    private static @Nullable AuditPosition lastIn(Path path) throws IOException {
+    private static @Nullable AuditPosition lastPositionIn(Path path) throws IOException {
         if (!Files.isRegularFile(path)) {
             return null;
         }
@@ -133,12 +133,12 @@ public final class AuditFile implements AuditForwarder.Receiver {
             String text = new String(tail.array(), StandardCharsets.ISO_8859_1);
             int end = text.lastIndexOf('\n') + 1;
             String torn = text.substring(end);
-            if (!torn.isEmpty() && (torn.startsWith(LINE_BEGINS) || LINE_BEGINS.startsWith(torn))) {
+            if (!torn.isEmpty() && (torn.startsWith(LINE_PREFIX) || LINE_PREFIX.startsWith(torn))) {
                 channel.truncate(start + end);
             }
             List<String> lines = text.substring(0, end).lines().toList();
             for (int i = lines.size() - 1; i >= 0; i--) {
-                AuditPosition found = AuditPosition.in(lines.get(i));
+                AuditPosition found = AuditPosition.parse(lines.get(i));
                 if (found != null) {
                     return found;
                 }
@@ -150,13 +150,13 @@ public final class AuditFile implements AuditForwarder.Receiver {
     private void write(List<AuditRecord> records) throws IOException {
         StringBuilder text = new StringBuilder();
         records.forEach(record -> text.append(record.json().encode()).append('\n'));
-        Files.newByteChannel(file, APPEND, rights(file)).close(); // The file may have been rotated.
-        append(linked(), text.toString());
-        keep(records.get(records.size() - 1).json().encode());
+        Files.newByteChannel(file, APPEND, permissions(file)).close(); // The file may have been rotated.
+        append(hardLink(), text.toString());
+        savePosition(records.get(records.size() - 1).json().encode());
     }
 
     /** Returns the hard link that identifies the file wherever it is moved. */
-    private Path linked() {
+    private Path hardLink() {
         if (!Files.isRegularFile(file)) {
             return file;
         }
@@ -175,7 +175,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
     }
 
     /** @return whether the line was stored */
-    private boolean keep(String line) {
+    private boolean savePosition(String line) {
         if (!Files.isRegularFile(file)) {
             return false;
         }
@@ -184,12 +184,12 @@ public final class AuditFile implements AuditForwarder.Receiver {
             RetryingFileOps.delete(next);
             append(next, line);
             RetryingFileOps.move(next, position);
-            attention.over(ActiveAlerts.AUDIT_POSITION);
+            attention.clear(ActiveAlerts.AUDIT_POSITION);
             return true;
         } catch (IOException e) {
             String what = "cannot create position files next to " + file + " (" + e
                     + "); after log rotation, records may be missing or duplicated";
-            if (attention.lasts(ActiveAlerts.AUDIT_POSITION, what)) {
+            if (attention.raise(ActiveAlerts.AUDIT_POSITION, what)) {
                 log.warn("{}", what);
             }
             return false;
@@ -198,7 +198,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
 
     private static void append(Path to, String text) throws IOException {
         ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-        try (SeekableByteChannel channel = Files.newByteChannel(to, APPEND, rights(to))) {
+        try (SeekableByteChannel channel = Files.newByteChannel(to, APPEND, permissions(to))) {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
@@ -209,7 +209,7 @@ public final class AuditFile implements AuditForwarder.Receiver {
      * Returns the permissions of a new file. Audit records are sensitive, so only the server's user and group have
      * access.
      */
-    private static FileAttribute<?>[] rights(Path file) throws IOException {
+    private static FileAttribute<?>[] permissions(Path file) throws IOException {
         return FilePermissions.of(file, "rw-r-----");
     }
 }

@@ -14,71 +14,71 @@ import org.jspecify.annotations.Nullable;
  * audit log, including across restarts. Confined to one event loop.
  */
 public final class AuditForwarder {
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
     private static final int RETRY_MS = 5_000;
 
     /** A destination for audit records. */
-    public interface Receiver {
+    public interface Sink {
         /** Returns the position of the last delivered record. Called at startup and after each failure. */
         Future<AuditPosition> position(DataTree tree);
 
         /** Delivers the next records. After a failure, some of them may have been delivered. */
-        Future<?> take(List<AuditRecord> records);
+        Future<?> deliver(List<AuditRecord> records);
     }
 
     private final Vertx vertx;
     private final LocalTreeView view;
-    private final Receiver receiver;
+    private final Sink receiver;
     private boolean busy;
     private @Nullable AuditPosition position;
     /** The version of the audit log that has been fully delivered. */
-    private @Nullable ZNode brought;
+    private @Nullable ZNode deliveredTrail;
 
-    private AuditForwarder(Vertx vertx, LocalTreeView view, Receiver receiver) {
+    private AuditForwarder(Vertx vertx, LocalTreeView view, Sink receiver) {
         this.vertx = vertx;
         this.view = view;
         this.receiver = receiver;
     }
 
     /** Forwards records for as long as the view is active. Call on the view's event loop. */
-    public static void send(Vertx vertx, LocalTreeView view, Receiver receiver) {
+    public static void send(Vertx vertx, LocalTreeView view, Sink receiver) {
         AuditForwarder courier = new AuditForwarder(vertx, view, receiver);
         view.started().onSuccess(started -> {
-            view.addListener(batch -> courier.look());
-            courier.look();
+            view.addListener(batch -> courier.poll());
+            courier.poll();
         });
     }
 
-    private void look() {
+    private void poll() {
         DataTree tree = view.tree();
-        if (busy || (position != null && AuditTrail.node(tree) == brought)) {
+        if (busy || (position != null && AuditTrail.node(tree) == deliveredTrail)) {
             return;
         }
         busy = true;
         Future<AuditPosition> from = position == null ? receiver.position(tree) : Future.succeededFuture(position);
-        from.compose(last -> bringAfter(tree, last)).onComplete(done -> {
+        from.compose(last -> forwardAfter(tree, last)).onComplete(done -> {
             position = done.succeeded() ? done.result() : null;
             if (done.succeeded()) {
                 busy = false;
-                look();
+                poll();
             } else {
                 vertx.setTimer(RETRY_MS, timer -> {
                     busy = false;
-                    look();
+                    poll();
                 });
             }
         });
     }
 
-    private Future<AuditPosition> bringAfter(DataTree tree, AuditPosition last) {
+    private Future<AuditPosition> forwardAfter(DataTree tree, AuditPosition last) {
         return WorkerPool.AUDIT
-                .run(vertx, () -> AuditTrail.after(tree, last, AT_ONCE))
+                .run(vertx, () -> AuditTrail.after(tree, last, BATCH_SIZE))
                 .compose(records -> {
                     if (records.isEmpty()) {
-                        brought = AuditTrail.node(tree);
+                        deliveredTrail = AuditTrail.node(tree);
                         return Future.succeededFuture(last);
                     }
-                    return receiver.take(records).map(taken -> AuditPosition.of(records.get(records.size() - 1)));
+                    return receiver.deliver(records).map(taken -> AuditPosition.of(records.get(records.size() - 1)));
                 });
     }
 }

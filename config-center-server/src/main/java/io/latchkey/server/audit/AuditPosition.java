@@ -24,7 +24,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
     }
 
     /** Parses a line, or returns null if it is not a record. */
-    static @Nullable AuditPosition in(String line) {
+    static @Nullable AuditPosition parse(String line) {
         try {
             JsonObject json = new JsonObject(Buffer.buffer(line));
             Long timeMs = json.getLong("timeMs");
@@ -51,7 +51,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
 
     /** Returns a record that reports the gap before {@code next}, or null if there is no gap. */
     @Nullable
-    AuditRecord missingBefore(AuditRecord next) {
+    AuditRecord gapRecordBefore(AuditRecord next) {
         long from = number + 1;
         if (number == UNKNOWN || next.number() <= from) {
             return null;
@@ -62,7 +62,7 @@ record AuditPosition(long timeMs, long zxid, long number) {
                 next.timeMs(),
                 next.zxid(),
                 to,
-                AuditRecord.tell(
+                AuditRecord.buildFields(
                         RequestAttribution.SERVER,
                         "miss",
                         "audit trail",

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zxid the zxid of the change, or of the record itself if nothing changed
  * @param number the gapless sequence number in the audit log
- * @param told the stored fields; fields from later releases are passed through unchanged
+ * @param storedFields the stored fields; fields from later releases are passed through unchanged
  */
-public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) {
+public record AuditRecord(long timeMs, long zxid, long number, JsonObject storedFields) {
     /** The audited actions. Records from later releases may contain others. */
     public static final List<String> ACTIONS = List.of(
             "make",
@@ -55,31 +55,31 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
      * @param result {@code done}, or the actual outcome
      * @param detail the change as described by {@link AuditWriteRule}, or empty if the other fields suffice
      */
-    static JsonObject tell(RequestAttribution by, String action, String target, String result, String detail) {
-        JsonObject told = new JsonObject()
+    static JsonObject buildFields(RequestAttribution by, String action, String target, String result, String detail) {
+        JsonObject storedFields = new JsonObject()
                 .put("who", by.who())
                 .put("from", by.address())
-                .put("door", by.door())
+                .put("door", by.entryPoint())
                 .put("action", action)
                 .put("target", target)
                 .put("result", result)
                 .put(DETAIL, detail);
         RequestOrigin origin = by.origin();
-        if (!origin.way().isEmpty()) {
-            told.put("way", origin.way());
+        if (!origin.channel().isEmpty()) {
+            storedFields.put("way", origin.channel());
         }
-        String says = origin.saysInShort();
-        return says.isEmpty() ? told : told.put("says", says);
+        String says = origin.sanitizedClientInfo();
+        return says.isEmpty() ? storedFields : storedFields.put("says", says);
     }
 
     /** Builds the fields of one record for several keys of a namespace. */
-    static JsonObject tell(RequestAttribution by, String action, String namespace, List<String> keys) {
+    static JsonObject buildFields(RequestAttribution by, String action, String namespace, List<String> keys) {
         // The slash is needed because "delete config:orders" refers to the namespace itself.
-        return tell(by, action, "config:" + namespace + "/", "done", "").put(KEYS, new JsonArray(keys));
+        return buildFields(by, action, "config:" + namespace + "/", "done", "").put(KEYS, new JsonArray(keys));
     }
 
     /** Splits keys into groups that each fit in one record. */
-    static List<List<String>> parts(List<String> names) {
+    static List<List<String>> partitionKeys(List<String> names) {
         List<List<String>> parts = new ArrayList<>();
         int chars = KEYS_CHARS_MAX;
         for (String name : names) {
@@ -94,7 +94,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     private String text(String field) {
-        Object value = told.getValue(field);
+        Object value = storedFields.getValue(field);
         return value == null ? "" : value.toString();
     }
 
@@ -112,7 +112,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     private List<String> keys() {
-        return told.getValue(KEYS) instanceof JsonArray keys
+        return storedFields.getValue(KEYS) instanceof JsonArray keys
                 ? keys.stream().map(String::valueOf).toList()
                 : List.of();
     }
@@ -130,7 +130,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     /** Returns whether the record refers to the namespace or key, or to anything under it. */
-    public boolean isOf(String key) {
+    public boolean concernsKey(String key) {
         String name = configuration();
         return name != null
                 && (isAtOrBelow(name, key) || keys().stream().anyMatch(one -> isAtOrBelow(name + one, key)));
@@ -150,7 +150,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
      *
      * @param known tests whether the caller may see a key, named as by {@link #configuration}
      */
-    public @Nullable AuditRecord forWhoKnows(Predicate<String> known) {
+    public @Nullable AuditRecord filterKeys(Predicate<String> known) {
         List<String> all = keys();
         List<String> left =
                 all.stream().filter(key -> known.test(configuration() + key)).toList();
@@ -159,12 +159,12 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
         }
         return left.isEmpty()
                 ? null
-                : new AuditRecord(timeMs, zxid, number, told.copy().put(KEYS, new JsonArray(left)));
+                : new AuditRecord(timeMs, zxid, number, storedFields.copy().put(KEYS, new JsonArray(left)));
     }
 
     /** Returns the record as shown to users. */
     public JsonObject json() {
-        JsonObject json = told.copy();
+        JsonObject json = storedFields.copy();
         if (!json.containsKey(DETAIL)) {
             json.put(DETAIL, ""); // As in records from earlier releases.
         }
@@ -182,7 +182,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject told) 
     }
 
     /** Returns null if the bytes are not a record. */
-    static @Nullable JsonObject fields(byte @Nullable [] data) {
+    static @Nullable JsonObject parseFields(byte @Nullable [] data) {
         try {
             return new JsonObject(Buffer.buffer(data == null ? new byte[0] : data));
         } catch (DecodeException e) {

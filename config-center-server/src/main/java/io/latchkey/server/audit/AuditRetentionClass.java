@@ -25,22 +25,22 @@ public enum AuditRetentionClass {
     /** Reads in namespaces that have read auditing enabled. */
     READS("reads", 5_000);
 
-    private final String word;
-    private final int kept;
+    private final String externalName;
+    private final int defaultLimit;
 
-    AuditRetentionClass(String word, int kept) {
-        this.word = word;
-        this.kept = kept;
+    AuditRetentionClass(String externalName, int defaultLimit) {
+        this.externalName = externalName;
+        this.defaultLimit = defaultLimit;
     }
 
     /** Returns the name used in settings and records. */
-    public String word() {
-        return word;
+    public String externalName() {
+        return externalName;
     }
 
-    public static @Nullable AuditRetentionClass of(String word) {
+    public static @Nullable AuditRetentionClass of(String externalName) {
         return Arrays.stream(values())
-                .filter(kind -> kind.word.equals(word))
+                .filter(kind -> kind.externalName.equals(externalName))
                 .findFirst()
                 .orElse(null);
     }
@@ -64,16 +64,16 @@ public enum AuditRetentionClass {
     }
 
     /** Returns the default number of records retained per class, in addition to the newest records of all classes. */
-    public static Map<AuditRetentionClass, Integer> usualLimits() {
+    public static Map<AuditRetentionClass, Integer> defaultLimits() {
         Map<AuditRetentionClass, Integer> limits = new EnumMap<>(AuditRetentionClass.class);
         for (AuditRetentionClass kind : values()) {
-            limits.put(kind, kind.kept);
+            limits.put(kind, kind.defaultLimit);
         }
         return limits;
     }
 
     /** Returns the names of all classes, as used in settings. */
-    public static String allWords() {
-        return Arrays.stream(values()).map(AuditRetentionClass::word).collect(Collectors.joining(", "));
+    public static String allNames() {
+        return Arrays.stream(values()).map(AuditRetentionClass::externalName).collect(Collectors.joining(", "));
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Syslog has no acknowledgments, and writes to a hung collector succeed. Each batch therefore uses its own {@link
  * SyslogExchange} and counts as delivered only after an orderly shutdown. Any other outcome repeats the batch.
  */
-public final class AuditSyslog implements AuditForwarder.Receiver {
+public final class AuditSyslog implements AuditForwarder.Sink {
     private static final Logger log = LoggerFactory.getLogger(AuditSyslog.class);
     private static final String POSITION = "audit-syslog.position";
 
@@ -80,7 +80,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
 
     private AuditPosition sent() throws IOException {
         machine = machine();
-        AuditPosition sent = Files.exists(position) ? AuditPosition.in(Files.readString(position)) : null;
+        AuditPosition sent = Files.exists(position) ? AuditPosition.parse(Files.readString(position)) : null;
         return sent == null ? AuditPosition.START : sent;
     }
 
@@ -93,7 +93,7 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
     }
 
     @Override
-    public Future<?> take(List<AuditRecord> records) {
+    public Future<?> deliver(List<AuditRecord> records) {
         Buffer messages = Buffer.buffer();
         for (AuditRecord record : records) {
             Buffer message = message(record, machine);
@@ -102,41 +102,41 @@ public final class AuditSyslog implements AuditForwarder.Receiver {
         String last = records.get(records.size() - 1).json().encode();
         undelivered = true;
         return send(messages)
-                .compose(taken -> WorkerPool.AUDIT.run(vertx, () -> keep(last)))
+                .compose(taken -> WorkerPool.AUDIT.run(vertx, () -> savePosition(last)))
                 .onSuccess(kept -> succeeded())
                 .onFailure(this::failed);
     }
 
     private void succeeded() {
         undelivered = false;
-        if (attention.over(ActiveAlerts.AUDIT_SYSLOG)) {
+        if (attention.clear(ActiveAlerts.AUDIT_SYSLOG)) {
             log.info("audit log forwarding to {} has resumed", collector.address());
         }
     }
 
-    private Path keep(String line) throws IOException {
+    private Path savePosition(String line) throws IOException {
         Path next = position.resolveSibling(POSITION + ".next");
         Files.writeString(next, line);
         RetryingFileOps.move(next, position);
         return position;
     }
 
-    private void failed(Throwable why) {
-        String what = "cannot forward the audit log to " + collector.address() + ": " + reason(why)
+    private void failed(Throwable reason) {
+        String what = "cannot forward the audit log to " + collector.address() + ": " + reason(reason)
                 + "; retrying for as long as the servers retain the records";
-        if (attention.lasts(ActiveAlerts.AUDIT_SYSLOG, what)) {
+        if (attention.raise(ActiveAlerts.AUDIT_SYSLOG, what)) {
             log.warn("{}", what);
         }
     }
 
     /** Returns the error message without the name of the failed system call. */
-    private static String reason(Throwable why) {
-        return String.valueOf(why.getMessage()).replaceFirst("^\\S+ connect\\(.*\\): ", "");
+    private static String reason(Throwable reason) {
+        return String.valueOf(reason.getMessage()).replaceFirst("^\\S+ connect\\(.*\\): ", "");
     }
 
     private Future<Void> send(Buffer messages) {
         return WorkerPool.AUDIT
-                .run(vertx, () -> ClientTls.dialing(collector.certificate(), collector.authority()))
+                .run(vertx, () -> ClientTls.clientOptions(collector.certificate(), collector.authority()))
                 .compose(options -> SyslogExchange.send(vertx, options, collector.address(), messages));
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditTrail {
     /** The number of most recent records retained regardless of class. Earlier releases retain only these. */
-    public static final int KEPT = 10_000;
+    public static final int NEWEST_RETAINED = 10_000;
 
     static final String PATH = AccessStore.ROOT + "/audit";
     static final String BELOW = PATH + "/";
@@ -64,12 +64,12 @@ public final class AuditTrail {
 
     private static @Nullable AuditRecord record(ZNode trail, long number) {
         ZNode node = trail.child(Long.toString(number));
-        JsonObject told = node == null ? null : AuditRecord.fields(node.data());
-        return node == null || told == null ? null : new AuditRecord(node.ctime(), node.czxid(), number, told);
+        JsonObject notified = node == null ? null : AuditRecord.parseFields(node.data());
+        return node == null || notified == null ? null : new AuditRecord(node.ctime(), node.czxid(), number, notified);
     }
 
     private static long oldestOfNewest(ZNode trail) {
-        return Math.max(0, trail.createCount() - KEPT);
+        return Math.max(0, trail.createCount() - NEWEST_RETAINED);
     }
 
     /** Returns the numbers of the retained older records, in ascending order. */
@@ -112,7 +112,7 @@ public final class AuditTrail {
             if (found.size() >= limit) {
                 break;
             } else if (next != null) {
-                AuditRecord missing = last.missingBefore(next);
+                AuditRecord missing = last.gapRecordBefore(next);
                 if (missing != null) {
                     found.add(missing);
                 }

@@ -54,7 +54,7 @@ public final class AuditWriteRule implements WriteRule {
     /** Credential fields. Records state only that they changed. */
     private static final Set<String> SECRETS = Set.of("password", "sasl", "saslNarrow");
     /** Fields that are already in the record or are meaningless to users. */
-    private static final Set<String> LEFT_OUT = Set.of("v", "hash", "madeBy", "madeMs", "source", "ended");
+    private static final Set<String> OMITTED_FIELDS = Set.of("v", "hash", "madeBy", "madeMs", "source", "ended");
 
     private static final int DETAIL_MAX = 1_000;
 
@@ -75,7 +75,7 @@ public final class AuditWriteRule implements WriteRule {
 
     @Override
     public List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
-        Map<Place, String> deeds = deeds(before, changes);
+        Map<AuditedLocation, String> deeds = actionsByLocation(before, changes);
         if (deeds.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
             return List.of();
         }
@@ -83,15 +83,16 @@ public final class AuditWriteRule implements WriteRule {
         Records records = new Records(before, tree, RequestAttribution.of(context.caller()));
         deeds.forEach(records::add);
         List<JsonObject> all = records.all();
-        return all.isEmpty() ? List.of() : new AuditShelf(tree, newest, limits).with(all);
+        return all.isEmpty() ? List.of() : new AuditAppender(tree, newest, limits).with(all);
     }
 
-    /** @param told a record submitted by a server through {@link AuditEventRecorder}, or null for a change */
-    private record Place(String path, boolean acl, @Nullable JsonObject told) {}
+    /** @param submittedRecord a record submitted by a server through {@link AuditEventRecorder}, or null for a change */
+    private record AuditedLocation(
+            String path, boolean acl, @Nullable JsonObject submittedRecord) {}
 
     /** Returns the action performed on each audited location. */
-    private static Map<Place, String> deeds(DataTree before, List<Change> changes) {
-        Map<Place, String> deeds = Map.of(); // The common case.
+    private static Map<AuditedLocation, String> actionsByLocation(DataTree before, List<Change> changes) {
+        Map<AuditedLocation, String> deeds = Map.of(); // The common case.
         for (Change change : changes) {
             String path = change instanceof Change.OfNode c ? c.path() : null;
             String action = change instanceof Change.Created
@@ -99,18 +100,23 @@ public final class AuditWriteRule implements WriteRule {
                     : change instanceof Change.Deleted
                             ? "delete"
                             : change instanceof Change.AclChanged ? "change ACL" : "change";
-            JsonObject told = change instanceof Change.DataChanged c && c.path().equals(AuditTrail.PATH)
-                    ? AuditRecord.fields(c.node().data())
-                    : null;
-            if (path != null && (told != null || what(path) != null)) {
+            JsonObject submittedRecord =
+                    change instanceof Change.DataChanged c && c.path().equals(AuditTrail.PATH)
+                            ? AuditRecord.parseFields(c.node().data())
+                            : null;
+            if (path != null && (submittedRecord != null || targetOf(path) != null)) {
                 deeds = deeds.isEmpty() ? new LinkedHashMap<>() : deeds;
-                add(deeds, before, new Place(path, change instanceof Change.AclChanged, told), action);
+                add(
+                        deeds,
+                        before,
+                        new AuditedLocation(path, change instanceof Change.AclChanged, submittedRecord),
+                        action);
             }
         }
         return deeds;
     }
 
-    private static void add(Map<Place, String> deeds, DataTree before, Place place, String action) {
+    private static void add(Map<AuditedLocation, String> deeds, DataTree before, AuditedLocation place, String action) {
         String earlier = deeds.get(place);
         if (action.equals("delete") && "make".equals(earlier) && before.node(place.path()) == null) {
             deeds.remove(place);
@@ -120,7 +126,7 @@ public final class AuditWriteRule implements WriteRule {
     }
 
     /** Returns the record's target for a path, or null if changes to the path are not audited. */
-    private static @Nullable String what(String path) {
+    private static @Nullable String targetOf(String path) {
         if (path.startsWith(CONFIG)) {
             return Resource.path(path).toString();
         } else if (!path.startsWith("/latchkey/")) {
@@ -151,9 +157,9 @@ public final class AuditWriteRule implements WriteRule {
         private final DataTree after;
         private final RequestAttribution by;
         private final List<JsonObject> records = new ArrayList<>();
-        private final Map<KeyDeed, List<String>> keys = new LinkedHashMap<>();
+        private final Map<KeyAction, List<String>> keys = new LinkedHashMap<>();
 
-        private record KeyDeed(String action, String namespace) {}
+        private record KeyAction(String action, String namespace) {}
 
         Records(DataTree before, DataTree after, RequestAttribution by) {
             this.before = before;
@@ -161,20 +167,21 @@ public final class AuditWriteRule implements WriteRule {
             this.by = by;
         }
 
-        void add(Place place, String action) {
+        void add(AuditedLocation place, String action) {
             String path = place.path();
-            String target = what(path);
-            if (place.told() != null) {
-                put(place.told());
-            } else if (target == null || isLeftOut(path, action)) {
+            String target = targetOf(path);
+            if (place.submittedRecord() != null) {
+                put(place.submittedRecord());
+            } else if (target == null || isOmitted(path, action)) {
                 return;
             } else if (target.startsWith(KEYS) && target.indexOf('/') > 0) {
                 int slash = target.indexOf('/');
                 keys.computeIfAbsent(
-                                new KeyDeed(action, target.substring(KEYS.length(), slash)), deed -> new ArrayList<>())
+                                new KeyAction(action, target.substring(KEYS.length(), slash)),
+                                deed -> new ArrayList<>())
                         .add(target.substring(slash + 1));
             } else {
-                put(AuditRecord.tell(by, named(path, action), target, "done", detail(path)));
+                put(AuditRecord.buildFields(by, named(path, action), target, "done", detail(path)));
             }
         }
 
@@ -190,24 +197,24 @@ public final class AuditWriteRule implements WriteRule {
         List<JsonObject> all() {
             keys.forEach((deed, names) -> {
                 if (names.size() <= SINGLE_KEYS_MAX) {
-                    names.forEach(name ->
-                            put(AuditRecord.tell(by, deed.action(), KEYS + deed.namespace() + "/" + name, "done", "")));
+                    names.forEach(name -> put(AuditRecord.buildFields(
+                            by, deed.action(), KEYS + deed.namespace() + "/" + name, "done", "")));
                 } else {
-                    AuditRecord.parts(names)
-                            .forEach(part -> put(AuditRecord.tell(by, deed.action(), deed.namespace(), part)));
+                    AuditRecord.partitionKeys(names)
+                            .forEach(part -> put(AuditRecord.buildFields(by, deed.action(), deed.namespace(), part)));
                 }
             });
             return records;
         }
 
-        private void put(JsonObject told) {
-            AuditRecord record = new AuditRecord(0, 0, 0, told);
+        private void put(JsonObject submittedRecord) {
+            AuditRecord record = new AuditRecord(0, 0, 0, submittedRecord);
             AuditRetentionClass kind =
-                    AuditRetentionClass.of(record, who -> access.of(after).administers(who));
-            records.add(told.put(AuditRecord.KIND, kind.word()));
+                    AuditRetentionClass.of(record, who -> access.of(after).isAdministrator(who));
+            records.add(submittedRecord.put(AuditRecord.KIND, kind.externalName()));
         }
 
-        private boolean isLeftOut(String path, String action) {
+        private boolean isOmitted(String path, String action) {
             if (path.equals(Request.StoreMembers.PATH)) {
                 return by.equals(RequestAttribution.SERVER); // The servers finish a change automatically.
             }
@@ -223,12 +230,12 @@ public final class AuditWriteRule implements WriteRule {
          */
         private boolean isConsequence(String path) {
             String user = AccessStore.userOfSession(before, path);
-            return user != null && !user.equals(by.who()) && !by.door().equals("server");
+            return user != null && !user.equals(by.who()) && !by.entryPoint().equals("server");
         }
 
         private boolean hasEnded(String path) {
             ZNode token = path.startsWith(AccessStore.TOKENS + "/") ? after.node(path) : null;
-            JsonObject fields = token == null ? null : AuditRecord.fields(token.data());
+            JsonObject fields = token == null ? null : AuditRecord.parseFields(token.data());
             return fields != null && fields.getBoolean("ended", false);
         }
 
@@ -240,7 +247,7 @@ public final class AuditWriteRule implements WriteRule {
                     || path.startsWith(AccessStore.TOKENS + "/");
             ZNode was = before.node(path);
             ZNode is = after.node(path);
-            return described && is != null ? difference(was == null ? null : was.data(), is.data()) : "";
+            return described && is != null ? describeChange(was == null ? null : was.data(), is.data()) : "";
         }
     }
 
@@ -249,15 +256,15 @@ public final class AuditWriteRule implements WriteRule {
      * retained longer. In that case it stays in place and its number is added to the queue of its class, which
      * determines the eviction order. Used for a single transaction.
      */
-    private static final class AuditShelf {
+    private static final class AuditAppender {
         private static final List<Acl> ACL = AccessChange.SERVER_ONLY;
         /** More than one record is evicted after a limit has been lowered. */
-        private static final int DROPPED_AT_ONCE = 10;
+        private static final int EVICTION_BATCH_MAX = 10;
 
         private final DataTree tree;
         private final int newest;
         private final Map<AuditRetentionClass, Integer> limits;
-        private final Map<AuditRetentionClass, Queue> queues = new EnumMap<>(AuditRetentionClass.class);
+        private final Map<AuditRetentionClass, RetentionQueue> queues = new EnumMap<>(AuditRetentionClass.class);
         private final List<Txn> txns = new ArrayList<>();
 
         /**
@@ -265,7 +272,7 @@ public final class AuditWriteRule implements WriteRule {
          * @param newest the number of most recent records to retain, regardless of class
          * @param limits the number of additional records to retain per class
          */
-        AuditShelf(DataTree tree, int newest, Map<AuditRetentionClass, Integer> limits) {
+        AuditAppender(DataTree tree, int newest, Map<AuditRetentionClass, Integer> limits) {
             this.tree = tree;
             this.newest = newest;
             this.limits = limits;
@@ -291,9 +298,10 @@ public final class AuditWriteRule implements WriteRule {
             if (node == null) {
                 return;
             }
-            JsonObject told = AuditRecord.fields(node.data());
-            AuditRetentionClass kind = new AuditRecord(0, 0, number, told == null ? new JsonObject() : told).kind();
-            queues.computeIfAbsent(kind, Queue::new).add(number);
+            JsonObject submittedRecord = AuditRecord.parseFields(node.data());
+            AuditRetentionClass kind =
+                    new AuditRecord(0, 0, number, submittedRecord == null ? new JsonObject() : submittedRecord).kind();
+            queues.computeIfAbsent(kind, RetentionQueue::new).add(number);
         }
 
         private void create(String path, byte @Nullable [] data) {
@@ -301,15 +309,15 @@ public final class AuditWriteRule implements WriteRule {
         }
 
         /** The numbers of the retained older records of one class. Its znodes are numbered without gaps. */
-        private final class Queue {
+        private final class RetentionQueue {
             private final String path;
             private final int limit;
             private final @Nullable ZNode node;
             private long first;
             private long next;
 
-            Queue(AuditRetentionClass kind) {
-                path = AuditTrail.OLDER + "/" + kind.word();
+            RetentionQueue(AuditRetentionClass kind) {
+                path = AuditTrail.OLDER + "/" + kind.externalName();
                 limit = limits.getOrDefault(kind, 0);
                 node = tree.node(AuditTrail.OLDER) == null ? null : tree.node(path);
                 next = node == null ? 0 : node.createCount();
@@ -323,7 +331,7 @@ public final class AuditWriteRule implements WriteRule {
                     createFolders();
                     create(path + "/" + next++, Long.toString(number).getBytes(StandardCharsets.US_ASCII));
                 }
-                for (int i = 0; i < DROPPED_AT_ONCE && next - first > limit; i++) {
+                for (int i = 0; i < EVICTION_BATCH_MAX && next - first > limit; i++) {
                     drop(first++);
                 }
             }
@@ -357,23 +365,23 @@ public final class AuditWriteRule implements WriteRule {
      * Describes the change to a user, role, token or namespace settings, such as {@code roles viewer -> admin, new
      * password}. Never includes a secret.
      */
-    private static String difference(byte @Nullable [] before, byte @Nullable [] after) {
-        JsonObject was = Objects.requireNonNullElseGet(AuditRecord.fields(before), JsonObject::new);
-        JsonObject is = Objects.requireNonNullElseGet(AuditRecord.fields(after), JsonObject::new);
+    private static String describeChange(byte @Nullable [] before, byte @Nullable [] after) {
+        JsonObject was = Objects.requireNonNullElseGet(AuditRecord.parseFields(before), JsonObject::new);
+        JsonObject is = Objects.requireNonNullElseGet(AuditRecord.parseFields(after), JsonObject::new);
         Set<String> names = new LinkedHashSet<>(was.fieldNames());
         names.addAll(is.fieldNames());
-        Set<String> told = new LinkedHashSet<>();
+        Set<String> submittedRecord = new LinkedHashSet<>();
         for (String name : names) {
             String from = text(was.getValue(name));
             String to = text(is.getValue(name));
-            if (!from.equals(to) && !LEFT_OUT.contains(name)) {
-                told.add(
+            if (!from.equals(to) && !OMITTED_FIELDS.contains(name)) {
+                submittedRecord.add(
                         SECRETS.contains(name)
                                 ? "new password"
                                 : name + " " + (before == null ? to : shown(from) + " -> " + shown(to)));
             }
         }
-        String all = String.join(", ", told);
+        String all = String.join(", ", submittedRecord);
         return all.length() <= DETAIL_MAX ? all : all.substring(0, DETAIL_MAX) + "...";
     }
 

@@ -38,25 +38,25 @@ public final class ReadAuditor {
 
     private final LongSupplier nanos;
     private final Set<Read> known = ConcurrentHashMap.newKeySet();
-    private final Queue<Read> untold = new ConcurrentLinkedQueue<>();
+    private final Queue<Read> pending = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean overflow = new AtomicBoolean();
     private final AtomicLong sinceNanos;
-    private volatile Marked marked = new Marked(null, Set.of());
+    private volatile AuditedNamespaces marked = new AuditedNamespaces(null, Set.of());
 
     /** @param key empty for all keys that the reader may read */
     private record Read(Reader reader, String key) {}
 
     private record Reader(String who, String door, RequestOrigin origin, String namespace, boolean allowed) {
         /** @param key empty for the namespace */
-        JsonObject tell(String key, String detail) {
+        JsonObject audit(String key, String detail) {
             Resource target = key.isEmpty() ? Resource.namespace(namespace) : Resource.key(namespace, key);
-            return AuditRecord.tell(by(), "read", target.toString(), result(), detail);
+            return AuditRecord.buildFields(by(), "read", target.toString(), result(), detail);
         }
 
-        JsonObject tell(List<String> keys) {
+        JsonObject audit(List<String> keys) {
             return keys.size() == 1
-                    ? tell(keys.get(0), "")
-                    : AuditRecord.tell(by(), "read", namespace, keys).put("result", result());
+                    ? audit(keys.get(0), "")
+                    : AuditRecord.buildFields(by(), "read", namespace, keys).put("result", result());
         }
 
         private RequestAttribution by() {
@@ -69,7 +69,7 @@ public final class ReadAuditor {
     }
 
     /** @param settings the parent znode of all namespace settings, whose identity changes with any change under it */
-    private record Marked(@Nullable ZNode settings, Set<String> namespaces) {}
+    private record AuditedNamespaces(@Nullable ZNode settings, Set<String> namespaces) {}
 
     /** @param nanos a clock like {@link System#nanoTime} */
     ReadAuditor(LongSupplier nanos) {
@@ -88,31 +88,31 @@ public final class ReadAuditor {
      * @param target a key, or a namespace for all of its readable keys
      * @param allowed whether the read was permitted
      */
-    public void note(DataTree tree, Resource target, boolean allowed, Supplier<RequestAttribution> by) {
+    public void recordRead(DataTree tree, Resource target, boolean allowed, Supplier<RequestAttribution> by) {
         int slash = target.name().indexOf('/');
         String namespace = slash < 0 ? target.name() : target.name().substring(0, slash);
-        if (target.kind() == Resource.Kind.CONFIG && isMarked(tree, namespace)) {
+        if (target.kind() == Resource.ResourceType.CONFIG && isAudited(tree, namespace)) {
             RequestAttribution who = by.get();
             RequestOrigin origin = new RequestOrigin(
-                    who.address(), who.origin().way(), ""); // Client-supplied details may differ on each request.
-            Reader reader = new Reader(who.who(), who.door(), origin, namespace, allowed);
+                    who.address(), who.origin().channel(), ""); // Client-supplied details may differ on each request.
+            Reader reader = new Reader(who.who(), who.entryPoint(), origin, namespace, allowed);
             add(new Read(reader, slash < 0 ? "" : target.name().substring(slash + 1)));
         }
     }
 
-    private boolean isMarked(DataTree tree, String namespace) {
-        return isOn(tree) && marked.namespaces().contains(namespace);
+    private boolean isAudited(DataTree tree, String namespace) {
+        return isEnabled(tree) && marked.namespaces().contains(namespace);
     }
 
     /** Returns whether any namespace audits reads. */
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
-    public boolean isOn(DataTree tree) {
+    public boolean isEnabled(DataTree tree) {
         ZNode settings = tree.node(NamespaceSettings.ROOT);
-        Marked last = marked;
+        AuditedNamespaces last = marked;
         if (last.settings() != settings) {
             Set<String> names = new HashSet<>(settings == null ? Set.of() : settings.childNames());
             names.removeIf(name -> !NamespaceSettings.of(tree, name).auditReads());
-            last = new Marked(settings, Set.copyOf(names));
+            last = new AuditedNamespaces(settings, Set.copyOf(names));
             marked = last;
         }
         return !last.namespaces().isEmpty();
@@ -127,29 +127,30 @@ public final class ReadAuditor {
         if (all >= READS_MAX) {
             overflow.set(true);
         } else if (known.add(kept)) {
-            untold.add(kept);
+            pending.add(kept);
         }
     }
 
     /** Writes the pending reads. Call once a minute on the view's event loop. */
-    Future<?> tell(LocalTreeView view) {
+    Future<?> audit(LocalTreeView view) {
         long now = nanos.getAsLong();
         long since = sinceNanos.get();
         if (now - since >= HOUR_NANOS && sinceNanos.compareAndSet(since, now)) {
             known.clear();
         }
         List<Read> reads = new ArrayList<>();
-        for (Read read = untold.poll(); read != null; read = untold.poll()) {
+        for (Read read = pending.poll(); read != null; read = pending.poll()) {
             reads.add(read);
         }
         List<JsonObject> records = records(reads);
         if (overflow.getAndSet(false)) {
-            records.add(AuditRecord.tell(RequestAttribution.SERVER, "read", "config:", "more than can be told", ""));
+            records.add(
+                    AuditRecord.buildFields(RequestAttribution.SERVER, "read", "config:", "more than can be told", ""));
         }
         return records.isEmpty()
                 ? Future.succeededFuture()
                 : AuditEventRecorder.add(view, records)
-                        .onFailure(e -> untold.addAll(reads)); // Retry at the next flush.
+                        .onFailure(e -> pending.addAll(reads)); // Retry at the next flush.
     }
 
     private static List<JsonObject> records(List<Read> reads) {
@@ -157,12 +158,13 @@ public final class ReadAuditor {
         List<JsonObject> records = new ArrayList<>();
         for (Read read : reads) {
             if (read.key().isEmpty()) {
-                records.add(read.reader().tell("", "all keys"));
+                records.add(read.reader().audit("", "all keys"));
             } else {
                 keys.computeIfAbsent(read.reader(), reader -> new ArrayList<>()).add(read.key());
             }
         }
-        keys.forEach((reader, names) -> AuditRecord.parts(names).forEach(part -> records.add(reader.tell(part))));
+        keys.forEach(
+                (reader, names) -> AuditRecord.partitionKeys(names).forEach(part -> records.add(reader.audit(part))));
         return records;
     }
 }

@@ -19,14 +19,14 @@ import java.util.Objects;
 public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttribution by, String comment)
         implements ConfigWrite {
     @Override
-    public boolean isLong() {
-        return write.isLong();
+    public boolean isExpensive() {
+        return write.isExpensive();
     }
 
     @Override
     public Plan plan(ConfigTree center) {
         Plan plan = write.plan(center);
-        if (plan.requests().isEmpty() || NamespaceSettings.reviewedFor(center.tree(), namespace) == null) {
+        if (plan.requests().isEmpty() || NamespaceSettings.reviewingNamespace(center.tree(), namespace) == null) {
             return plan;
         }
         Request record = AuditEventRecorder.request(
@@ -36,7 +36,9 @@ public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttr
                 Resource.namespace(namespace).toString(),
                 "done: " + comment);
         ReleaseMetadata mark = Objects.requireNonNullElse(plan.mark(), ReleaseMetadata.NONE);
-        ReleaseMetadata overrides = new ReleaseMetadata(Release.Kind.OVERRIDE, mark.restores(), mark.latest(), true);
-        return new Plan(plan.requests(), overrides, plan.beside()).and(record == null ? List.of() : List.of(record));
+        ReleaseMetadata overrides =
+                new ReleaseMetadata(Release.ReleaseType.OVERRIDE, mark.restores(), mark.latest(), true);
+        return new Plan(plan.requests(), overrides, plan.indirectValues())
+                .withRequests(record == null ? List.of() : List.of(record));
     }
 }

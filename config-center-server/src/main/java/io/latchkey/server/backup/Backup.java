@@ -67,7 +67,7 @@ public final class Backup {
             return BackupFile.read(
                     new SequenceInputStream(new ByteArrayInputStream(start), source), name, TreeFormat::read);
         } catch (CorruptDataException e) {
-            String other = otherKind(new String(start, StandardCharsets.ISO_8859_1));
+            String other = detectOtherFormat(new String(start, StandardCharsets.ISO_8859_1));
             throw other == null ? e : new IOException(name + " is not a valid backup: " + other, e);
         } catch (FormatException e) {
             throw new IOException(name + " is corrupt: " + e.getMessage(), e);
@@ -75,7 +75,7 @@ public final class Backup {
     }
 
     /** Recognizes compressed and encrypted files by their first bytes. */
-    private static @Nullable String otherKind(String first) {
+    private static @Nullable String detectOtherFormat(String first) {
         if (first.isEmpty()) {
             return "the file is empty";
         } else if (first.startsWith("\u001f\u008b") || first.startsWith("(\u00b5/\u00fd")) {
@@ -90,7 +90,7 @@ public final class Backup {
     }
 
     /** Returns the submission that records a completed backup by updating a znode. */
-    public static Submission taken(DataTree tree) {
+    public static Submission completionMarker(DataTree tree) {
         return Submission.ofServer(
                 tree.node(PATH) == null
                         ? new Request.Create(PATH, null, READ_ONLY, CreateMode.PERSISTENT)
@@ -98,7 +98,7 @@ public final class Backup {
     }
 
     /** Returns the time of the last backup on any server in epoch milliseconds, or 0 if there has been none. */
-    public static long lastMs(DataTree tree) {
+    public static long lastBackupMs(DataTree tree) {
         ZNode node = tree.node(PATH);
         return node == null ? 0 : node.stat().mtime();
     }

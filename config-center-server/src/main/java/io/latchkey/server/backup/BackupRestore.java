@@ -53,15 +53,15 @@ public final class BackupRestore {
      *
      * @param zxid the backup's zxid
      * @param sessions the number of client sessions in the backup, all of which have ended
-     * @param aside the location of the previous data, or null if there was none
+     * @param quarantineDir the location of the previous data, or null if there was none
      */
-    public record Outcome(
+    public record RestoreResult(
             long zxid,
             long epoch,
             int znodes,
             int sessions,
             int tokens,
-            @Nullable Path aside) {}
+            @Nullable Path quarantineDir) {}
 
     /**
      * Reads the backup and writes the data directory.
@@ -69,43 +69,43 @@ public final class BackupRestore {
      * @param toLogs the journal directory, which may equal {@code to}
      * @throws IOException with the reason and the fix; nothing has changed unless the message says so
      */
-    public Outcome run(Path backup, Path to, Path toLogs, Options options) throws IOException {
+    public RestoreResult run(Path backup, Path to, Path toLogs, Options options) throws IOException {
         return run(new BackupSource.OfFile(backup), to, toLogs, options);
     }
 
     /** As {@link #run(Path, Path, Path, Options)}, from any source. */
-    public Outcome run(BackupSource backup, Path to, Path toLogs, Options options) throws IOException {
-        boolean used = ImportTarget.isUsed(to, toLogs);
+    public RestoreResult run(BackupSource backup, Path to, Path toLogs, Options options) throws IOException {
+        boolean used = ImportTarget.hasData(to, toLogs);
         if (used && !options.replace()) {
             throw new IOException(
                     to
                             + " already contains data. Specify another directory, or use --replace to move the existing data aside");
         }
-        progress.tell("reading " + backup);
+        progress.report("reading " + backup);
         DataTree old = backup.read();
         long epoch = options.epoch() == null ? Zxid.epoch(old.zxid()) + EPOCHS_AHEAD : options.epoch();
-        check(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
+        checkEpoch(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
         List<String> without = options.withoutTokens()
                 ? List.of(AccessStore.SESSIONS, AccessStore.TOKENS)
                 : List.of(AccessStore.SESSIONS);
-        DataTree tree = new RestoredTreeFactory(
-                        List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.KEPT)))
+        DataTree tree = new RestoredTreeFactory(List.of(
+                        new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
                 .of(old, Zxid.of(epoch, 1), without);
-        Path aside = used ? ImportTarget.setAside(to, toLogs, "a backup was restored: " + backup) : null;
-        progress.tell("writing " + to);
+        Path quarantineDir = used ? ImportTarget.quarantine(to, toLogs, "a backup was restored: " + backup) : null;
+        progress.report("writing " + to);
         new ImportTarget(to, toLogs).write(tree, epoch, RestoreMarker.epoch(epoch, wallClockMs.getAsLong()));
         ZNode tokens = tree.node(AccessStore.TOKENS);
-        return new Outcome(
+        return new RestoreResult(
                 old.zxid(),
                 epoch,
                 tree.nodeCount(),
                 old.sessions().size(),
                 tokens == null ? 0 : tokens.childCount(),
-                aside);
+                quarantineDir);
     }
 
     /** Requires an epoch above any that clients have seen, so that no zxid or fencing token is reused. */
-    private static void check(long epoch, long ofBackup, long known) throws IOException {
+    private static void checkEpoch(long epoch, long ofBackup, long known) throws IOException {
         long seen = Math.max(ofBackup, known);
         if (epoch > seen && epoch <= EPOCH_MAX) {
             return;
@@ -119,9 +119,9 @@ public final class BackupRestore {
     /** Returns the last epoch in the existing data, which may exceed the backup's if it was restored before. */
     private static long knownEpoch(Path dataDir, Path logDir) throws IOException {
         OfflineServerData data = OfflineServerData.read(dataDir, logDir);
-        if (data.user() != null) {
+        if (data.lockHolder() != null) {
             throw new IOException(
-                    dataDir + " is in use by process " + data.user() + "; stop all servers of the cluster first");
+                    dataDir + " is in use by process " + data.lockHolder() + "; stop all servers of the cluster first");
         }
         return Math.max(
                 data.journal().epochs().acceptedEpoch(),

@@ -50,18 +50,18 @@ public final class DirectoryOwner {
      *
      * @throws IOException if this is not permitted; the message gives the fix
      */
-    public void give(List<Path> made) throws IOException {
+    public void transferOwnership(List<Path> made) throws IOException {
         if (owner == null) {
             return;
         }
         for (Path path = folder; path != null && !path.equals(nearest); path = path.getParent()) {
-            give(path);
+            transferOwnership(path);
         }
         for (Path path : made) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 try (Stream<Path> all = Files.walk(path)) {
                     for (Path each : all.toList()) {
-                        give(each);
+                        transferOwnership(each);
                     }
                 }
             }
@@ -69,7 +69,7 @@ public final class DirectoryOwner {
     }
 
     /** Skips a file with several hard links, because another link may belong to any user. */
-    private void give(Path path) throws IOException {
+    private void transferOwnership(Path path) throws IOException {
         PosixFileAttributes now = Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         boolean roots = Integer.valueOf(ROOT).equals(Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS));
         boolean single = now.isDirectory()

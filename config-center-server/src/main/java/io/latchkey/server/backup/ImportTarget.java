@@ -24,7 +24,7 @@ public final class ImportTarget {
 
     private static final String JOURNAL = "journal";
     private static final String SNAPSHOTS = "snapshots";
-    private static final String OURS = "latchkey\\..*|damaged-\\d+";
+    private static final String SERVER_FILES = "latchkey\\..*|damaged-\\d+";
 
     /** The size of the journal's only segment, which is nearly empty. */
     private static final int SEGMENT_BYTES = 1 << 16;
@@ -55,30 +55,30 @@ public final class ImportTarget {
     }
 
     /** Returns whether the directories already contain data. */
-    public static boolean isUsed(Path dataDir, Path logDir) {
+    public static boolean hasData(Path dataDir, Path logDir) {
         return homes(dataDir, logDir).stream().anyMatch(Files::exists);
     }
 
     /**
      * Quarantines the existing data. The server then starts as if its disk were empty, without a vote.
      *
-     * @param why a human-readable reason
+     * @param reason a human-readable reason
      * @return the new location of the old data
      * @throws IOException if this fails or a server is using the data
      */
-    public static Path setAside(Path dataDir, Path logDir, String why) throws IOException {
+    public static Path quarantine(Path dataDir, Path logDir, String reason) throws IOException {
         DirectoryOwner dataOwner = DirectoryOwner.of(dataDir);
         DirectoryOwner logOwner = DirectoryOwner.of(logDir);
-        Path aside = DiskStorage.retire(config(dataDir, logDir), why);
-        dataOwner.give(ours(dataDir));
-        logOwner.give(ours(logDir));
+        Path aside = DiskStorage.retire(config(dataDir, logDir), reason);
+        dataOwner.transferOwnership(serverFiles(dataDir));
+        logOwner.transferOwnership(serverFiles(logDir));
         return aside;
     }
 
     /** Returns the server's own files in a directory, which may also contain ZooKeeper's. */
-    private static List<Path> ours(Path directory) throws IOException {
+    private static List<Path> serverFiles(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
-            return all.filter(path -> path.getFileName().toString().matches(OURS))
+            return all.filter(path -> path.getFileName().toString().matches(SERVER_FILES))
                     .toList();
         }
     }
@@ -105,8 +105,8 @@ public final class ImportTarget {
             storage.journal().append(new JournalRecord.Install(tree.zxid()));
             storage.journal().force();
         }
-        dataOwner.give(List.of(data));
-        logOwner.give(List.of(log));
+        dataOwner.transferOwnership(List.of(data));
+        logOwner.transferOwnership(List.of(log));
         // The order matters: a server does not start if it finds snapshots without a journal.
         RetryingFileOps.move(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
         RetryingFileOps.move(log.resolve(JOURNAL), logDir.resolve(JOURNAL));

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param first the first mismatch, or null
  */
 public record JournalDivergence(
-        long after, long upTo, int compared, @Nullable Finding first) {
+        long after, long upTo, int compared, @Nullable Mismatch first) {
     /** Describes what each server has at a zxid. */
-    public record Finding(long zxid, String left, String right) {}
+    public record Mismatch(long zxid, String left, String right) {}
 
     /** @throws IOException if an I/O error occurs */
     public static JournalDivergence between(OfflineServerData left, OfflineServerData right) throws IOException {
@@ -34,9 +34,9 @@ public record JournalDivergence(
         while (same < ours.size() && same < theirs.size() && same(ours.get(same), theirs.get(same))) {
             same++;
         }
-        Finding first = same < ours.size() || same < theirs.size()
-                ? finding(at(ours, same), at(theirs, same))
-                : snapshots(left, right);
+        Mismatch first = same < ours.size() || same < theirs.size()
+                ? mismatch(at(ours, same), at(theirs, same))
+                : compareSnapshots(left, right);
         return new JournalDivergence(after, upTo, same, first);
     }
 
@@ -56,9 +56,9 @@ public record JournalDivergence(
         return index < proposals.size() ? proposals.get(index) : null;
     }
 
-    private static Finding finding(@Nullable Proposal left, @Nullable Proposal right) {
+    private static Mismatch mismatch(@Nullable Proposal left, @Nullable Proposal right) {
         long zxid = Math.min(zxid(left), zxid(right));
-        return new Finding(zxid, text(left, zxid), text(right, zxid));
+        return new Mismatch(zxid, text(left, zxid), text(right, zxid));
     }
 
     private static long zxid(@Nullable Proposal proposal) {
@@ -76,7 +76,8 @@ public record JournalDivergence(
     }
 
     /** Checks that snapshots at the same zxid hold the same tree. */
-    private static @Nullable Finding snapshots(OfflineServerData left, OfflineServerData right) throws IOException {
+    private static @Nullable Mismatch compareSnapshots(OfflineServerData left, OfflineServerData right)
+            throws IOException {
         Map<Long, SnapshotReport> theirs = new HashMap<>();
         right.snapshots().forEach(snapshot -> theirs.put(snapshot.zxid(), snapshot));
         for (SnapshotReport snapshot : left.snapshots()) {
@@ -85,7 +86,7 @@ public record JournalDivergence(
                 long one = left.tree(snapshot).digest();
                 long two = right.tree(other).digest();
                 if (one != two) {
-                    return new Finding(snapshot.zxid(), tree(one), tree(two));
+                    return new Mismatch(snapshot.zxid(), tree(one), tree(two));
                 }
             }
         }

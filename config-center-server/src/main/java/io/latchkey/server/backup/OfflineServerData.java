@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * The data of a stopped or running server as found on disk, loaded into memory.
  *
  * @param directory the directory as specified
- * @param user the process that is using the directory, or null
+ * @param lockHolder the process that is using the directory, or null
  */
 public record OfflineServerData(
         Path directory,
         DataFiles files,
         JournalReport journal,
         List<SnapshotReport> snapshots,
-        @Nullable String user) {
+        @Nullable String lockHolder) {
     /** The default of {@code data.dir}. */
-    private static final String USUAL_NAME = "data";
+    private static final String DEFAULT_NAME = "data";
 
     /**
      * @param logDir the journal directory, or null if it is in {@code directory}
@@ -52,7 +52,7 @@ public record OfflineServerData(
         try {
             return DataFiles.of(directory, logDir);
         } catch (NoSuchFileException e) {
-            Path within = directory.resolve(USUAL_NAME);
+            Path within = directory.resolve(DEFAULT_NAME);
             throw Files.isDirectory(within.resolve("snapshots"))
                     ? new IOException(directory + " is not a data directory; use " + within, e)
                     : e;
@@ -81,10 +81,10 @@ public record OfflineServerData(
      * @param progress receives progress reports
      * @throws IOException with the reason and the fix
      */
-    public DataTree last(ProgressListener progress) throws IOException {
-        if (user != null) {
+    public DataTree latestTree(ProgressListener progress) throws IOException {
+        if (lockHolder != null) {
             throw new IOException(
-                    directory + " is in use by process " + user
+                    directory + " is in use by process " + lockHolder
                             + "; stop that server first. Other servers can keep running, but their later writes are not included");
         }
         String problem = files.problem();
@@ -110,7 +110,7 @@ public record OfflineServerData(
         for (int i = snapshots.size() - 1; i >= 0; i--) {
             SnapshotReport snapshot = snapshots.get(i);
             if (snapshot.problem() == null && snapshot.zxid() >= journal.floor()) {
-                progress.tell("reading " + snapshot.file());
+                progress.report("reading " + snapshot.file());
                 return tree(snapshot);
             }
         }

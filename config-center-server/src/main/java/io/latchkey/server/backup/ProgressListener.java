@@ -7,12 +7,12 @@ public interface ProgressListener {
     int STEP = 100_000;
 
     /** @param line a human-readable message */
-    void tell(String line);
+    void report(String line);
 
     /** Reports a count once every {@link #STEP} znodes. */
-    default void count(String what, long done) {
+    default void reportCount(String what, long done) {
         if (done % STEP == 0) {
-            tell(String.format("%s %,d znodes", what, done));
+            report(String.format("%s %,d znodes", what, done));
         }
     }
 }

@@ -49,20 +49,20 @@ import org.slf4j.LoggerFactory;
 public final class AcceptedConnections {
     private static final Logger log = LoggerFactory.getLogger(AcceptedConnections.class);
 
-    private final Map<Integer, Door> doors = new ConcurrentHashMap<>();
+    private final Map<Integer, AdmissionPolicy> policies = new ConcurrentHashMap<>();
     private final FileDescriptorBudget descriptors = FileDescriptorBudget.ofProcess();
     // Shared by all connections, because there may be very many.
     private final ChannelFutureListener onClose = closed -> descriptors.closed();
     private final RecvByteBufAllocator receiving = new AdaptiveRecvByteBufAllocator();
-    private final RateLimitedLogger refusals = new RateLimitedLogger(log, System::nanoTime);
+    private final RateLimitedLogger rejectionLog = new RateLimitedLogger(log, System::nanoTime);
 
     /**
      * The admission policy of a port.
      *
-     * @param first see {@link FileDescriptorBudget#hasRoom}
+     * @param priority see {@link FileDescriptorBudget#hasCapacity}
      * @param onFull called when a connection is rejected for lack of file descriptors
      */
-    private record Door(boolean first, Predicate<Channel> mayStay, Runnable onFull) {}
+    private record AdmissionPolicy(boolean priority, Predicate<Channel> mayStay, Runnable onFull) {}
 
     private AcceptedConnections() {}
 
@@ -90,14 +90,15 @@ public final class AcceptedConnections {
     private static Vertx vertx(VertxOptions options, Transport transport) {
         return Vertx.builder()
                 .with(options)
-                .withTransport(new Watched(transport, new AcceptedConnections()))
+                .withTransport(new InterceptingTransport(transport, new AcceptedConnections()))
                 .build();
     }
 
     /** Returns null unless the instance was created by {@link #vertx}. */
     public static @Nullable AcceptedConnections of(Vertx vertx) {
         Object transport = ((VertxInternal) vertx).transport();
-        return Proxy.isProxyClass(transport.getClass()) && Proxy.getInvocationHandler(transport) instanceof Watch watch
+        return Proxy.isProxyClass(transport.getClass())
+                        && Proxy.getInvocationHandler(transport) instanceof TransportProxy watch
                 ? watch.connections()
                 : null;
     }
@@ -108,7 +109,7 @@ public final class AcceptedConnections {
      * @param door tests whether to keep a connection; called on the single acceptor thread
      */
     public void guard(int port, Predicate<Channel> door) {
-        doors.put(port, new Door(true, door, () -> {}));
+        policies.put(port, new AdmissionPolicy(true, door, () -> {}));
     }
 
     /**
@@ -116,8 +117,8 @@ public final class AcceptedConnections {
      *
      * @param onFull called on the single acceptor thread when a connection is rejected
      */
-    public void guardCrowd(int port, Runnable onFull) {
-        doors.put(port, new Door(false, accepted -> true, onFull));
+    public void guardHighVolume(int port, Runnable onFull) {
+        policies.put(port, new AdmissionPolicy(false, accepted -> true, onFull));
     }
 
     /** Returns the process's file descriptor budget, shared by all guarded ports. */
@@ -126,12 +127,13 @@ public final class AcceptedConnections {
     }
 
     private boolean mayStay(Channel listener, Channel accepted) {
-        Door door = listener.localAddress() instanceof InetSocketAddress address ? doors.get(address.getPort()) : null;
+        AdmissionPolicy door =
+                listener.localAddress() instanceof InetSocketAddress address ? policies.get(address.getPort()) : null;
         if (door == null) {
             return true;
         }
-        if (!descriptors.hasRoom(door.first())) {
-            refusals.warn("descriptors", String.valueOf(descriptors.attention()));
+        if (!descriptors.hasCapacity(door.priority())) {
+            rejectionLog.warn("descriptors", String.valueOf(descriptors.alert()));
             door.onFull().run();
             return false;
         }
@@ -144,7 +146,7 @@ public final class AcceptedConnections {
         return true;
     }
 
-    private record Watched(Transport transport, AcceptedConnections connections) implements Transport {
+    private record InterceptingTransport(Transport transport, AcceptedConnections connections) implements Transport {
         @Override
         public String name() {
             return transport.name();
@@ -163,11 +165,12 @@ public final class AcceptedConnections {
         @Override
         public io.vertx.core.spi.transport.Transport implementation() {
             io.vertx.core.spi.transport.Transport target = transport.implementation();
-            IoHandlerFactory loops = transport == Transport.IO_URING ? KeptTimeouts.loops() : target.ioHandlerFactory();
+            IoHandlerFactory loops =
+                    transport == Transport.IO_URING ? PersistentTimeouts.loops() : target.ioHandlerFactory();
             return (io.vertx.core.spi.transport.Transport) Proxy.newProxyInstance(
                     AcceptedConnections.class.getClassLoader(),
                     new Class<?>[] {io.vertx.core.spi.transport.Transport.class},
-                    new Watch(target, loops, connections));
+                    new TransportProxy(target, loops, connections));
         }
     }
 
@@ -175,7 +178,7 @@ public final class AcceptedConnections {
      * A transport proxy that supplies the event loops, intercepts the creation of listening sockets, and delegates all
      * other calls.
      */
-    private record Watch(
+    private record TransportProxy(
             io.vertx.core.spi.transport.Transport target, IoHandlerFactory loops, AcceptedConnections connections)
             implements InvocationHandler {
         @Override
@@ -220,37 +223,37 @@ public final class AcceptedConnections {
      * first event, which accounts for two of every five submissions on a busy loop. Here a timeout stays armed until it
      * fires, and ends whichever wait is then in progress.
      */
-    static final class KeptTimeouts implements IoHandler {
+    static final class PersistentTimeouts implements IoHandler {
         /** More than an event loop needs for any usual timer order. Beyond it, Netty's own timeouts are used. */
-        static final int KEPT_MAX = 16;
+        static final int ARMED_MAX = 16;
 
         /**
          * The size of the completion queue, at 16 bytes per entry. Overflowing it is slow, and an event loop sends an
          * event to all watchers of a znode before it reaps completions.
          */
-        private static final int ENDS_MAX = 1 << 13;
+        private static final int COMPLETION_QUEUE_SIZE = 1 << 13;
 
         private static final int NONE = -1;
 
         private final IoHandler ring;
         private final Timeouts timeouts = new Timeouts();
         private @Nullable IoRegistration registration;
-        private @Nullable Unlimited unlimited;
+        private @Nullable NoTimeoutContext unlimited;
 
-        private KeptTimeouts(IoHandler ring) {
+        private PersistentTimeouts(IoHandler ring) {
             this.ring = ring;
         }
 
         /** Returns the handler factory for io_uring event loops. */
         static IoHandlerFactory loops() {
-            return of(IoUringIoHandler.newFactory(new IoUringIoHandlerConfig().setCqSize(ENDS_MAX)));
+            return of(IoUringIoHandler.newFactory(new IoUringIoHandlerConfig().setCqSize(COMPLETION_QUEUE_SIZE)));
         }
 
         static IoHandlerFactory of(IoHandlerFactory rings) {
             return new IoHandlerFactory() {
                 @Override
                 public IoHandler newHandler(ThreadAwareExecutor loop) {
-                    return new KeptTimeouts(rings.newHandler(loop));
+                    return new PersistentTimeouts(rings.newHandler(loop));
                 }
 
                 @Override
@@ -280,10 +283,10 @@ public final class AcceptedConnections {
             return loop.deadlineNanos() != NONE && registration != null && timeouts.reach(registration, loop);
         }
 
-        private Unlimited unlimited(IoHandlerContext loop) {
-            Unlimited known = unlimited;
+        private NoTimeoutContext unlimited(IoHandlerContext loop) {
+            NoTimeoutContext known = unlimited;
             if (known == null || known.loop() != loop) {
-                known = new Unlimited(loop);
+                known = new NoTimeoutContext(loop);
                 unlimited = known;
             }
             return known;
@@ -320,7 +323,7 @@ public final class AcceptedConnections {
         }
 
         /** A context whose next wait needs no timeout of its own. */
-        private record Unlimited(IoHandlerContext loop) implements IoHandlerContext {
+        private record NoTimeoutContext(IoHandlerContext loop) implements IoHandlerContext {
             @Override
             public boolean canBlock() {
                 return loop.canBlock();
@@ -369,7 +372,7 @@ public final class AcceptedConnections {
                 if (earliest != null && earliest.deadline() - deadline <= 0) {
                     return true;
                 }
-                if (running.size() == KEPT_MAX) {
+                if (running.size() == ARMED_MAX) {
                     return false;
                 }
                 long delay = loop.delayNanos(System.nanoTime()); // Measured on Netty's clock.

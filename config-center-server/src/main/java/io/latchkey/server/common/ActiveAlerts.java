@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActiveAlerts {
     /** How long a recurring alert stays active after its last occurrence. */
-    private static final long LATELY_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long TRANSIENT_TTL_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /** The audit file is not writable. */
     public static final String AUDIT_FILE = "audit";
@@ -31,11 +31,11 @@ public final class ActiveAlerts {
     public static final String DAMAGED = "damaged";
 
     private final LongSupplier nanoClock;
-    private final Map<String, Trouble> troubles = new ConcurrentSkipListMap<>();
+    private final Map<String, Alert> alerts = new ConcurrentSkipListMap<>();
 
     private final List<Supplier<List<String>>> sources = new CopyOnWriteArrayList<>();
 
-    private record Trouble(String what, @Nullable Long lastNanos) {}
+    private record Alert(String what, @Nullable Long lastNanos) {}
 
     public ActiveAlerts() {
         this(System::nanoTime);
@@ -47,44 +47,43 @@ public final class ActiveAlerts {
     }
 
     /**
-     * Raises an alert that stays active until {@link #over}.
+     * Raises an alert that stays active until {@link #clear}.
      *
      * @param kind one of a few constants, never client-controlled
      * @param what a human-readable sentence without a final period
      * @return whether the alert is new
      */
-    public boolean lasts(String kind, String what) {
-        Trouble before = troubles.put(kind, new Trouble(what, null));
+    public boolean raise(String kind, String what) {
+        Alert before = alerts.put(kind, new Alert(what, null));
         return before == null || !before.what().equals(what);
     }
 
     /** Raises a transient alert for an error that may recur. */
-    public void happens(String kind, String what) {
-        troubles.put(kind, new Trouble(what, nanoClock.getAsLong()));
+    public void raiseTransient(String kind, String what) {
+        alerts.put(kind, new Alert(what, nanoClock.getAsLong()));
     }
 
     /** @return whether the alert was active */
-    public boolean over(String kind) {
-        return troubles.remove(kind) != null;
+    public boolean clear(String kind) {
+        return alerts.remove(kind) != null;
     }
 
     /** Adds a source of alerts, which is queried on the thread that lists them. */
-    public void from(Supplier<List<String>> source) {
+    public void addSource(Supplier<List<String>> source) {
         sources.add(source);
     }
 
     /** Returns whether an alert of this kind is active. */
-    public boolean has(String kind) {
-        return troubles.containsKey(kind);
+    public boolean isActive(String kind) {
+        return alerts.containsKey(kind);
     }
 
     /** Returns all active alerts. */
-    public List<String> now() {
+    public List<String> active() {
         long nanos = nanoClock.getAsLong();
-        troubles.values()
-                .removeIf(trouble -> trouble.lastNanos() != null && nanos - trouble.lastNanos() > LATELY_NANOS);
+        alerts.values().removeIf(error -> error.lastNanos() != null && nanos - error.lastNanos() > TRANSIENT_TTL_NANOS);
         return Stream.concat(
-                        troubles.values().stream().map(Trouble::what),
+                        alerts.values().stream().map(Alert::what),
                         sources.stream().flatMap(source -> source.get().stream()))
                 .distinct()
                 .toList();

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileDescriptorBudget {
     private static final int KEPT_PARTS = 16;
-    private static final long KEPT_MIN = 64;
-    private static final long KEPT_MAX = 1_024;
+    private static final long RESERVED_MIN = 64;
+    private static final long RESERVED_MAX = 1_024;
     /** Caps the reserve at the descriptor limit divided by this, for hosts with a very low limit. */
-    private static final int KEPT_PARTS_MIN = 4;
+    private static final int RESERVE_RATIO_MIN = 4;
 
     private final long max;
-    private final long kept;
+    private final long reserved;
     private final LongSupplier open;
     private final AtomicInteger connections = new AtomicInteger();
     private volatile long others;
@@ -30,7 +30,8 @@ public final class FileDescriptorBudget {
      */
     FileDescriptorBudget(long max, LongSupplier open) {
         this.max = max;
-        this.kept = Math.min(max / KEPT_PARTS_MIN, Math.max(KEPT_MIN, Math.min(KEPT_MAX, max / KEPT_PARTS)));
+        this.reserved =
+                Math.min(max / RESERVE_RATIO_MIN, Math.max(RESERVED_MIN, Math.min(RESERVED_MAX, max / KEPT_PARTS)));
         this.open = open;
     }
 
@@ -61,8 +62,8 @@ public final class FileDescriptorBudget {
      * @param first whether it is a priority connection, which may use half of the reserve so that a full server can
      *     still be diagnosed
      */
-    public boolean hasRoom(boolean first) {
-        return max == 0 || inUse() < max - (first ? kept / 2 : kept);
+    public boolean hasCapacity(boolean first) {
+        return max == 0 || inUse() < max - (first ? reserved / 2 : reserved);
     }
 
     private long inUse() {
@@ -79,8 +80,8 @@ public final class FileDescriptorBudget {
     }
 
     /** Returns an alert, or null if there are enough descriptors. */
-    public @Nullable String attention() {
-        return hasRoom(false)
+    public @Nullable String alert() {
+        return hasCapacity(false)
                 ? null
                 : "new connections are rejected: " + inUse() + " of " + max
                         + " file descriptors are in use, and the rest are reserved for the journal and peers. Raise the limit"

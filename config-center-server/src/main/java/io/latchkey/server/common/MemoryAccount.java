@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * charge concurrently can exceed the limit by one charge each.
  */
 public final class MemoryAccount {
-    /** The last eighth of a shared limit is reserved for callers that use {@link #hasReservedRoom}. */
+    /** The last eighth of a shared limit is reserved for callers that use {@link #hasReservedCapacity}. */
     private static final int RESERVE_PARTS = 8;
 
     private final String name;
@@ -66,33 +66,33 @@ public final class MemoryAccount {
     }
 
     /** Whether the bytes fit without using the parent's reserve. */
-    public boolean hasRoom(long bytes) {
+    public boolean hasCapacity(long bytes) {
         return used.get() + bytes <= limit
                 && (parent == null || parent.used() + bytes <= parent.limit - parent.limit / RESERVE_PARTS);
     }
 
     /** Whether the bytes fit if the parent's reserve is used. This is for sessions and locks. */
-    public boolean hasReservedRoom(long bytes) {
-        return used.get() + bytes <= limit && (parent == null || parent.hasReservedRoom(bytes));
+    public boolean hasReservedCapacity(long bytes) {
+        return used.get() + bytes <= limit && (parent == null || parent.hasReservedCapacity(bytes));
     }
 
     /** Charges the bytes if they fit; otherwise counts a rejection. */
     public boolean tryCharge(long bytes) {
-        return chargeIf(hasRoom(bytes), bytes);
+        return chargeIf(hasCapacity(bytes), bytes);
     }
 
     /** Like {@link #tryCharge}, but may use the parent's reserve. */
     public boolean tryChargeReserved(long bytes) {
-        return chargeIf(hasReservedRoom(bytes), bytes);
+        return chargeIf(hasReservedCapacity(bytes), bytes);
     }
 
     /** Like {@link #tryCharge}, but an item that exceeds the whole limit is accepted while the account is nearly empty. */
     public boolean tryChargeItem(long bytes) {
-        return chargeIf(hasRoomForItem(bytes), bytes);
+        return chargeIf(hasCapacityForItem(bytes), bytes);
     }
 
-    public boolean hasRoomForItem(long bytes) {
-        return hasRoom(bytes) || used.get() <= limit / RESERVE_PARTS;
+    public boolean hasCapacityForItem(long bytes) {
+        return hasCapacity(bytes) || used.get() <= limit / RESERVE_PARTS;
     }
 
     private boolean chargeIf(boolean fits, long bytes) {

@@ -63,7 +63,7 @@ public final class MemoryLedger {
     }
 
     /** Warnings about long-lived state that is close to its limit. Buffers fill up briefly in normal operation. */
-    public List<String> attention() {
+    public List<String> alerts() {
         return Stream.of(clients, httpClients, watches, connectionState)
                 .filter(account -> account.used() >= account.limit() / 100 * WARNING_PERCENT)
                 .map(

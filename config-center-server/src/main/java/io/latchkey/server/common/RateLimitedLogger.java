@@ -17,7 +17,7 @@ public final class RateLimitedLogger {
     private static final int GROWTH = 6;
     private static final long QUIET_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
     /** A problem that recurs after this long is treated as new. */
-    static final long OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
+    static final long RESET_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final Logger log;
     private final LongSupplier nanoClock;
@@ -42,13 +42,13 @@ public final class RateLimitedLogger {
     /**
      * Warns only if the problem persists, for conditions that are briefly normal, such as while servers start together.
      */
-    public void warnIfItLasts(String kind, String message) {
+    public void warnIfPersistent(String kind, String message) {
         long now = nanoClock.getAsLong();
         warn(silences.computeIfAbsent(kind, k -> new Silence(now)), now, message);
     }
 
     private void warn(Silence silence, long now, String message) {
-        if (!message.equals(silence.told) || now - silence.seenNanos > OVER_NANOS) {
+        if (!message.equals(silence.told) || now - silence.seenNanos > RESET_NANOS) {
             silence.quietNanos = QUIET_NANOS;
         }
         silence.seenNanos = now;
@@ -67,7 +67,7 @@ public final class RateLimitedLogger {
     }
 
     /** Marks the problem as resolved, so that the next warning of this kind is logged immediately. */
-    public void forget(String kind) {
+    public void reset(String kind) {
         silences.remove(kind);
     }
 

@@ -9,12 +9,12 @@ public final class SharedPort {
     /** Numbers below this make Vert.x choose a free port. Other listeners count down from -1. */
     private static final int ANY_PORT = -10_000;
 
-    private final int wanted;
-    private final AtomicInteger actual = new AtomicInteger();
+    private final int requestedPort;
+    private final AtomicInteger boundPort = new AtomicInteger();
 
     /** @param port the port, or 0 for any free port */
     public SharedPort(Vertx vertx, int port) {
-        this.wanted = port == 0 ? anyPort(vertx) : port;
+        this.requestedPort = port == 0 ? anyPort(vertx) : port;
     }
 
     /** Vert.x treats a negative port as any free port, shared by the event loops that pass the same number. */
@@ -24,17 +24,17 @@ public final class SharedPort {
     }
 
     /** Returns the port number to pass to Vert.x. */
-    public int wanted() {
-        return wanted;
+    public int requestedPort() {
+        return requestedPort;
     }
 
     /** Records the port that an event loop has bound. */
-    public void opened(int port) {
-        actual.set(port);
+    public void onBound(int port) {
+        boundPort.set(port);
     }
 
     /** Returns the bound port, or 0 if nothing is listening yet. */
-    public int actual() {
-        return actual.get();
+    public int boundPort() {
+        return boundPort.get();
     }
 }

@@ -19,7 +19,7 @@ public record TraceLogContext(@Nullable String id) {
     }
 
     /** Runs the work with this trace as the current one. */
-    public void during(Runnable work) {
+    public void runWith(Runnable work) {
         String before = MDC.get(KEY);
         if (id == null || id.equals(before)) {
             work.run();

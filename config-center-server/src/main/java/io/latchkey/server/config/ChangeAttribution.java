@@ -26,18 +26,18 @@ public final class ChangeAttribution {
     public static String author(Context context, long endedOwner) {
         Note note = context.note();
         if (note != null) {
-            return note.author().isBlank() ? "anonymous" : fit(note.author(), AUTHOR_MAX);
+            return note.author().isBlank() ? "anonymous" : truncate(note.author(), AUTHOR_MAX);
         }
-        String proved = provedName(context.caller());
+        String proved = authenticatedName(context.caller());
         if (proved != null) {
-            return fit(proved, AUTHOR_MAX);
+            return truncate(proved, AUTHOR_MAX);
         }
         long session = context.sessionId() != 0 ? context.sessionId() : endedOwner;
         return session == 0 ? "server" : "session 0x" + Long.toHexString(session);
     }
 
     /** Returns the authenticated identity or, if there is none, the name that the client claims for ACLs. */
-    private static @Nullable String provedName(Caller caller) {
+    private static @Nullable String authenticatedName(Caller caller) {
         String claimed = null;
         for (Id id : caller.ids()) {
             if (id.scheme().equals(RequestAttribution.USER)) {
@@ -55,11 +55,11 @@ public final class ChangeAttribution {
     /** Returns the comment, or an empty string. */
     public static String comment(Context context) {
         Note note = context.note();
-        return note == null ? "" : fit(note.comment(), COMMENT_MAX);
+        return note == null ? "" : truncate(note.comment(), COMMENT_MAX);
     }
 
     /** Truncates user input to {@code max} characters and replaces unpaired surrogates. */
-    private static String fit(String text, int max) {
+    private static String truncate(String text, int max) {
         boolean cutsPair = text.length() > max && Character.isSurrogatePair(text.charAt(max - 1), text.charAt(max));
         return text.substring(0, cutsPair ? max - 1 : Math.min(max, text.length()))
                 .codePoints()

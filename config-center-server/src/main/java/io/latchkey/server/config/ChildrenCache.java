@@ -15,7 +15,7 @@ final class ChildrenCache<T> {
     private static final int ENTRIES_MAX =
             (int) Math.min(1_000_000, MemoryBudget.ofProcess().heapBytes() / 2_048);
 
-    private final Cache<ZNode, T[]> found = Caffeine.newBuilder()
+    private final Cache<ZNode, T[]> results = Caffeine.newBuilder()
             .weakKeys()
             .maximumWeight(ENTRIES_MAX)
             .weigher((ZNode node, T[] entries) -> entries.length + 1)
@@ -29,6 +29,6 @@ final class ChildrenCache<T> {
 
     /** Returns the result for the znode. Callers must not modify it. */
     T[] of(ZNode node) {
-        return found.get(node, work);
+        return results.get(node, work);
     }
 }

@@ -30,15 +30,15 @@ public final class ClientWriteValidator {
     private ClientWriteValidator() {}
 
     /** Returns whether the request contains values to validate. */
-    public static boolean concerns(DataTree tree, Request request) {
+    public static boolean needsValidation(DataTree tree, Request request) {
         if (request instanceof Request.Multi multi) {
-            return multi.ops().stream().anyMatch(op -> concerns(tree, op));
+            return multi.ops().stream().anyMatch(op -> needsValidation(tree, op));
         }
         ConfigKey key = value(request) == null ? null : key(request);
-        return key != null && concerns(tree, key);
+        return key != null && needsValidation(tree, key);
     }
 
-    static boolean concerns(DataTree tree, ConfigKey key) {
+    static boolean needsValidation(DataTree tree, ConfigKey key) {
         FormatSettings settings = FormatSettings.withoutSchemas(tree, key.namespace());
         return settings.check() == CheckLevel.EVERYWHERE
                 && (settings.format(key.key()) != ValueFormat.ANY || FormatSettings.hasSchemas(tree, key.namespace()));
@@ -77,7 +77,7 @@ public final class ClientWriteValidator {
         }
         byte[] value = value(request);
         ConfigKey key = value == null ? null : key(request);
-        if (value == null || key == null || !concerns(tree, key)) {
+        if (value == null || key == null || !needsValidation(tree, key)) {
             return null;
         }
         ZNode node = tree.node(key.path());
@@ -93,7 +93,8 @@ public final class ClientWriteValidator {
         return finding == null
                 ? null
                 : key.namespace() + "/" + key.key() + " does not match its declared format "
-                        + finding.format().title() + ": " + finding.fault().place();
+                        + finding.format().displayName() + ": "
+                        + finding.fault().location();
     }
 
     static byte @Nullable [] value(Request request) {
@@ -104,9 +105,9 @@ public final class ClientWriteValidator {
 
     static @Nullable ConfigKey key(Request request) {
         if (request instanceof Request.SetData set) {
-            return ConfigKey.at(set.path());
+            return ConfigKey.fromPath(set.path());
         }
-        ConfigKey key = request instanceof Request.Create create ? ConfigKey.at(create.path()) : null;
+        ConfigKey key = request instanceof Request.Create create ? ConfigKey.fromPath(create.path()) : null;
         return key != null
                         && request instanceof Request.Create create
                         && create.mode().sequential()
@@ -130,9 +131,9 @@ public final class ClientWriteValidator {
             boolean value = op instanceof Txn.Create create ? create.data() != null : op instanceof Txn.SetData;
             String path =
                     op instanceof Txn.Create create ? create.path() : op instanceof Txn.SetData set ? set.path() : "";
-            ConfigKey key = value ? ConfigKey.at(path) : null;
+            ConfigKey key = value ? ConfigKey.fromPath(path) : null;
             if (key == null
-                    || !ClientWriteValidator.concerns(before, key)
+                    || !ClientWriteValidator.needsValidation(before, key)
                     || RequestMetadata.of(context.caller()).validated()) {
                 return null;
             }

@@ -18,7 +18,7 @@ public record ConfigKey(String namespace, String key) {
     private static final String BELOW_ROOT = ROOT + "/";
 
     /** Returns the key whose value is at the path, or null for the root, a namespace or an unrelated path. */
-    public static @Nullable ConfigKey at(String path) {
+    public static @Nullable ConfigKey fromPath(String path) {
         if (!path.startsWith(BELOW_ROOT)) {
             return null;
         }
@@ -37,14 +37,14 @@ public record ConfigKey(String namespace, String key) {
     }
 
     /** Returns why the namespace name is invalid, or null if it is valid. */
-    public static @Nullable String namespaceProblem(String namespace) {
+    public static @Nullable String namespaceValidationError(String namespace) {
         String problem = ZPath.nameProblem(namespace);
         return problem != null ? problem : ZPath.problem(namespacePath(namespace));
     }
 
     /** Returns why this key is invalid, or null if it is valid. */
-    public @Nullable String problem() {
-        String problem = namespaceProblem(namespace);
+    public @Nullable String validationError() {
+        String problem = namespaceValidationError(namespace);
         return problem != null ? problem : ZPath.problem(path());
     }
 

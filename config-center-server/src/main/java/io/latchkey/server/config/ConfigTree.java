@@ -50,29 +50,29 @@ public record ConfigTree(DataTree tree) {
             return null;
         }
         Revision newest = newest(key);
-        return new Entry(key, node.data(), newest == null || !newest.hasValue() ? unrecorded(node) : newest);
+        return new Entry(key, node.data(), newest == null || !newest.hasValue() ? syntheticRevision(node) : newest);
     }
 
     /** @throws ConfigWriteException if the namespace does not exist */
     public void requireNamespace(String namespace) {
         if (!hasNamespace(namespace)) {
             throw new ConfigWriteException(
-                    ConfigWriteException.Why.NO_NAMESPACE,
+                    ConfigWriteException.Reason.NO_NAMESPACE,
                     "namespace '" + namespace
                             + "' not found; choose an existing namespace, or create it by publishing a key");
         }
     }
 
     /** Returns a request that creates a world-readable znode that only the server may write. */
-    public static Request ownNode(String path, byte @Nullable [] data) {
+    public static Request createInternalNode(String path, byte @Nullable [] data) {
         return new Request.Create(path, data, WORLD_READS, CreateMode.PERSISTENT);
     }
 
-    /** Returns requests that create the missing folders, like {@link #ownNode}. */
-    public List<Request> ownFolders(String... paths) {
+    /** Returns requests that create the missing folders, like {@link #createInternalNode}. */
+    public List<Request> createInternalFolders(String... paths) {
         return Arrays.stream(paths)
                 .filter(path -> tree.node(path) == null)
-                .map(path -> ownNode(path, null))
+                .map(path -> createInternalNode(path, null))
                 .toList();
     }
 
@@ -102,9 +102,9 @@ public record ConfigTree(DataTree tree) {
     }
 
     /** Synthesizes a revision from the znode's metadata, for a value written by a server that kept no history. */
-    static Revision unrecorded(ZNode node) {
+    static Revision syntheticRevision(ZNode node) {
         Stat stat = node.stat();
-        return new Revision(0, Revision.Kind.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
+        return new Revision(0, Revision.ChangeType.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
     }
 
     /** Returns the latest revision, which may be a deletion, or null if there has been none. */
@@ -129,7 +129,7 @@ public record ConfigTree(DataTree tree) {
      * Returns how many times a znode under {@code /latchkey} was written, which is its user-visible version, or 0 if it
      * does not exist.
      */
-    public int changes(String path) {
+    public int writeCount(String path) {
         ZNode node = tree.node(path);
         return node == null ? 0 : node.stat().version() + 1;
     }
@@ -137,14 +137,14 @@ public record ConfigTree(DataTree tree) {
     /**
      * Rejects a change to a znode that was modified since its author read it.
      *
-     * @param seen the value of {@link #changes} at that time, or a negative number for any
+     * @param seen the value of {@link #writeCount} at that time, or a negative number for any
      * @param what a description of the znode, for the error message
      */
-    public void requireSeen(String path, int seen, String what) {
-        int now = changes(path);
+    public void requireVersion(String path, int seen, String what) {
+        int now = writeCount(path);
         if (seen >= 0 && seen != now) {
             throw new ConfigWriteException(
-                    ConfigWriteException.Why.CHANGED_SINCE,
+                    ConfigWriteException.Reason.CHANGED_SINCE,
                     "concurrent update of " + what + " (now version " + now
                             + "); nothing was changed. Review the current state and retry");
         }
@@ -202,12 +202,12 @@ public record ConfigTree(DataTree tree) {
     }
 
     /** Returns the zxid up to which deletions may be missing from the namespace's history, or 0 if it is complete. */
-    public long forgottenUpTo(String namespace) {
-        return KeyChangeIndex.forgottenUpTo(this, namespace);
+    public long prunedUpTo(String namespace) {
+        return KeyChangeIndex.prunedUpTo(this, namespace);
     }
 
     /** Returns a revision without its value, or null if it never existed or is no longer retained. */
-    public @Nullable Revision revisionAlone(ConfigKey key, int version) {
+    public @Nullable Revision revisionMetadata(ConfigKey key, int version) {
         ZNode node = tree.node(key.revisionPath(version));
         return node == null || node.data() == null ? null : Revision.decode(node.data());
     }

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -23,7 +23,7 @@ public interface ConfigWrite {
     Plan plan(ConfigTree center);
 
     /** Returns whether planning may be too slow for an event loop. */
-    default boolean isLong() {
+    default boolean isExpensive() {
         return false;
     }
 
@@ -37,9 +37,9 @@ public interface ConfigWrite {
      * every precondition of the plan, so the change is applied exactly as planned or not at all.
      *
      * @param mark the release metadata for the leader, or null
-     * @param beside new values stored outside their keys, such as drafts
+     * @param indirectValues new values stored outside their keys, such as drafts
      */
-    record Plan(List<Request> requests, @Nullable ReleaseMetadata mark, Map<ConfigKey, byte[]> beside) {
+    record Plan(List<Request> requests, @Nullable ReleaseMetadata mark, Map<ConfigKey, byte[]> indirectValues) {
         public Plan(List<Request> requests) {
             this(requests, null);
         }
@@ -49,8 +49,8 @@ public interface ConfigWrite {
         }
 
         /** Returns this plan with additional requests. */
-        public Plan and(List<Request> more) {
-            return new Plan(Stream.concat(requests.stream(), more.stream()).toList(), mark, beside);
+        public Plan withRequests(List<Request> more) {
+            return new Plan(Stream.concat(requests.stream(), more.stream()).toList(), mark, indirectValues);
         }
     }
 
@@ -62,14 +62,14 @@ public interface ConfigWrite {
             if (stored == null) {
                 center.requireNamespace(key.namespace());
                 throw new ConfigWriteException(
-                        Why.NO_SUCH_VERSION,
+                        Reason.NO_SUCH_VERSION,
                         "version " + version + " of key '" + key.key()
                                 + "' does not exist or is no longer retained; see the key's history for the available versions");
             }
             byte[] value = stored.value();
             if (value == null) {
                 throw new ConfigWriteException(
-                        Why.VERSION_HAS_NO_VALUE,
+                        Reason.VERSION_HAS_NO_VALUE,
                         "version " + version + " of key '" + key.key()
                                 + "' is a deletion and has no value; choose another version, or delete the key");
             }
@@ -83,7 +83,7 @@ public interface ConfigWrite {
         public Plan plan(ConfigTree center) {
             if (center.hasNamespace(name)) {
                 if (mustBeNew) {
-                    throw new ConfigWriteException(Why.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
+                    throw new ConfigWriteException(Reason.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
                 }
                 return new Plan(List.of());
             }
@@ -104,7 +104,7 @@ public interface ConfigWrite {
         private static final int BATCH_PATH_BYTES = 200_000;
 
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             return true;
         }
 
@@ -137,9 +137,9 @@ public interface ConfigWrite {
                 String below = path + "/" + child;
                 ZNode childNode = node.child(child);
                 if (childNode != null && childNode.data() != null) {
-                    ConfigKey key = ConfigKey.at(below);
+                    ConfigKey key = ConfigKey.fromPath(below);
                     throw new ConfigWriteException(
-                            Why.NAMESPACE_NOT_EMPTY,
+                            Reason.NAMESPACE_NOT_EMPTY,
                             "namespace '" + name + "' is not empty (it contains key '"
                                     + (key == null ? child : key.key()) + "'); delete its keys first");
                 }
@@ -151,15 +151,15 @@ public interface ConfigWrite {
     /**
      * A precondition for changing a key.
      *
-     * @param versions the versions that {@link Kind#VERSION} accepts, otherwise empty
+     * @param versions the versions that {@link ConditionType#VERSION} accepts, otherwise empty
      */
-    public record Condition(Kind kind, Set<Integer> versions) {
-        public static final Condition NONE = new Condition(Kind.NONE, Set.of());
-        public static final Condition ABSENT = new Condition(Kind.ABSENT, Set.of());
-        public static final Condition PRESENT = new Condition(Kind.PRESENT, Set.of());
+    public record Condition(ConditionType kind, Set<Integer> versions) {
+        public static final Condition NONE = new Condition(ConditionType.NONE, Set.of());
+        public static final Condition ABSENT = new Condition(ConditionType.ABSENT, Set.of());
+        public static final Condition PRESENT = new Condition(ConditionType.PRESENT, Set.of());
 
         /** The type of condition. */
-        public enum Kind {
+        public enum ConditionType {
             /** There is no condition. */
             NONE,
             /** The key must not exist. */
@@ -181,7 +181,7 @@ public interface ConfigWrite {
 
         /** The key must exist in one of these versions. */
         public static Condition anyOf(Set<Integer> versions) {
-            return new Condition(Kind.VERSION, versions);
+            return new Condition(ConditionType.VERSION, versions);
         }
 
         /** Describes the expected state for an error message. */

@@ -7,16 +7,16 @@ import java.util.stream.Collectors;
 public final class ConfigWriteException extends RuntimeException {
     private static final long serialVersionUID = 1;
     /** The maximum number of keys listed in the message. */
-    private static final int NAMED = 5;
+    private static final int KEYS_IN_MESSAGE_MAX = 5;
 
-    private final Why why;
+    private final Reason reason;
     private final String detail;
-    private final int presentVersion;
+    private final int currentVersion;
     private final transient List<Conflict> conflicts;
     private final transient List<ValidationIssue> findings;
 
     /** The reason for the rejection. */
-    public enum Why {
+    public enum Reason {
         NO_NAMESPACE,
         NAMESPACE_EXISTS,
         NAMESPACE_NOT_EMPTY,
@@ -46,20 +46,24 @@ public final class ConfigWriteException extends RuntimeException {
      */
     public record Conflict(String key, int version) {}
 
-    public ConfigWriteException(Why why, String message) {
-        this(why, message, 0);
+    public ConfigWriteException(Reason reason, String message) {
+        this(reason, message, 0);
     }
 
-    ConfigWriteException(Why why, String message, int presentVersion) {
-        this(why, message, presentVersion, List.of(), List.of());
+    ConfigWriteException(Reason reason, String message, int currentVersion) {
+        this(reason, message, currentVersion, List.of(), List.of());
     }
 
     private ConfigWriteException(
-            Why why, String message, int presentVersion, List<Conflict> conflicts, List<ValidationIssue> findings) {
+            Reason reason,
+            String message,
+            int currentVersion,
+            List<Conflict> conflicts,
+            List<ValidationIssue> findings) {
         super(message, null, false, false);
-        this.why = why;
+        this.reason = reason;
         this.detail = message;
-        this.presentVersion = presentVersion;
+        this.currentVersion = currentVersion;
         this.conflicts = List.copyOf(conflicts);
         this.findings = List.copyOf(findings);
     }
@@ -67,13 +71,13 @@ public final class ConfigWriteException extends RuntimeException {
     /** @param what the suggested fix */
     public static ConfigWriteException changedSince(List<Conflict> conflicts, String what) {
         String names = conflicts.stream()
-                .limit(NAMED)
+                .limit(KEYS_IN_MESSAGE_MAX)
                 .map(conflict -> "'" + conflict.key() + "' ("
                         + (conflict.version() == 0 ? "does not exist" : "now version " + conflict.version()) + ")")
                 .collect(Collectors.joining(", "));
-        int more = conflicts.size() - NAMED;
+        int more = conflicts.size() - KEYS_IN_MESSAGE_MAX;
         return new ConfigWriteException(
-                Why.CHANGED_SINCE,
+                Reason.CHANGED_SINCE,
                 "concurrent update of " + names + (more > 0 ? " and " + more + " more" : "") + "; nothing was changed. "
                         + what,
                 0,
@@ -84,12 +88,12 @@ public final class ConfigWriteException extends RuntimeException {
     /** @param findings at least one */
     static ConfigWriteException malformed(List<ValidationIssue> findings) {
         String sentences = findings.stream()
-                .limit(NAMED)
-                .map(finding -> finding.sentence() + "; ")
+                .limit(KEYS_IN_MESSAGE_MAX)
+                .map(finding -> finding.describe() + "; ")
                 .collect(Collectors.joining());
-        int more = findings.size() - NAMED;
+        int more = findings.size() - KEYS_IN_MESSAGE_MAX;
         return new ConfigWriteException(
-                Why.MALFORMED,
+                Reason.MALFORMED,
                 sentences + (more > 0 ? "and " + more + " more; " : "")
                         + "nothing was changed. Correct the value, or skip validation with --force (HTTP: Latchkey-Check: warn)",
                 0,
@@ -97,8 +101,8 @@ public final class ConfigWriteException extends RuntimeException {
                 findings);
     }
 
-    public Why why() {
-        return why;
+    public Reason reason() {
+        return reason;
     }
 
     /** Returns the message. */
@@ -106,17 +110,17 @@ public final class ConfigWriteException extends RuntimeException {
         return detail;
     }
 
-    /** For {@link Why#CONDITION_FAILED}, returns the key's current version, or 0 if it does not exist. */
-    public int presentVersion() {
-        return presentVersion;
+    /** For {@link Reason#CONDITION_FAILED}, returns the key's current version, or 0 if it does not exist. */
+    public int currentVersion() {
+        return currentVersion;
     }
 
-    /** Returns the conflicts for {@link Why#CHANGED_SINCE}. */
+    /** Returns the conflicts for {@link Reason#CHANGED_SINCE}. */
     public List<Conflict> conflicts() {
         return conflicts;
     }
 
-    /** Returns the issues for {@link Why#MALFORMED}. */
+    /** Returns the issues for {@link Reason#MALFORMED}. */
     public List<ValidationIssue> findings() {
         return findings;
     }

@@ -2,7 +2,7 @@ package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ConfigWrite.Plan;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Request;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConfigWriter(LocalTreeView view) {
     /** The maximum number of planning attempts. A change is planned again after a concurrent update of the same key. */
-    private static final int ROUNDS_MAX = 50;
+    private static final int ATTEMPTS_MAX = 50;
 
     /**
      * An applied change.
@@ -27,7 +27,7 @@ public record ConfigWriter(LocalTreeView view) {
      * @param before the tree that it was planned against
      * @param after the tree immediately after the change
      */
-    public record Done(ConfigTree before, ConfigTree after) {}
+    public record AppliedChange(ConfigTree before, ConfigTree after) {}
 
     /**
      * Applies a change. Confined to the event loop.
@@ -37,53 +37,53 @@ public record ConfigWriter(LocalTreeView view) {
      *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
      *     {@link io.latchkey.server.replica.OverloadedException}
      */
-    public Future<Done> perform(ConfigWrite write, @Nullable Note note, Caller caller) {
+    public Future<AppliedChange> perform(ConfigWrite write, @Nullable Note note, Caller caller) {
         view.catchUp();
-        return new Change(view, write, note, caller).attempt(new ConfigTree(view.tree()), 1);
+        return new PendingChange(view, write, note, caller).attempt(new ConfigTree(view.tree()), 1);
     }
 
     /** A requested change, retried as needed. */
-    private record Change(
+    private record PendingChange(
             LocalTreeView view, ConfigWrite write, @Nullable Note note, Caller caller) {
-        Future<Done> attempt(ConfigTree before, int round) {
-            if (write.isLong()) {
+        Future<AppliedChange> attempt(ConfigTree before, int round) {
+            if (write.isExpensive()) {
                 return write.planInBackground(Vertx.currentContext().owner(), before)
-                        .compose(plan -> submit(plan, before, round), failure -> refused(failure, round));
+                        .compose(plan -> submit(plan, before, round), failure -> onRejected(failure, round));
             }
             Plan plan;
             try {
                 plan = write.plan(before);
-            } catch (ConfigWriteException refusal) {
-                return refused(refusal, round);
+            } catch (ConfigWriteException rejection) {
+                return onRejected(rejection, round);
             }
             return submit(plan, before, round);
         }
 
-        private Future<Done> refused(Throwable failure, int round) {
+        private Future<AppliedChange> onRejected(Throwable failure, int round) {
             return round > 1 || !(failure instanceof ConfigWriteException)
                     ? Future.failedFuture(failure)
                     : view.sync().compose(tree -> attempt(new ConfigTree(tree), 2));
         }
 
-        private Future<Done> submit(Plan plan, ConfigTree before, int round) {
+        private Future<AppliedChange> submit(Plan plan, ConfigTree before, int round) {
             if (plan.requests().isEmpty()) {
-                return Future.succeededFuture(new Done(before, before));
+                return Future.succeededFuture(new AppliedChange(before, before));
             }
-            Caller by = plan.mark() == null ? caller : plan.mark().on(caller);
+            Caller by = plan.mark() == null ? caller : plan.mark().attachTo(caller);
             Submission submission = new Submission(0, 0, by, note, new Request.Multi(plan.requests()));
             return view.submit(submission).compose(committed -> {
                 ErrorCode error = committed.result().error();
                 ConfigTree after = new ConfigTree(committed.tree());
                 if (error == ErrorCode.OK) {
-                    return Future.succeededFuture(new Done(before, after));
+                    return Future.succeededFuture(new AppliedChange(before, after));
                 } else if (error == ErrorCode.NO_AUTH) { // ACLs do not apply here.
                     return Future.failedFuture(reviewNeeded());
                 } else if (!isLostRace(error)) {
-                    return Future.failedFuture(new ConfigWriteException(Why.NOT_ACCEPTED, refusal(error)));
-                } else if (round >= ROUNDS_MAX) {
+                    return Future.failedFuture(new ConfigWriteException(Reason.NOT_ACCEPTED, toException(error)));
+                } else if (round >= ATTEMPTS_MAX) {
                     return Future.failedFuture(new ConfigWriteException(
-                            Why.TOO_CONTENDED,
-                            "the write conflicted with concurrent updates " + ROUNDS_MAX + " times; retry"));
+                            Reason.TOO_CONTENDED,
+                            "the write conflicted with concurrent updates " + ATTEMPTS_MAX + " times; retry"));
                 }
                 return attempt(after, round + 1);
             });
@@ -92,12 +92,12 @@ public record ConfigWriter(LocalTreeView view) {
 
     private static ConfigWriteException reviewNeeded() {
         return new ConfigWriteException(
-                Why.REVIEW_NEEDED,
+                Reason.REVIEW_NEEDED,
                 "this namespace requires review; nothing was changed. Save a draft, have another user approve it,"
                         + " and publish it. Users with administer permission can bypass review");
     }
 
-    private static String refusal(ErrorCode error) {
+    private static String toException(ErrorCode error) {
         if (error == ErrorCode.BAD_ARGUMENTS) {
             return "the change exceeds the maximum transaction size; split it into several requests";
         }

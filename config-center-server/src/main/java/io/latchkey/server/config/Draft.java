@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param author the authenticated identity, including the token if one was used; the declared name if there are no
  *     users
  * @param person the accountable person, as authenticated
- * @param first the initial audience, in the stored form of a gray release; empty to publish to all clients
+ * @param initialAudience the initial audience, in the stored form of a gray release; empty to publish to all clients
  * @param version the draft's version, starting at 1 and incremented with each change
  * @param id uniquely identifies this version among all drafts
  * @param approvers the approvers of exactly this version
@@ -26,7 +26,7 @@ public record Draft(
         String author,
         String person,
         String comment,
-        String first,
+        String initialAudience,
         long timeMs,
         int version,
         long id,
@@ -39,22 +39,22 @@ public record Draft(
      * Returns whether anyone with access to a token or key could have written the draft. Only people are recorded by
      * name alone.
      */
-    public boolean isByProgram(AccessPolicy rights) {
-        return !author.equals(person) || !rights.isHuman(person);
+    public boolean isByProgram(AccessPolicy policy) {
+        return !author.equals(person) || !policy.isHuman(person);
     }
 
     /** Returns the number of approvals required for two people to have agreed. */
-    int needed(AccessPolicy rights) {
-        return isByProgram(rights) ? 2 : 1;
+    int requiredApprovals(AccessPolicy policy) {
+        return isByProgram(policy) ? 2 : 1;
     }
 
     /** Returns the number of approvals still required. */
-    public int missing(AccessPolicy rights) {
-        return Math.max(0, needed(rights) - approvers.size());
+    public int missingApprovals(AccessPolicy policy) {
+        return Math.max(0, requiredApprovals(policy) - approvers.size());
     }
 
     /** Returns a copy with one approval per person, excluding approvers who turn out to be the author. */
-    Draft counted(LinkedIdentities persons) {
+    Draft withDistinctApprovers(LinkedIdentities persons) {
         List<String> others = approvers.stream()
                 .filter(one -> !persons.areSame(one, person))
                 .filter(one -> persons.names(one).stream()
@@ -67,14 +67,14 @@ public record Draft(
     }
 
     /** Returns a copy with another approver. The earliest approver is dropped if there are more than required. */
-    Draft approvedBy(String other, LinkedIdentities persons, AccessPolicy rights) {
-        List<String> all = new ArrayList<>(counted(persons).approvers());
+    Draft approvedBy(String other, LinkedIdentities persons, AccessPolicy policy) {
+        List<String> all = new ArrayList<>(withDistinctApprovers(persons).approvers());
         all.removeIf(one -> persons.areSame(one, other));
         all.add(other);
-        return with(all.subList(Math.max(0, all.size() - needed(rights)), all.size()));
+        return with(all.subList(Math.max(0, all.size() - requiredApprovals(policy)), all.size()));
     }
 
     private Draft with(List<String> others) {
-        return new Draft(key, value, base, author, person, comment, first, timeMs, version, id, others);
+        return new Draft(key, value, base, author, person, comment, initialAudience, timeMs, version, id, others);
     }
 }

@@ -60,7 +60,7 @@ public record DraftStore(DataTree tree, String namespace) {
     }
 
     /** Returns the total size of all drafts except the one for this key. */
-    long bytesBeside(ConfigKey key) {
+    long bytesExcluding(ConfigKey key) {
         ZNode own = tree.node(path(key));
         return nodes().mapToLong(ZNode::dataLength).sum() - (own == null ? 0 : own.dataLength());
     }
@@ -75,7 +75,7 @@ public record DraftStore(DataTree tree, String namespace) {
         if (data == null) {
             return null;
         }
-        JsonObject head = JsonHeaderCodec.head(data);
+        JsonObject head = JsonHeaderCodec.header(data);
         if (head.getInteger("v", 0) != FORMAT) {
             return null;
         }
@@ -116,8 +116,8 @@ public record DraftStore(DataTree tree, String namespace) {
                 .put("author", draft.author())
                 .put("person", draft.person())
                 .put("comment", draft.comment());
-        if (!draft.first().isEmpty()) {
-            head.put("first", draft.first());
+        if (!draft.initialAudience().isEmpty()) {
+            head.put("first", draft.initialAudience());
         }
         return JsonHeaderCodec.encode(head, value);
     }

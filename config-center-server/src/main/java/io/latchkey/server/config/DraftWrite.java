@@ -2,7 +2,7 @@ package io.latchkey.server.config;
 
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.config.NamespaceSettings.Review;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
@@ -28,13 +28,13 @@ public sealed interface DraftWrite extends ConfigWrite {
     private static Draft required(ConfigTree center, ConfigKey key) {
         Draft draft = new DraftStore(center.tree(), key.namespace()).get(key);
         if (draft == null) {
-            throw new ConfigWriteException(Why.NO_KEY, "no draft found for key '" + key.key() + "'");
+            throw new ConfigWriteException(Reason.NO_KEY, "no draft found for key '" + key.key() + "'");
         }
         return draft;
     }
 
     /** @param expected the expected draft version, 0 if there must be none, or -1 for any */
-    private static void require(ConfigKey key, @Nullable Draft present, int expected) {
+    private static void requireVersion(ConfigKey key, @Nullable Draft present, int expected) {
         int version = present == null ? 0 : present.version();
         if (expected >= 0 && expected != version) {
             throw ConfigWriteException.changedSince(
@@ -63,7 +63,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             ConfigKey key = draft.key();
             DraftStore drafts = new DraftStore(center.tree(), key.namespace());
             Draft present = drafts.get(key);
-            require(key, present, expected);
+            requireVersion(key, present, expected);
             ConfigTree.Entry live = center.get(key);
             int now = live == null ? 0 : live.newest().version();
             byte[] data = DraftStore.encode(new Draft(
@@ -73,17 +73,17 @@ public sealed interface DraftWrite extends ConfigWrite {
                     draft.author(),
                     draft.person(),
                     draft.comment(),
-                    draft.first(),
+                    draft.initialAudience(),
                     0,
                     0,
                     0,
                     List.of()));
             if (present != null) {
-                checkRoom(drafts, key, data.length, 0);
+                checkCapacity(drafts, key, data.length, 0);
                 return saving(List.of(new Request.SetData(DraftStore.path(key), data, present.version() - 1)));
             }
-            checkRoom(drafts, key, data.length, 1);
-            List<Request> ops = new ArrayList<>(center.ownFolders(DraftStore.ROOT, drafts.path()));
+            checkCapacity(drafts, key, data.length, 1);
+            List<Request> ops = new ArrayList<>(center.createInternalFolders(DraftStore.ROOT, drafts.path()));
             ops.add(new Request.Create(DraftStore.path(key), data, center.readers(key), CreateMode.PERSISTENT));
             return saving(ops);
         }
@@ -93,10 +93,10 @@ public sealed interface DraftWrite extends ConfigWrite {
             return new Plan(ops, null, value == null ? Map.of() : Map.of(draft.key(), value));
         }
 
-        private static void checkRoom(DraftStore drafts, ConfigKey key, int bytes, int more) {
-            if (drafts.count() + more > DRAFTS_MAX || drafts.bytesBeside(key) + bytes > BYTES_MAX) {
+        private static void checkCapacity(DraftStore drafts, ConfigKey key, int bytes, int more) {
+            if (drafts.count() + more > DRAFTS_MAX || drafts.bytesExcluding(key) + bytes > BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Why.TOO_LARGE,
+                        Reason.TOO_LARGE,
                         "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
                                 + " bytes of drafts; publish or discard some first");
             }
@@ -108,7 +108,7 @@ public sealed interface DraftWrite extends ConfigWrite {
      *
      * @param version the reviewed version, or {@link #ANY}
      */
-    record Seen(ConfigKey key, int version) {
+    record DraftVersion(ConfigKey key, int version) {
         public static final int ANY = -1;
     }
 
@@ -117,7 +117,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         @Override
         public Plan plan(ConfigTree center) {
             Draft draft = required(center, key);
-            require(key, draft, expected);
+            requireVersion(key, draft, expected);
             return new Plan(removal(center, draft));
         }
     }
@@ -127,21 +127,21 @@ public sealed interface DraftWrite extends ConfigWrite {
      *
      * @param person the authenticated approver
      */
-    record Approve(List<Seen> seen, String person) implements DraftWrite {
+    record Approve(List<DraftVersion> seen, String person) implements DraftWrite {
         /** Reads all users. */
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             return true;
         }
 
         @Override
         public Plan plan(ConfigTree center) {
-            AccessPolicy rights = new AccessStore().of(center.tree());
-            LinkedIdentities persons = LinkedIdentities.of(center.tree(), rights);
+            AccessPolicy policy = new AccessStore().of(center.tree());
+            LinkedIdentities persons = LinkedIdentities.of(center.tree(), policy);
             List<Request> ops = new ArrayList<>();
-            for (Seen one : seen) {
+            for (DraftVersion one : seen) {
                 Draft draft = required(center, one.key());
-                require(one.key(), draft, one.version());
+                requireVersion(one.key(), draft, one.version());
                 if (persons.areSame(draft.person(), person)) {
                     String other = !draft.author().equals(draft.person())
                             ? " (" + draft.person() + " created the token that wrote it)"
@@ -149,13 +149,13 @@ public sealed interface DraftWrite extends ConfigWrite {
                                     ? ""
                                     : " (" + draft.person() + " is the same person as you)";
                     throw new ConfigWriteException(
-                            Why.REVIEW_NEEDED,
+                            Reason.REVIEW_NEEDED,
                             "you cannot approve your own draft for key '"
                                     + one.key().key() + "'" + other + "; another user must approve it");
                 }
                 String path = DraftStore.approvalPath(one.key());
-                Draft approved = draft.approvedBy(person, persons, rights);
-                byte[] data = DraftStore.approval(approved, approved.missing(rights) == 0);
+                Draft approved = draft.approvedBy(person, persons, policy);
+                byte[] data = DraftStore.approval(approved, approved.missingApprovals(policy) == 0);
                 ops.add(new Request.Check(DraftStore.path(one.key()), draft.version() - 1));
                 ops.add(
                         center.tree().node(path) == null
@@ -172,16 +172,17 @@ public sealed interface DraftWrite extends ConfigWrite {
      * @param seen the drafts to publish, or empty for all
      * @param allowed throws unless the key may be changed
      */
-    record Publish(String namespace, List<Seen> seen, int noteBytes, boolean override, Consumer<ConfigKey> allowed)
+    record Publish(
+            String namespace, List<DraftVersion> seen, int noteBytes, boolean override, Consumer<ConfigKey> allowed)
             implements DraftWrite {
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             return true;
         }
 
         @Override
         public Plan plan(ConfigTree center) {
-            List<Draft> drafts = ready(center);
+            List<Draft> drafts = publishableDrafts(center);
             List<KeyWrite> edits = new ArrayList<>();
             for (Draft draft : drafts) {
                 boolean live = center.has(draft.key());
@@ -190,7 +191,8 @@ public sealed interface DraftWrite extends ConfigWrite {
                     edits.add(new KeyWrite(draft.key(), draft.value(), condition));
                 }
             }
-            return new Plan(ReleaseWrite.requests(center, edits, noteBytes), mark(center)).and(removal(center, drafts));
+            return new Plan(ReleaseWrite.requests(center, edits, noteBytes), mark(center))
+                    .withRequests(removal(center, drafts));
         }
 
         /** Returns requests that delete the published drafts and fail if any has changed since this tree. */
@@ -205,18 +207,18 @@ public sealed interface DraftWrite extends ConfigWrite {
          *
          * @throws ConfigWriteException if any of them cannot
          */
-        public List<Draft> ready(ConfigTree center) {
+        public List<Draft> publishableDrafts(ConfigTree center) {
             List<Draft> drafts = seen.isEmpty()
                     ? new DraftStore(center.tree(), namespace).all()
                     : seen.stream().map(one -> required(center, one.key())).toList();
             if (drafts.isEmpty()) {
-                throw new ConfigWriteException(Why.NO_KEY, "namespace '" + namespace + "' has no drafts");
+                throw new ConfigWriteException(Reason.NO_KEY, "namespace '" + namespace + "' has no drafts");
             }
             drafts.forEach(draft -> allowed.accept(draft.key()));
             for (int i = 0; i < seen.size(); i++) {
-                require(seen.get(i).key(), drafts.get(i), seen.get(i).version());
+                requireVersion(seen.get(i).key(), drafts.get(i), seen.get(i).version());
             }
-            if (NamespaceSettings.reviewedFor(center.tree(), namespace) != null && !override) {
+            if (NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null && !override) {
                 requireApproval(center, drafts);
             }
             List<Conflict> conflicts = new ArrayList<>(0);
@@ -234,21 +236,24 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         private static void requireApproval(ConfigTree center, List<Draft> drafts) {
-            AccessPolicy rights = new AccessStore().of(center.tree());
-            LinkedIdentities persons = LinkedIdentities.of(center.tree(), rights);
-            String missing =
-                    missing(drafts.stream().map(draft -> draft.counted(persons)).toList(), rights);
+            AccessPolicy policy = new AccessStore().of(center.tree());
+            LinkedIdentities persons = LinkedIdentities.of(center.tree(), policy);
+            String missing = describeMissingApprovals(
+                    drafts.stream()
+                            .map(draft -> draft.withDistinctApprovers(persons))
+                            .toList(),
+                    policy);
             if (!missing.isEmpty()) {
-                throw new ConfigWriteException(Why.REVIEW_NEEDED, missing);
+                throw new ConfigWriteException(Reason.REVIEW_NEEDED, missing);
             }
         }
 
         /** Describes the approvals that the drafts still need, or returns an empty string. */
-        public static String missing(List<Draft> drafts, AccessPolicy rights) {
+        public static String describeMissingApprovals(List<Draft> drafts, AccessPolicy policy) {
             Map<String, List<String>> keys = new TreeMap<>();
             for (Draft draft : drafts) {
-                int more = draft.missing(rights);
-                String need = !draft.isByProgram(rights)
+                int more = draft.missingApprovals(policy);
+                String need = !draft.isByProgram(policy)
                         ? "the current drafts for %s are not approved; a user other than their last author must approve them"
                         : more > 1
                                 ? "the drafts for %s were written by a service account and require two approvals"
@@ -265,8 +270,8 @@ public sealed interface DraftWrite extends ConfigWrite {
 
         /** If review was enabled after this tree, the leader rejects the unreviewed change. */
         public ReleaseMetadata mark(ConfigTree center) {
-            boolean reviewed = NamespaceSettings.reviewedFor(center.tree(), namespace) != null;
-            return new ReleaseMetadata(Release.Kind.CHANGE, 0, ReleaseMetadata.ANY, reviewed);
+            boolean reviewed = NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null;
+            return new ReleaseMetadata(Release.ReleaseType.CHANGE, 0, ReleaseMetadata.ANY, reviewed);
         }
     }
 
@@ -277,10 +282,10 @@ public sealed interface DraftWrite extends ConfigWrite {
      * @param settings the new settings, whose review fields are ignored
      * @param review whether review is required, or null to leave it unchanged
      * @param overlays see {@link NamespaceSettings.Review}; null to leave it unchanged
-     * @param seen the expected settings version per {@link ConfigTree#changes}, or -1 for any
+     * @param seen the expected settings version per {@link ConfigTree#writeCount}, or -1 for any
      * @param person the authenticated person; empty for a program, or null if no second person is required
      */
-    record Settle(
+    record UpdateSettings(
             String namespace,
             NamespaceSettings settings,
             @Nullable Boolean review,
@@ -290,7 +295,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             implements DraftWrite {
         /** May read all users. */
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             return true;
         }
 
@@ -298,14 +303,14 @@ public sealed interface DraftWrite extends ConfigWrite {
         public Plan plan(ConfigTree center) {
             center.requireNamespace(namespace);
             String path = NamespaceSettings.path(namespace);
-            center.requireSeen(path, seen, "the settings of namespace '" + namespace + "'");
+            center.requireVersion(path, seen, "the settings of namespace '" + namespace + "'");
             Review now = NamespaceSettings.of(center.tree(), namespace).review();
             byte[] data = settings.withReview(agreed(center, now)).encode();
             if (center.tree().node(path) != null) {
-                return new Plan(List.of(new Request.SetData(path, data, center.changes(path) - 1)));
+                return new Plan(List.of(new Request.SetData(path, data, center.writeCount(path) - 1)));
             }
-            List<Request> ops = new ArrayList<>(center.ownFolders(NamespaceSettings.ROOT));
-            ops.add(ConfigTree.ownNode(path, data));
+            List<Request> ops = new ArrayList<>(center.createInternalFolders(NamespaceSettings.ROOT));
+            ops.add(ConfigTree.createInternalNode(path, data));
             return new Plan(ops);
         }
 
@@ -318,7 +323,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                 return new Review(needed, more, "", false);
             } else if (by.isEmpty()) {
                 throw new ConfigWriteException(
-                        Why.REVIEW_NEEDED,
+                        Reason.REVIEW_NEEDED,
                         "disabling review requires requests from two users; sign in as a user, or bypass review with a reason");
             }
             String before = now.endAskedBy();
@@ -327,7 +332,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                     && !before.equals(key)
                     && !by.equals(key)
                     && (needed || now.endAsked()) // Requesting one change does not imply agreeing to the other.
-                    && !LinkedIdentities.in(center.tree()).areSame(before, by);
+                    && !LinkedIdentities.from(center.tree()).areSame(before, by);
             return isAgreed ? new Review(needed, more, "", false) : new Review(true, now.overlays(), by, !needed);
         }
     }

@@ -10,15 +10,15 @@ public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat
         Plan plan = write.plan(center);
         FormatSettings settings = FormatSettings.of(center.tree(), key.namespace());
         return format == ValueFormat.ANY
-                        || settings.isTold(key.key())
+                        || settings.hasKnownFormat(key.key())
                         || settings.count() >= FormatSettingsWrite.KEYS_MAX
                 ? plan
-                : plan.and(new FormatSettingsWrite(key.namespace(), settings.with(key.key(), format), -1)
+                : plan.withRequests(new FormatSettingsWrite(key.namespace(), settings.with(key.key(), format), -1)
                         .requests(center));
     }
 
     @Override
-    public boolean isLong() {
-        return write.isLong();
+    public boolean isExpensive() {
+        return write.isExpensive();
     }
 }

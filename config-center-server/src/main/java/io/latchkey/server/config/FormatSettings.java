@@ -36,7 +36,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         if (data == null) {
             return NONE;
         }
-        FormatSettings head = head(data);
+        FormatSettings head = parseHeader(data);
         Map<String, JsonObject> schemas = new TreeMap<>();
         byte[] value = JsonHeaderCodec.value(data);
         JsonObject second = value == null ? new JsonObject() : new JsonObject(Buffer.buffer(value));
@@ -47,7 +47,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     /** Reads the settings without schemas, for the engine thread. */
     static FormatSettings withoutSchemas(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
-        return data == null ? NONE : head(data);
+        return data == null ? NONE : parseHeader(data);
     }
 
     /** Returns whether the namespace has schemas, which can make validation slow even for short values. */
@@ -62,7 +62,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     }
 
     /** Returns whether the key accepts any format, so that only a schema could require validation. */
-    public static boolean isAnything(DataTree tree, ConfigKey key) {
+    public static boolean acceptsAnyFormat(DataTree tree, ConfigKey key) {
         return formatOf(tree, key) == ValueFormat.ANY;
     }
 
@@ -72,25 +72,27 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     }
 
     /** Parses the first line, ignoring additions from later releases. */
-    private static FormatSettings head(byte[] data) {
-        JsonObject json = JsonHeaderCodec.head(data);
+    private static FormatSettings parseHeader(byte[] data) {
+        JsonObject json = JsonHeaderCodec.header(data);
         Map<String, ValueFormat> formats = new TreeMap<>();
         JsonObject named = json.getJsonObject("formats", new JsonObject());
         for (String keys : named.fieldNames()) {
-            ValueFormat format = ValueFormat.named(named.getString(keys));
+            ValueFormat format = ValueFormat.fromName(named.getString(keys));
             formats.put(keys, format == null ? ValueFormat.ANY : format);
         }
-        CheckLevel check = CheckLevel.named(json.getString("check", ""));
+        CheckLevel check = CheckLevel.fromName(json.getString("check", ""));
         return new FormatSettings(check == null ? CheckLevel.WARN : check, formats, Map.of());
     }
 
     byte[] encode() {
         JsonObject named = new JsonObject();
-        new TreeMap<>(formats).forEach((keys, format) -> named.put(keys, format.word()));
+        new TreeMap<>(formats).forEach((keys, format) -> named.put(keys, format.externalName()));
         JsonObject second = new JsonObject();
         new TreeMap<>(schemas).forEach(second::put);
-        JsonObject head =
-                new JsonObject().put("v", VERSION).put("check", check.word()).put("formats", named);
+        JsonObject head = new JsonObject()
+                .put("v", VERSION)
+                .put("check", check.externalName())
+                .put("formats", named);
         return JsonHeaderCodec.encode(head, second.toBuffer().getBytes());
     }
 
@@ -101,7 +103,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     }
 
     /** Returns whether the key's format is declared or implied by its name. */
-    boolean isTold(String key) {
+    boolean hasKnownFormat(String key) {
         return longest(formats, key) != null || ValueFormat.ofKey(key) != ValueFormat.ANY;
     }
 
@@ -143,14 +145,14 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         /** Like {@link #REFUSE}, and ZooKeeper clients cannot write unvalidated values to keys that have a format. */
         EVERYWHERE;
 
-        public String word() {
+        public String externalName() {
             return name().toLowerCase(Locale.ROOT);
         }
 
         /** Returns null if the name is unknown. */
-        public static @Nullable CheckLevel named(String word) {
+        public static @Nullable CheckLevel fromName(String word) {
             for (CheckLevel level : values()) {
-                if (level.word().equals(word)) {
+                if (level.externalName().equals(word)) {
                     return level;
                 }
             }

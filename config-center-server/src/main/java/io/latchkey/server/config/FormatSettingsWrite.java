@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Sets the declared formats of a namespace's keys.
  *
- * @param seen the expected version per {@link ConfigTree#changes}, or -1 for any
+ * @param seen the expected version per {@link ConfigTree#writeCount}, or -1 for any
  */
 public record FormatSettingsWrite(String namespace, FormatSettings settings, int seen) implements ConfigWrite {
     /** The maximum total size of a namespace's formats and schemas. */
@@ -27,18 +27,18 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
         byte[] data = settings.encode();
         if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {
             throw new ConfigWriteException(
-                    Why.TOO_LARGE,
+                    Reason.TOO_LARGE,
                     "a namespace must not have more than " + KEYS_MAX + " format declarations or " + BYTES_MAX
                             + " bytes of schemas; use wildcards such as teams/*");
         }
         String path = FormatSettings.path(namespace);
-        center.requireSeen(path, seen, "the formats of namespace '" + namespace + "'");
+        center.requireVersion(path, seen, "the formats of namespace '" + namespace + "'");
         if (center.tree().node(path) != null) {
-            return List.of(new Request.SetData(path, data, center.changes(path) - 1));
+            return List.of(new Request.SetData(path, data, center.writeCount(path) - 1));
         }
-        List<Request> ops =
-                new ArrayList<>(center.ownFolders(NamespaceSettings.ROOT, NamespaceSettings.path(namespace)));
-        ops.add(ConfigTree.ownNode(path, data));
+        List<Request> ops = new ArrayList<>(
+                center.createInternalFolders(NamespaceSettings.ROOT, NamespaceSettings.path(namespace)));
+        ops.add(ConfigTree.createInternalNode(path, data));
         return ops;
     }
 }

@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryPruner {
     private static final Logger log = LoggerFactory.getLogger(HistoryPruner.class);
-    private static final long LOOK_MS = TimeUnit.MINUTES.toMillis(2);
+    private static final long PRUNE_INTERVAL_MS = TimeUnit.MINUTES.toMillis(2);
     /** The maximum number of deletions per transaction. */
     private static final int DELETED_MAX = 1_000;
 
     private static final long STEP_MS_MAX = TimeUnit.MINUTES.toMillis(1);
-    private static final long DOUBTED_NANOS = TimeUnit.DAYS.toNanos(1);
+    private static final long JUMP_GRACE_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final LocalTreeView view;
     private final Context loop;
@@ -39,13 +39,13 @@ public final class HistoryPruner {
     /** Wall-clock time minus monotonic time. */
     private long offsetMs;
     /** Set after a wall-clock jump, which may be an error. Deletions cannot be undone. */
-    private boolean doubts;
+    private boolean jumpSuspected;
 
-    private long doubtsSinceNanos;
+    private long jumpSuspectedSinceNanos;
     private boolean deleting;
 
     /**
-     * Nothing is deleted until {@link #look} is called.
+     * Nothing is deleted until {@link #prune} is called.
      *
      * @param wallMs the wall clock, in epoch milliseconds
      * @param nanos a clock like {@link System#nanoTime}
@@ -58,12 +58,12 @@ public final class HistoryPruner {
         offsetMs = offsetNowMs();
     }
 
-    /** Calls {@link #look} every few minutes on the given event loop, until Vert.x closes. */
-    public static void remove(Vertx vertx, Context loop, ZabServer engine) {
+    /** Calls {@link #prune} every few minutes on the given event loop, until Vert.x closes. */
+    public static void schedule(Vertx vertx, Context loop, ZabServer engine) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
         view.setEager(false);
         HistoryPruner old = new HistoryPruner(view, loop, WallClock::nowMs, System::nanoTime);
-        vertx.setPeriodic(LOOK_MS, timer -> old.look());
+        vertx.setPeriodic(PRUNE_INTERVAL_MS, timer -> old.prune());
     }
 
     private long offsetNowMs() {
@@ -74,26 +74,26 @@ public final class HistoryPruner {
     private boolean isClockTrusted() {
         long offsetNowMs = offsetNowMs();
         if (Math.abs(offsetNowMs - offsetMs) > STEP_MS_MAX) {
-            doubts = true;
-            doubtsSinceNanos = nanos.getAsLong();
+            jumpSuspected = true;
+            jumpSuspectedSinceNanos = nanos.getAsLong();
             log.warn(
                     "the system clock jumped by {} s; age-based history cleanup is suspended for one day",
                     TimeUnit.MILLISECONDS.toSeconds(offsetNowMs - offsetMs));
         }
         offsetMs = offsetNowMs;
-        doubts = doubts && nanos.getAsLong() - doubtsSinceNanos < DOUBTED_NANOS;
-        return !doubts;
+        jumpSuspected = jumpSuspected && nanos.getAsLong() - jumpSuspectedSinceNanos < JUMP_GRACE_NANOS;
+        return !jumpSuspected;
     }
 
     /** Deletes all expired history if this server is the leader. */
-    public Future<?> look() {
+    public Future<?> prune() {
         boolean trusted = isClockTrusted();
         view.catchUp();
         if (deleting || !trusted || !view.state().serving() || !view.state().leading()) {
             return Future.succeededFuture();
         }
         deleting = true;
-        return deleteSome(wallMs.getAsLong()).onComplete(done -> {
+        return deleteBatch(wallMs.getAsLong()).onComplete(done -> {
             deleting = false;
             if (done.failed()) {
                 log.warn(
@@ -104,9 +104,9 @@ public final class HistoryPruner {
     }
 
     /** Scans off the event loop, because a namespace may have very many keys. */
-    private Future<?> deleteSome(long nowMs) {
+    private Future<?> deleteBatch(long nowMs) {
         DataTree tree = view.tree();
-        return loop.executeBlocking(() -> AgeLimits.due(tree, nowMs, DELETED_MAX), false)
+        return loop.executeBlocking(() -> ExpiredHistoryFinder.due(tree, nowMs, DELETED_MAX), false)
                 .compose(requests -> requests.isEmpty() ? Future.succeededFuture() : delete(requests, nowMs));
     }
 
@@ -114,25 +114,25 @@ public final class HistoryPruner {
         return view.submit(Submission.ofServer(new Request.Multi(requests))).compose(done -> {
             // A concurrent publish evicts the same entries and fails this transaction. The next run deletes the rest.
             boolean goesOn = requests.size() == DELETED_MAX && !(done.result() instanceof Result.Failed);
-            return goesOn ? deleteSome(nowMs) : Future.succeededFuture();
+            return goesOn ? deleteBatch(nowMs) : Future.succeededFuture();
         });
     }
 
     /**
      * Finds the history that exceeds each namespace's age or count limits. Thread-safe.
      *
-     * @param most the maximum number of requests
+     * @param maxRequests the maximum number of requests
      */
-    record AgeLimits(DataTree tree, long nowMs, int most, List<Request> requests) {
+    record ExpiredHistoryFinder(DataTree tree, long nowMs, int maxRequests, List<Request> requests) {
         /**
          * Returns requests that delete history that is too old or exceeds lowered limits. The oldest entries are
          * deleted first, so that no gap remains. The latest revision of each key and the latest release are always
          * retained.
          *
-         * @param most the maximum number of requests; call again if it is reached
+         * @param maxRequests the maximum number of requests; call again if it is reached
          */
-        static List<Request> due(DataTree tree, long nowMs, int most) {
-            AgeLimits limits = new AgeLimits(tree, nowMs, most, new ArrayList<>());
+        static List<Request> due(DataTree tree, long nowMs, int maxRequests) {
+            ExpiredHistoryFinder limits = new ExpiredHistoryFinder(tree, nowMs, maxRequests, new ArrayList<>());
             ZNode root = tree.node(NamespaceSettings.ROOT);
             for (String namespace : root == null ? List.<String>of() : root.childNames()) {
                 NamespaceSettings settings = NamespaceSettings.of(tree, namespace);
@@ -152,7 +152,9 @@ public final class HistoryPruner {
 
         private void removeReleases(String namespace, long fromMs) {
             ReleaseStore releases = ReleaseStore.of(tree, namespace);
-            for (int number = releases.oldest(); number < releases.newest() && requests.size() < most; number++) {
+            for (int number = releases.oldest();
+                    number < releases.newest() && requests.size() < maxRequests;
+                    number++) {
                 String path = ReleaseStore.path(namespace) + "/" + number;
                 ZNode release = tree.node(path);
                 if (release == null || release.ctime() >= fromMs) {
@@ -167,7 +169,7 @@ public final class HistoryPruner {
             int newest = history == null ? 0 : HistoryUpdate.versionOf(history);
             int version = history == null ? 0 : HistoryUpdate.oldest(newest, history.childCount());
             long ageMs = TimeUnit.DAYS.toMillis(settings.revisionDays());
-            for (; history != null && version < newest && requests.size() < most; version++) {
+            for (; history != null && version < newest && requests.size() < maxRequests; version++) {
                 ZNode next = history.child(Integer.toString(version + 1));
                 boolean tooMany = settings.revisions() > 0 && newest - version >= settings.revisions();
                 boolean tooOld = ageMs > 0 && next != null && nowMs - next.ctime() > ageMs;

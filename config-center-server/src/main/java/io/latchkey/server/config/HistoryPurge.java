@@ -18,7 +18,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
     private static final int REQUEST_BYTES = 64;
 
     @Override
-    public boolean isLong() {
+    public boolean isExpensive() {
         return true;
     }
 
@@ -74,7 +74,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
             }
             batch.delete(queuePath + "/" + place, Request.ANY_VERSION);
         }
-        if (forgotten > new ConfigTree(tree).forgottenUpTo(namespace)) {
+        if (forgotten > new ConfigTree(tree).prunedUpTo(namespace)) {
             batch.requests.add(new Request.SetData(
                     queuePath, Long.toString(forgotten).getBytes(StandardCharsets.UTF_8), queue.version()));
         }

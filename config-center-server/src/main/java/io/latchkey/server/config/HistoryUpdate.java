@@ -67,7 +67,7 @@ final class HistoryUpdate {
         if (history == null) {
             ensure(ConfigKey.historyPath(key.namespace()));
             create(path, head, ConfigTree.readers(acl));
-            keepUnrecorded();
+            preserveUnversionedValue();
         } else {
             txns.add(new Txn.SetData(path, head, history.stat().version() + 1));
             dropOldest(history, whole.length, revision.timeMs());
@@ -76,10 +76,10 @@ final class HistoryUpdate {
     }
 
     /** Stores the value that preceded the first revision, if any, as version 0. */
-    private void keepUnrecorded() {
+    private void preserveUnversionedValue() {
         ZNode node = before.node(key.path());
         if (node != null && node.data() != null) {
-            byte[] whole = ConfigTree.unrecorded(node).encode(node.data());
+            byte[] whole = ConfigTree.syntheticRevision(node).encode(node.data());
             create(key.revisionPath(0), whole, ConfigTree.readers(node.acl()));
         }
     }
@@ -114,7 +114,7 @@ final class HistoryUpdate {
         byte[] entry = (nextVersion + " " + HistoryKeyEncoder.of(key.key())).getBytes(StandardCharsets.UTF_8);
         create(line + "/" + place, entry, ConfigTree.WORLD_READS);
         if (node != null && node.childCount() >= limits.deletedKeys() && !isNeededForUndo(node, retention)) {
-            forgetFirst(line, node);
+            evictOldestDeletion(line, node);
         }
     }
 
@@ -130,7 +130,7 @@ final class HistoryUpdate {
         return DELETED + "/" + namespace;
     }
 
-    private void forgetFirst(String line, ZNode node) {
+    private void evictOldestDeletion(String line, ZNode node) {
         String first = Long.toString(node.createCount() - node.childCount());
         ZNode entry = node.child(first);
         txns.add(new Txn.Delete(line + "/" + first));

@@ -21,7 +21,7 @@ public final class JsonHeaderCodec {
                 : line.appendByte((byte) LINE_FEED).appendBytes(value).getBytes();
     }
 
-    public static JsonObject head(byte[] data) {
+    public static JsonObject header(byte[] data) {
         return new JsonObject(Buffer.buffer(Arrays.copyOf(data, lineEnd(data))));
     }
 

@@ -24,15 +24,15 @@ public final class JsonSchemaLinter {
     private JsonSchemaLinter() {}
 
     /** Returns why the schema is unusable, or null if it is usable. */
-    public static @Nullable String problem(JsonObject schema) {
-        String problem = problem(schema, 0);
-        String elsewhere = problem == null ? SchemaReferences.elsewhere(schema) : null;
+    public static @Nullable String validationError(JsonObject schema) {
+        String problem = validationError(schema, 0);
+        String elsewhere = problem == null ? SchemaReferences.firstExternalReference(schema) : null;
         return elsewhere == null
                 ? problem
                 : "external reference '" + elsewhere + "' is not supported; copy the referenced schema into \"$defs\"";
     }
 
-    private static @Nullable String problem(JsonObject schema, int depth) {
+    private static @Nullable String validationError(JsonObject schema, int depth) {
         if (depth > DEPTH_MAX) {
             return "subschemas must not be nested more than " + DEPTH_MAX + " levels deep";
         }
@@ -57,7 +57,7 @@ public final class JsonSchemaLinter {
 
     private static @Nullable String below(@Nullable Object value, int depth) {
         if (value instanceof JsonObject schema) {
-            return problem(schema, depth + 1);
+            return validationError(schema, depth + 1);
         } else if (value instanceof JsonArray list) {
             for (Object one : list) {
                 String problem = below(one, depth + 1);
@@ -97,18 +97,18 @@ public final class JsonSchemaLinter {
 
         private static final URI ROOT = URI.create("latchkey:/");
 
-        private final Set<String> there = new HashSet<>(Set.of(ROOT.toString()));
+        private final Set<String> localIds = new HashSet<>(Set.of(ROOT.toString()));
         /** The references as written, keyed by their resolved form. */
-        private final Map<String, String> wanted = new LinkedHashMap<>();
+        private final Map<String, String> referencesByTarget = new LinkedHashMap<>();
 
         private SchemaReferences() {}
 
         /** Returns the first external reference, or null if there is none. */
-        static @Nullable String elsewhere(JsonObject schema) {
+        static @Nullable String firstExternalReference(JsonObject schema) {
             SchemaReferences references = new SchemaReferences();
             references.read(schema, ROOT);
-            references.wanted.keySet().removeAll(references.there);
-            return references.wanted.values().stream().findFirst().orElse(null);
+            references.referencesByTarget.keySet().removeAll(references.localIds);
+            return references.referencesByTarget.values().stream().findFirst().orElse(null);
         }
 
         private void read(@Nullable Object value, URI above) {
@@ -117,9 +117,9 @@ public final class JsonSchemaLinter {
             } else if (value instanceof JsonObject schema) {
                 Object id = schema.getValue("$id", schema.getValue("id"));
                 URI base = id instanceof String text && !text.startsWith("#") ? resolve(above, text) : above;
-                there.add(withoutPlace(base));
+                localIds.add(withoutFragment(base));
                 if (schema.getValue("$ref") instanceof String text && !text.startsWith("#")) {
-                    wanted.putIfAbsent(withoutPlace(resolve(base, text)), text);
+                    referencesByTarget.putIfAbsent(withoutFragment(resolve(base, text)), text);
                 }
                 schema.stream()
                         .filter(member -> !VALUES.contains(member.getKey()))
@@ -135,7 +135,7 @@ public final class JsonSchemaLinter {
             }
         }
 
-        private static String withoutPlace(URI reference) {
+        private static String withoutFragment(URI reference) {
             String text = reference.toString();
             int place = text.indexOf('#');
             return place < 0 ? text : text.substring(0, place);

@@ -20,7 +20,7 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
         Set<ConfigKey> keys = Set.of(); // Most transactions touch no keys.
         for (Change change : changes) {
             boolean ofValue = !(change instanceof Change.AclChanged);
-            ConfigKey key = ofValue && change instanceof Change.OfNode c ? ConfigKey.at(c.path()) : null;
+            ConfigKey key = ofValue && change instanceof Change.OfNode c ? ConfigKey.fromPath(c.path()) : null;
             if (key != null) {
                 keys = keys.isEmpty() ? new LinkedHashSet<>() : keys;
                 keys.add(key);
@@ -34,13 +34,14 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
         ConfigTree center = new ConfigTree(committed.tree());
         KeyChange change = of(center, key);
         // Deleting more keys than the history retains evicts some of them immediately.
-        return change == null && center.forgottenUpTo(key.namespace()) == committed.zxid()
+        return change == null && center.prunedUpTo(key.namespace()) == committed.zxid()
                 ? new KeyChange(key, forgotten(committed), null)
                 : change;
     }
 
     private static Revision forgotten(Committed committed) {
-        return new Revision(0, Revision.Kind.DELETE, "", "", committed.txn().timeMs(), committed.zxid(), 0);
+        return new Revision(
+                0, Revision.ChangeType.DELETE, "", "", committed.txn().timeMs(), committed.zxid(), 0);
     }
 
     /** Returns the key's latest change, or null if the key is a folder that never had a value. */

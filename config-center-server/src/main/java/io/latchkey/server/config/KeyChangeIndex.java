@@ -14,13 +14,13 @@ import java.util.Optional;
  * fails, all of its clients do this at the same time. Thread-safe.
  */
 public final class KeyChangeIndex {
-    private static final Comparator<Touched> ORDER =
-            Comparator.comparingLong(Touched::zxid).thenComparing(Touched::history);
+    private static final Comparator<LastChange> ORDER =
+            Comparator.comparingLong(LastChange::zxid).thenComparing(LastChange::history);
 
-    private final ChildrenCache<Touched> ordered = new ChildrenCache<>(KeyChangeIndex::order);
+    private final ChildrenCache<LastChange> ordered = new ChildrenCache<>(KeyChangeIndex::order);
 
     /** The name of a key's history and the zxid of its last addition. */
-    private record Touched(String history, long zxid) {}
+    private record LastChange(String history, long zxid) {}
 
     /**
      * Returns the latest change of each key modified after a transaction, oldest first.
@@ -28,17 +28,17 @@ public final class KeyChangeIndex {
      * @param max the maximum number of changes
      * @return empty if there are more, or if the history is incomplete, in which case the client must reload everything
      */
-    public Optional<List<KeyChange>> after(ConfigTree center, String namespace, long zxid, int max) {
-        if (zxid < forgottenUpTo(center, namespace)) {
+    public Optional<List<KeyChange>> changesAfter(ConfigTree center, String namespace, long zxid, int max) {
+        if (zxid < prunedUpTo(center, namespace)) {
             return Optional.empty();
         }
         ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
         if (histories == null) {
             return Optional.of(List.of());
         }
-        Touched[] all = ordered.of(histories);
+        LastChange[] all = ordered.of(histories);
         // The empty name sorts first.
-        int from = -Arrays.binarySearch(all, new Touched("", zxid + 1), ORDER) - 1;
+        int from = -Arrays.binarySearch(all, new LastChange("", zxid + 1), ORDER) - 1;
         return all.length - from > max
                 ? Optional.empty()
                 : resolve(center, namespace, Arrays.asList(all).subList(from, all.length));
@@ -52,31 +52,31 @@ public final class KeyChangeIndex {
      */
     public List<KeyChange> changedBy(ConfigTree center, String namespace, long zxid) {
         ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
-        Touched[] all = histories == null ? new Touched[0] : ordered.of(histories);
+        LastChange[] all = histories == null ? new LastChange[0] : ordered.of(histories);
         if (all.length == 0) {
             return List.of();
         }
         long wanted = zxid == 0 ? all[all.length - 1].zxid() : zxid;
-        int from = -Arrays.binarySearch(all, new Touched("", wanted), ORDER) - 1;
-        int to = -Arrays.binarySearch(all, new Touched("", wanted + 1), ORDER) - 1;
+        int from = -Arrays.binarySearch(all, new LastChange("", wanted), ORDER) - 1;
+        int to = -Arrays.binarySearch(all, new LastChange("", wanted + 1), ORDER) - 1;
         return resolve(center, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
     }
 
-    private static Touched[] order(ZNode histories) {
-        List<Touched> touched = new ArrayList<>(histories.childCount());
+    private static LastChange[] order(ZNode histories) {
+        List<LastChange> touched = new ArrayList<>(histories.childCount());
         for (String name : histories.childNames()) {
             ZNode history = histories.child(name);
             if (history != null) {
-                touched.add(new Touched(name, history.stat().mzxid()));
+                touched.add(new LastChange(name, history.stat().mzxid()));
             }
         }
         touched.sort(ORDER);
-        return touched.toArray(Touched[]::new);
+        return touched.toArray(LastChange[]::new);
     }
 
-    private static Optional<List<KeyChange>> resolve(ConfigTree center, String namespace, List<Touched> touched) {
+    private static Optional<List<KeyChange>> resolve(ConfigTree center, String namespace, List<LastChange> touched) {
         List<KeyChange> changes = new ArrayList<>(touched.size());
-        for (Touched one : touched) {
+        for (LastChange one : touched) {
             String name = HistoryKeyEncoder.keyOf(one.history());
             KeyChange change = name == null ? null : KeyChange.of(center, new ConfigKey(namespace, name));
             if (change == null) {
@@ -88,7 +88,7 @@ public final class KeyChangeIndex {
     }
 
     /** Returns the zxid up to which deletions may be missing from the history. */
-    static long forgottenUpTo(ConfigTree center, String namespace) {
+    static long prunedUpTo(ConfigTree center, String namespace) {
         ZNode line = center.tree().node(HistoryUpdate.deletedPath(namespace));
         byte[] zxid = line == null ? null : line.data();
         return zxid == null ? 0 : Long.parseLong(new String(zxid, StandardCharsets.US_ASCII));

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * Scans the keys of all namespaces in order. Stops early on a timeout or a full page, and returns a cursor.
  *
  * @param allowed tests whether a key may be read
- * @param late tests whether to stop
+ * @param deadlineReached tests whether to stop
  */
-public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier late) {
+public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier deadlineReached) {
     private static final int PAGE_KEYS = 1_000;
 
     /** @param next the namespace and key after which to resume, or null if the scan is complete */
     public record Page(
-            List<KeySearch.Found> found, @Nullable String next) {}
+            List<KeySearch.Match> found, @Nullable String next) {}
 
     /** @param after the {@code next} of the previous page, or empty to start */
     public Page find(KeySearch search, int limit, String after) {
-        List<KeySearch.Found> found = new ArrayList<>();
+        List<KeySearch.Match> found = new ArrayList<>();
         int slash = after.indexOf('/');
         String first = slash < 0 ? after : after.substring(0, slash);
         boolean begun = false;
@@ -38,14 +38,14 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                 KeyIndex.Page page = keys.page(node, last, PAGE_KEYS);
                 for (String name : page.keys()) {
                     // Examine at least one key, so that paging always makes progress.
-                    if (found.size() == limit || (begun && late.getAsBoolean())) {
+                    if (found.size() == limit || (begun && deadlineReached.getAsBoolean())) {
                         return new Page(found, namespace + "/" + last);
                     }
                     begun = true;
                     last = name;
                     ConfigKey key = new ConfigKey(namespace, name);
                     ConfigTree.Entry entry = allowed.test(key) ? center.get(key) : null;
-                    KeySearch.Found match = entry == null ? null : search.match(entry);
+                    KeySearch.Match match = entry == null ? null : search.match(entry);
                     if (match != null) {
                         found.add(match);
                     }
@@ -63,11 +63,11 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
     public static final class KeySearch {
         private static final int LINE_MAX = 200;
 
-        private final List<String> words;
+        private final List<String> terms;
 
         /** @param query one or more space-separated terms */
         public KeySearch(String query) {
-            this.words = Arrays.stream(query.toLowerCase(Locale.ROOT).strip().split("\\s+"))
+            this.terms = Arrays.stream(query.toLowerCase(Locale.ROOT).strip().split("\\s+"))
                     .distinct()
                     .toList();
         }
@@ -78,35 +78,37 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
          * @param line the 1-based number of the first line of the value that contains a term, or 0
          * @param text that line, or else the first line, shortened around the term if it is long
          */
-        public record Found(ConfigTree.Entry entry, int line, String text) {}
+        public record Match(ConfigTree.Entry entry, int line, String text) {}
 
         /** Returns null unless the key matches all terms. */
-        public @Nullable Found match(ConfigTree.Entry entry) {
-            String told = (entry.key().namespace() + "/" + entry.key().key() + "\n"
+        public @Nullable Match match(ConfigTree.Entry entry) {
+            String notified = (entry.key().namespace() + "/" + entry.key().key() + "\n"
                             + entry.newest().comment())
                     .toLowerCase(Locale.ROOT);
-            String joined = joined(told);
+            String joined = stripSeparators(notified);
             String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");
             String lower = value.toLowerCase(Locale.ROOT);
             int first = -1;
-            for (String word : words) {
+            for (String word : terms) {
                 int at = lower.indexOf(word);
-                if (at < 0 && !told.contains(word) && !(joined(word).length() > 0 && joined.contains(joined(word)))) {
+                if (at < 0
+                        && !notified.contains(word)
+                        && !(stripSeparators(word).length() > 0 && joined.contains(stripSeparators(word)))) {
                     return null;
                 }
                 first = at >= 0 && (first < 0 || at < first) ? at : first;
             }
             // Case conversion changes the length of a few letters. The line is only for display and need not be exact.
-            Found found = found(entry, value, Math.min(Math.max(0, first), value.length()));
-            return first < 0 ? new Found(entry, 0, found.text()) : found;
+            Match found = found(entry, value, Math.min(Math.max(0, first), value.length()));
+            return first < 0 ? new Match(entry, 0, found.text()) : found;
         }
 
         /** Removes separators, so that "backoff" and "back-off" match each other. */
-        private static String joined(String text) {
+        private static String stripSeparators(String text) {
             return text.replace("-", "").replace("_", "");
         }
 
-        private static Found found(ConfigTree.Entry entry, String value, int at) {
+        private static Match found(ConfigTree.Entry entry, String value, int at) {
             int from = value.lastIndexOf('\n', Math.max(0, at - 1)) + 1;
             int end = value.indexOf('\n', at);
             int to = end < 0 ? value.length() : end;
@@ -119,7 +121,7 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                 from = Math.max(from, at - LINE_MAX / 2);
                 to = Math.min(to, from + LINE_MAX);
             }
-            return new Found(
+            return new Match(
                     entry, line, value.substring(Math.min(from, to), to).strip());
         }
     }

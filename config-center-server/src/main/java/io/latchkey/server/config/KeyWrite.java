@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.NodeKind;
@@ -31,7 +31,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
      * @throws ConfigWriteException if any of them is not possible
      */
     public static List<Request> requests(ConfigTree center, List<KeyWrite> edits) {
-        Requests requests = new Requests(center);
+        RequestBuilder requests = new RequestBuilder(center);
         for (KeyWrite edit : edits) {
             byte[] value = edit.value();
             if (value == null) {
@@ -44,17 +44,17 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
     }
 
     /** Builds the requests, including the precondition checks described in {@link Plan}. */
-    private static final class Requests {
+    private static final class RequestBuilder {
         private final ConfigTree center;
         private final List<Request> requests = new ArrayList<>();
         /** Deletions come last, because folders are created by the keys written under them. */
         private final List<ConfigKey> deleted = new ArrayList<>();
         /** The znodes that the requests create. */
-        private final Set<String> made = new HashSet<>();
+        private final Set<String> created = new HashSet<>();
         /** The znodes under which the requests create children. */
-        private final Set<String> grown = new HashSet<>();
+        private final Set<String> parentsOfCreated = new HashSet<>();
 
-        Requests(ConfigTree center) {
+        RequestBuilder(ConfigTree center) {
             this.center = center;
         }
 
@@ -62,13 +62,13 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             ConfigTree.Entry present = center.get(key);
             require(condition, key, present);
             ZNode node = center.tree().node(key.path());
-            if (present != null && condition.kind() != Condition.Kind.NONE) {
-                requests.add(unchanged(center, key));
-            } else if (node != null && present == null && condition.kind() == Condition.Kind.ABSENT) {
+            if (present != null && condition.kind() != Condition.ConditionType.NONE) {
+                requests.add(checkUnchanged(center, key));
+            } else if (node != null && present == null && condition.kind() == Condition.ConditionType.ABSENT) {
                 checkStillAbsent(key);
             }
-            List<Acl> acl = makeFolders(key);
-            if (node == null && made.add(key.path())) {
+            List<Acl> acl = createFolders(key);
+            if (node == null && created.add(key.path())) {
                 requests.add(new Request.Create(key.path(), value, acl, CreateMode.PERSISTENT));
             } else {
                 requests.add(new Request.SetData(key.path(), value, Request.ANY_VERSION));
@@ -76,20 +76,20 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
         }
 
         /** Creates the key's missing parents and returns the ACL that new children inherit. */
-        private List<Acl> makeFolders(ConfigKey key) {
+        private List<Acl> createFolders(ConfigKey key) {
             List<Acl> acl = Acl.OPEN;
             String path = key.path();
             for (int slash = ConfigKey.ROOT.length(); slash > 0; slash = path.indexOf('/', slash + 1)) {
                 String folder = path.substring(0, slash);
                 ZNode node = center.tree().node(folder);
-                grown.add(folder);
+                parentsOfCreated.add(folder);
                 if (node == null) {
-                    if (made.add(folder)) {
+                    if (created.add(folder)) {
                         requests.add(new Request.Create(folder, null, acl, CreateMode.PERSISTENT));
                     }
                 } else if (node.kind() == NodeKind.EPHEMERAL) {
                     throw new ConfigWriteException(
-                            Why.PARENT_IS_EPHEMERAL,
+                            Reason.PARENT_IS_EPHEMERAL,
                             folder + " is an ephemeral znode and cannot have children; choose another key");
                 } else {
                     acl = node.acl();
@@ -103,12 +103,12 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             ConfigTree.Entry present = center.get(key);
             if (present == null) {
                 throw new ConfigWriteException(
-                        Why.NO_KEY,
+                        Reason.NO_KEY,
                         "key '" + key.key() + "' not found in namespace '" + key.namespace()
                                 + "'; nothing was deleted");
             }
             require(condition, key, present);
-            requests.add(unchanged(center, key));
+            requests.add(checkUnchanged(center, key));
             deleted.add(key);
         }
 
@@ -117,7 +117,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             List<Request> all = new ArrayList<>(requests);
             for (ConfigKey key : deleted) {
                 ZNode node = center.tree().node(key.path());
-                boolean folder = grown.contains(key.path()) || (node != null && node.childCount() > 0);
+                boolean folder = parentsOfCreated.contains(key.path()) || (node != null && node.childCount() > 0);
                 all.add(
                         folder
                                 ? new Request.SetData(key.path(), null, Request.ANY_VERSION)
@@ -132,14 +132,14 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
          */
         private void checkStillAbsent(ConfigKey key) {
             if (center.tree().node(key.historyPath()) != null) {
-                requests.add(unchanged(center, key));
+                requests.add(checkUnchanged(center, key));
                 return;
             }
             String above = ConfigKey.historyPath(key.namespace());
-            if (center.tree().node(above) == null && made.add(above)) {
-                requests.add(ConfigTree.ownNode(above, null));
+            if (center.tree().node(above) == null && created.add(above)) {
+                requests.add(ConfigTree.createInternalNode(above, null));
             }
-            requests.add(ConfigTree.ownNode(key.historyPath(), null));
+            requests.add(ConfigTree.createInternalNode(key.historyPath(), null));
             requests.add(new Request.Delete(key.historyPath(), Request.ANY_VERSION));
         }
 
@@ -150,7 +150,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             int version = present == null ? 0 : present.newest().version();
             String is = present == null ? "does not exist" : "is at version " + version;
             throw new ConfigWriteException(
-                    Why.CONDITION_FAILED,
+                    Reason.CONDITION_FAILED,
                     "key '" + key.key() + "' " + is + ", but " + condition.expected() + "; nothing was changed",
                     version);
         }
@@ -159,7 +159,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
          * Returns a check that the key is unchanged since this tree. Every change to a key also changes its history
          * znode.
          */
-        private static Request unchanged(ConfigTree center, ConfigKey key) {
+        private static Request checkUnchanged(ConfigTree center, ConfigKey key) {
             ZNode history = center.tree().node(key.historyPath());
             if (history != null) {
                 return new Request.Check(key.historyPath(), history.stat().version());

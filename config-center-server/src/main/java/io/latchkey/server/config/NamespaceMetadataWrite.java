@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -24,7 +24,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
 
     List<String> KINDS = List.of(NamespaceSettings.ROOT, DraftStore.ROOT, GRAY);
 
-    private static String aside(String namespace) {
+    private static String archivePath(String namespace) {
         return ROOT + "/" + namespace;
     }
 
@@ -33,13 +33,13 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
     }
 
     /** Collects requests that move znodes, up to the size of one transaction. */
-    final class Move {
+    final class MoveBatch {
         private static final int BYTES_OF_ZNODE = 300;
 
         private final List<Request> steps;
         private long bytes;
 
-        private Move(List<Request> steps) {
+        private MoveBatch(List<Request> steps) {
             this.steps = steps;
         }
 
@@ -48,7 +48,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             bytes += BYTES_OF_ZNODE + 3L * to.length() + node.dataLength();
             if (bytes > ReleaseWrite.BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Why.TOO_LARGE,
+                        Reason.TOO_LARGE,
                         "the drafts and gray releases of the namespace exceed the size of one transaction; discard or"
                                 + " publish some of them first");
             }
@@ -86,16 +86,16 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
     }
 
     /** Deletes a namespace that has no keys, together with its metadata. */
-    record Remove(String namespace) implements NamespaceMetadataWrite {
+    record RemoveNamespace(String namespace) implements NamespaceMetadataWrite {
         @Override
         public Plan plan(ConfigTree center) {
             DeleteNamespace deletion = new DeleteNamespace(namespace);
             Plan plan = deletion.plan(center);
-            return deletion.isFinal(plan) ? plan.and(putAside(center)) : plan;
+            return deletion.isFinal(plan) ? plan.withRequests(archive(center)) : plan;
         }
 
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             return true;
         }
 
@@ -104,25 +104,25 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
          * name.
          */
         public boolean replacesEarlier(DataTree tree) {
-            ZNode earlier = tree.node(aside(namespace));
+            ZNode earlier = tree.node(archivePath(namespace));
             return earlier != null && earlier.childCount() > 0;
         }
 
         /** @throws ConfigWriteException if the namespace does not exist or has too much metadata */
-        public List<Request> putAside(ConfigTree center) {
+        public List<Request> archive(ConfigTree center) {
             DataTree tree = center.tree();
             ZNode top = center.namespaceNode(namespace);
             if (top == null) {
-                throw new ConfigWriteException(Why.NO_NAMESPACE, "namespace '" + namespace + "' not found");
+                throw new ConfigWriteException(Reason.NO_NAMESPACE, "namespace '" + namespace + "' not found");
             }
             List<Request> steps = new ArrayList<>();
-            Move move = new Move(steps);
-            String aside = aside(namespace);
+            MoveBatch move = new MoveBatch(steps);
+            String aside = archivePath(namespace);
             ZNode older = tree.node(aside);
             if (older != null) {
                 move.delete(older, aside);
             } else if (tree.node(ROOT) == null) {
-                steps.add(ConfigTree.ownNode(ROOT, null));
+                steps.add(ConfigTree.createInternalNode(ROOT, null));
             }
             steps.add(new Request.Create(aside, null, top.acl(), CreateMode.PERSISTENT));
             for (String kind : KINDS) {
@@ -150,13 +150,13 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
      * Creates a namespace if it does not exist and restores its archived metadata. Metadata added since the deletion is
      * kept.
      */
-    record BringBack(String namespace, boolean mustBeNew) implements NamespaceMetadataWrite {
+    record RestoreNamespace(String namespace, boolean mustBeNew) implements NamespaceMetadataWrite {
         @Override
         public Plan plan(ConfigTree center) {
             DataTree tree = center.tree();
             List<Request> steps = new ArrayList<>(
                     new CreateNamespace(namespace, mustBeNew).plan(center).requests());
-            ZNode kept = tree.node(aside(namespace));
+            ZNode kept = tree.node(archivePath(namespace));
             if (kept == null) {
                 return new Plan(steps);
             }
@@ -164,28 +164,28 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
                 String top = ConfigKey.namespacePath(namespace);
                 steps.set(steps.size() - 1, new Request.Create(top, null, kept.acl(), CreateMode.PERSISTENT));
             }
-            Move move = new Move(steps);
+            MoveBatch move = new MoveBatch(steps);
             boolean all = true;
             for (String kind : KINDS) {
                 ZNode had = kept.child(name(kind));
                 String path = kind + "/" + namespace;
                 // Gray releases change what clients read, and these were not approved under the current review
                 // requirement.
-                boolean unseen = kind.equals(GRAY) && NamespaceSettings.reviewedFor(tree, namespace) != null;
-                if (had != null && !unseen && givesBack(had, tree.node(path), path, move)) {
-                    move.delete(had, aside(namespace) + "/" + name(kind));
+                boolean unseen = kind.equals(GRAY) && NamespaceSettings.reviewingNamespace(tree, namespace) != null;
+                if (had != null && !unseen && restoreIfAbsent(had, tree.node(path), path, move)) {
+                    move.delete(had, archivePath(namespace) + "/" + name(kind));
                 } else {
                     all &= had == null;
                 }
             }
             if (all) {
-                steps.add(new Request.Delete(aside(namespace), kept.version()));
+                steps.add(new Request.Delete(archivePath(namespace), kept.version()));
             }
             return new Plan(steps);
         }
 
         /** Restores the znodes unless newer ones exist. */
-        private static boolean givesBack(ZNode had, @Nullable ZNode now, String path, Move move) {
+        private static boolean restoreIfAbsent(ZNode had, @Nullable ZNode now, String path, MoveBatch move) {
             if (now == null) {
                 move.copy(had, path);
             } else if (now.childCount() == 0 && !path.startsWith(NamespaceSettings.ROOT)) {

@@ -41,7 +41,7 @@ public final class NamespacePolicyRule implements WriteRule {
     @Override
     public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
         String path = path(op);
-        ConfigKey key = path == null ? null : ConfigKey.at(path);
+        ConfigKey key = path == null ? null : ConfigKey.fromPath(path);
         if (key != null) {
             NamespaceSettings settings = NamespaceSettings.of(before, key.namespace());
             if (settings.hasLimits() && exceeds(before, op, key.namespace(), settings)) {
@@ -52,11 +52,11 @@ public final class NamespacePolicyRule implements WriteRule {
         boolean server = context.caller().trusted() && context.caller().ids().isEmpty();
         if (namespace == null
                 || server
-                || !changesWhatIsRead(before, op)
+                || !affectsReaders(before, op)
                 || ReleaseMetadata.of(context.caller()).reviewed()) {
             return null;
         }
-        String because = reviewedFor(before, namespace);
+        String because = reviewingNamespace(before, namespace);
         if (because.isEmpty()) {
             return null;
         }
@@ -72,17 +72,17 @@ public final class NamespacePolicyRule implements WriteRule {
         if (!growsNamespace(changes)) {
             return null; // Most writes are for locks.
         }
-        String refusal = NamespaceQuota.of(dataBytesMax.applyAsLong(after)).refusal(before, after, changes);
-        if (refusal == null) {
+        String rejection = NamespaceQuota.of(dataBytesMax.applyAsLong(after)).rejectionReason(before, after, changes);
+        if (rejection == null) {
             return null;
         }
-        log.warn("room", "rejected a write: " + refusal);
+        log.warn("room", "rejected a write: " + rejection);
         return ErrorCode.QUOTA_EXCEEDED;
     }
 
     private static boolean growsNamespace(List<Change> changes) {
         for (Change change : changes) {
-            if (NamespaceQuota.grown(change) != null) {
+            if (NamespaceQuota.grownNamespace(change) != null) {
                 return true;
             }
         }
@@ -90,18 +90,18 @@ public final class NamespacePolicyRule implements WriteRule {
     }
 
     /**
-     * Caches {@link NamespaceSettings#reviewedFor}, which may read the settings of all namespaces. Returns an empty
+     * Caches {@link NamespaceSettings#reviewingNamespace}, which may read the settings of all namespaces. Returns an empty
      * string for none.
      */
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
-    private String reviewedFor(DataTree tree, String namespace) {
+    private String reviewingNamespace(DataTree tree, String namespace) {
         ZNode now = tree.node(NamespaceSettings.ROOT);
         if (now != settings || reviewed.size() >= NAMES_MAX) {
             reviewed.clear();
             settings = now;
         }
         return reviewed.computeIfAbsent(
-                namespace, name -> Objects.requireNonNullElse(NamespaceSettings.reviewedFor(tree, name), ""));
+                namespace, name -> Objects.requireNonNullElse(NamespaceSettings.reviewingNamespace(tree, name), ""));
     }
 
     /** Returns the path that the operation modifies, or null. */
@@ -117,15 +117,15 @@ public final class NamespacePolicyRule implements WriteRule {
     }
 
     /** An ACL, including that of a new folder, can also hide values from clients. */
-    private static boolean changesWhatIsRead(DataTree before, Txn op) {
+    private static boolean affectsReaders(DataTree before, Txn op) {
         if (op instanceof Txn.Create create) {
-            return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::letsAllRead);
+            return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::isWorldReadable);
         }
         ZNode node = op instanceof Txn.Delete delete ? before.node(delete.path()) : null;
         return op instanceof Txn.SetData || op instanceof Txn.SetAcl || (node != null && node.data() != null);
     }
 
-    private static boolean letsAllRead(Acl acl) {
+    private static boolean isWorldReadable(Acl acl) {
         return acl.id().equals(Id.ANYONE) && (acl.perms() & Acl.READ) != 0;
     }
 

@@ -33,10 +33,10 @@ public record NamespaceQuota(long bytesMax) {
 
     /** Returns why these changes must be rejected, or null if they are within the limits. */
     @Nullable
-    String refusal(DataTree before, DataTree after, List<Change> changes) {
+    String rejectionReason(DataTree before, DataTree after, List<Change> changes) {
         String checked = null;
         for (Change change : changes) {
-            String namespace = grown(change);
+            String namespace = grownNamespace(change);
             if (namespace == null || namespace.equals(checked)) {
                 continue;
             }
@@ -63,7 +63,7 @@ public record NamespaceQuota(long bytesMax) {
      * The namespace to which a client has added data with this change, or null. History and release records do not
      * qualify, because deletions write them too.
      */
-    static @Nullable String grown(Change change) {
+    static @Nullable String grownNamespace(Change change) {
         boolean adds = change instanceof Change.Created
                 || change instanceof Change.AclChanged
                 || (change instanceof Change.DataChanged changed
@@ -72,7 +72,7 @@ public record NamespaceQuota(long bytesMax) {
             return null;
         }
         String path = node.path();
-        ConfigKey key = ConfigKey.at(path);
+        ConfigKey key = ConfigKey.fromPath(path);
         if (key != null) {
             return key.namespace();
         }
@@ -102,7 +102,7 @@ public record NamespaceQuota(long bytesMax) {
     }
 
     /** The fraction of its limit that a namespace uses: of the memory limit or the explicit limit, whichever is higher. */
-    public double used(DataTree tree, String namespace) {
+    public double usedFraction(DataTree tree, String namespace) {
         NamespaceUse use = tree.namespaceUse(namespace);
         long explicit = NamespaceSettings.of(tree, namespace).bytes();
         double ofExplicit = explicit == 0 ? 0 : (double) Math.max(use.bytes(), use.retainedBytes()) / explicit;
@@ -110,7 +110,7 @@ public record NamespaceQuota(long bytesMax) {
     }
 
     /** Warnings about namespaces that are close to their memory limit. */
-    public List<String> attention(DataTree tree) {
+    public List<String> alerts(DataTree tree) {
         return tree.namespaceUses().entrySet().stream()
                 .filter(each -> each.getValue().memoryBytes() >= bytesMax / 100 * WARNING_PERCENT)
                 .filter(each ->

@@ -40,7 +40,7 @@ public record NamespaceSettings(
     public static final NamespaceSettings DEFAULT = new NamespaceSettings("", "", Review.NONE, 0, 0, 0, 0, 0, 0, false);
 
     /** The characters that separate a namespace from a profile, a cluster or an Apollo namespace. */
-    private static final String DIVIDERS = "-+";
+    private static final String SEPARATORS = "-+";
 
     private static final String OF_ALL = "application";
 
@@ -79,12 +79,12 @@ public record NamespaceSettings(
      *
      * @param namespace empty for the parent of all namespaces
      */
-    public static @Nullable String reviewedFor(DataTree tree, String namespace) {
+    public static @Nullable String reviewingNamespace(DataTree tree, String namespace) {
         if (of(tree, namespace).review().needed()) {
             return namespace;
         }
         for (int end = namespace.length() - 1; end > 0; end--) {
-            if (DIVIDERS.indexOf(namespace.charAt(end)) >= 0 && reviewsOverlays(tree, namespace.substring(0, end))) {
+            if (SEPARATORS.indexOf(namespace.charAt(end)) >= 0 && reviewsOverlays(tree, namespace.substring(0, end))) {
                 return namespace.substring(0, end);
             }
         }

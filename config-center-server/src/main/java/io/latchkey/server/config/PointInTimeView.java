@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.HistoryKeyEncoder;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.ZNode;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -24,29 +24,30 @@ public final class PointInTimeView {
     private final long zxid;
     private final long timeMs;
     /** Whether keys may have existed at that time whose history has been evicted. */
-    private final boolean forgetful;
+    private final boolean historyIncomplete;
 
     private PointInTimeView(ConfigTree center, String namespace, long zxid, long timeMs, long surelyPast) {
         this.center = center;
         this.namespace = namespace;
         this.zxid = zxid;
         this.timeMs = timeMs;
-        this.forgetful = surelyPast < center.forgottenUpTo(namespace);
+        this.historyIncomplete = surelyPast < center.prunedUpTo(namespace);
     }
 
     /** @throws ConfigWriteException if the moment is in the future or can no longer be resolved */
-    public static PointInTimeView of(ConfigTree center, String namespace, Moment moment) {
+    public static PointInTimeView of(ConfigTree center, String namespace, PointInTime moment) {
         ReleaseStore releases = ReleaseStore.of(center.tree(), namespace);
-        if (moment instanceof Moment.AtZxid at) {
+        if (moment instanceof PointInTime.AtZxid at) {
             if (at.zxid() > center.tree().zxid()) {
-                throw new ConfigWriteException(Why.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
+                throw new ConfigWriteException(
+                        Reason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
             }
             return new PointInTimeView(center, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
-        } else if (moment instanceof Moment.AtTime at) {
+        } else if (moment instanceof PointInTime.AtTime at) {
             Release last = releases.get(releases.at(at.timeMs()));
             return new PointInTimeView(center, namespace, Long.MAX_VALUE, at.timeMs(), last == null ? 0 : last.zxid());
         }
-        Release release = find(releases, namespace, ((Moment.AtRelease) moment).number());
+        Release release = find(releases, namespace, ((PointInTime.AtRelease) moment).number());
         return new PointInTimeView(center, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
     }
 
@@ -57,12 +58,12 @@ public final class PointInTimeView {
             return release;
         } else if (number < 1 || number > releases.newest()) {
             throw new ConfigWriteException(
-                    Why.NO_SUCH_VERSION,
+                    Reason.NO_SUCH_VERSION,
                     "release " + number + " of namespace '" + namespace + "' does not exist; the latest is "
                             + releases.newest());
         }
         throw new ConfigWriteException(
-                Why.HISTORY_GONE,
+                Reason.HISTORY_GONE,
                 "release " + number + " of namespace '" + namespace + "' is no longer retained; the oldest is "
                         + releases.oldest());
     }
@@ -89,8 +90,8 @@ public final class PointInTimeView {
      * @throws ConfigWriteException if they are no longer known
      */
     public List<String> keys() {
-        return keys((key, refusal) -> {
-            throw refusal;
+        return keys((key, rejection) -> {
+            throw rejection;
         });
     }
 
@@ -101,11 +102,11 @@ public final class PointInTimeView {
      * @throws ConfigWriteException if there may have been other keys
      */
     public List<String> keys(BiConsumer<String, ConfigWriteException> lost) {
-        if (forgetful) {
-            throw gone("the retained deletions");
+        if (historyIncomplete) {
+            throw historyEvicted("the retained deletions");
         }
         List<String> keys = new ArrayList<>();
-        for (String key : known()) {
+        for (String key : allKnownKeys()) {
             ConfigKey at = new ConfigKey(namespace, key);
             int version;
             try {
@@ -114,7 +115,7 @@ public final class PointInTimeView {
                 lost.accept(key, e);
                 continue;
             }
-            Revision revision = version == ABSENT || version == NOW ? null : center.revisionAlone(at, version);
+            Revision revision = version == ABSENT || version == NOW ? null : center.revisionMetadata(at, version);
             if (version == NOW || (revision != null && revision.hasValue())) {
                 keys.add(key);
             }
@@ -127,7 +128,7 @@ public final class PointInTimeView {
      * Returns all current and former keys. Long names of deleted keys are not retained; see {@link
      * HistoryKeyEncoder#keyOf}.
      */
-    private Set<String> known() {
+    private Set<String> allKnownKeys() {
         Set<String> known = new HashSet<>(KeyIndex.all(center, namespace));
         ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
         for (String name : histories == null ? List.<String>of() : histories.childNames()) {
@@ -162,15 +163,15 @@ public final class PointInTimeView {
         }
         if (from > oldest) {
             return from - 1;
-        } else if (oldest != 1 || forgetful) {
-            throw gone("version " + oldest + " of key '" + key.key() + "'");
+        } else if (oldest != 1 || historyIncomplete) {
+            throw historyEvicted("version " + oldest + " of key '" + key.key() + "'");
         }
         return ABSENT;
     }
 
     private boolean isPast(ConfigKey key, ZNode history, int version) {
         if (version == 0) { // Its znode was created after the value.
-            Revision revision = center.revisionAlone(key, 0);
+            Revision revision = center.revisionMetadata(key, 0);
             return revision != null && revision.zxid() <= zxid && revision.timeMs() <= timeMs;
         }
         ZNode revision = history.child(Integer.toString(version));
@@ -180,33 +181,33 @@ public final class PointInTimeView {
     private int unrecorded(ConfigKey key) {
         ZNode node = center.tree().node(key.path());
         if (node == null || node.data() == null) {
-            if (forgetful) {
-                throw gone("the retained deletions");
+            if (historyIncomplete) {
+                throw historyEvicted("the retained deletions");
             }
             return ABSENT;
         } else if (node.mzxid() <= zxid && node.mtime() <= timeMs) {
             return NOW;
         }
-        throw gone("the current value of key '" + key.key() + "'");
+        throw historyEvicted("the current value of key '" + key.key() + "'");
     }
 
-    private ConfigWriteException gone(String since) {
+    private ConfigWriteException historyEvicted(String since) {
         return new ConfigWriteException(
-                Why.HISTORY_GONE,
+                Reason.HISTORY_GONE,
                 "the history of namespace '" + namespace + "' does not cover that point in time; it starts with "
                         + since);
     }
 
     /** A point in a namespace's history, identified by a release, a transaction or a time. */
-    public sealed interface Moment {
+    public sealed interface PointInTime {
         /** Immediately after the release. */
-        record AtRelease(int number) implements Moment {}
+        record AtRelease(int number) implements PointInTime {}
 
         /** Immediately after the transaction. */
-        record AtZxid(long zxid) implements Moment {}
+        record AtZxid(long zxid) implements PointInTime {}
 
         /** At the given time on the leader's clock. */
-        record AtTime(long timeMs) implements Moment {}
+        record AtTime(long timeMs) implements PointInTime {}
 
         Pattern NUMBER = Pattern.compile("\\d{1,19}");
 
@@ -215,7 +216,7 @@ public final class PointInTimeView {
          *
          * @throws IllegalArgumentException if the text is none of these; the message describes the accepted forms
          */
-        static Moment parse(String text) {
+        static PointInTime parse(String text) {
             try {
                 if (NUMBER.matcher(text).matches()) {
                     long number = Long.parseLong(text);

@@ -1,7 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.config.WriteSimulator.Simulation;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.NodeKind;
@@ -58,8 +58,8 @@ public final class Preflight {
         try {
             simulation.apply(write);
         } catch (ConfigWriteException e) {
-            throw e.why() == Why.NOT_ACCEPTED
-                    ? new ConfigWriteException(e.why(), "nothing was changed, because " + e.detail())
+            throw e.reason() == Reason.NOT_ACCEPTED
+                    ? new ConfigWriteException(e.reason(), "nothing was changed, because " + e.detail())
                     : e;
         }
         Release release = ReleaseStore.of(simulation.tree().tree(), namespace).get(previous + 1);
@@ -87,9 +87,9 @@ public final class Preflight {
                 undo();
             }
         } catch (ConfigWriteException e) {
-            if (e.why() == Why.TOO_CONTENDED) {
+            if (e.reason() == Reason.TOO_CONTENDED) {
                 throw e;
-            } else if (e.why() == Why.NOT_ACCEPTED) {
+            } else if (e.reason() == Reason.NOT_ACCEPTED) {
                 warnings.add("an undo is not possible with the current limits, because " + e.detail());
             } else {
                 irreversible.add(e.detail());
@@ -126,7 +126,7 @@ public final class Preflight {
         ConfigTree after = simulation.tree();
         if (was == null || was.data() == null) {
             return null;
-        } else if (after.revisionAlone(key, before.version(key)) == null) {
+        } else if (after.revisionMetadata(key, before.version(key)) == null) {
             return Loss.VALUE;
         } else if (after.tree().node(key.path()) != null) {
             return null;

@@ -16,14 +16,14 @@ import java.util.List;
  * @param number the sequence number within the namespace, starting at 1
  * @param author as in {@link io.latchkey.server.config.Revision}
  * @param timeMs the leader's clock, in epoch milliseconds
- * @param restores for a {@link Kind#ROLLBACK}, the release that it undid or returned to; otherwise 0
+ * @param restores for a {@link ReleaseType#ROLLBACK}, the release that it undid or returned to; otherwise 0
  * @param items one item per changed key
  * @param unnamed the number of changed keys that did not fit in {@code items}
  * @param reviewers the authors and approvers of the published drafts
  */
 public record Release(
         int number,
-        Kind kind,
+        ReleaseType kind,
         String author,
         String comment,
         long timeMs,
@@ -41,7 +41,7 @@ public record Release(
     private static final JsonFactory JSON = new JsonFactory();
 
     /** How the release was created. */
-    public enum Kind {
+    public enum ReleaseType {
         CHANGE,
         ROLLBACK,
         /** Published by bypassing the namespace's review requirement. */
@@ -129,7 +129,7 @@ public record Release(
         }
         return new Release(
                 json.getInteger("number", 0),
-                Kind.valueOf(json.getString("kind", Kind.CHANGE.name())),
+                ReleaseType.valueOf(json.getString("kind", ReleaseType.CHANGE.name())),
                 json.getString("author", ""),
                 json.getString("comment", ""),
                 json.getLong("timeMs", 0L),
@@ -139,7 +139,7 @@ public record Release(
                         .map(item -> item((JsonObject) item))
                         .toList(),
                 json.getInteger("unnamed", 0),
-                Reviewers.in(json));
+                Reviewers.fromJson(json));
     }
 
     private static Item item(JsonObject json) {

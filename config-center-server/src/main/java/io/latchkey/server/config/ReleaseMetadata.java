@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param latest the release that must still be the newest of the namespace; {@link #ANY} if it doesn't matter
  * @param reviewed whether this may be published although the namespace asks for reviews
  */
-public record ReleaseMetadata(Release.Kind kind, int restores, int latest, boolean reviewed) {
+public record ReleaseMetadata(Release.ReleaseType kind, int restores, int latest, boolean reviewed) {
     public static final int ANY = -1;
 
     /** Marks a change that has the required approval. */
-    public static final ReleaseMetadata APPROVED = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, true);
+    public static final ReleaseMetadata APPROVED = new ReleaseMetadata(Release.ReleaseType.CHANGE, 0, ANY, true);
 
-    public static final ReleaseMetadata NONE = new ReleaseMetadata(Release.Kind.CHANGE, 0, ANY, false);
+    public static final ReleaseMetadata NONE = new ReleaseMetadata(Release.ReleaseType.CHANGE, 0, ANY, false);
 
     private static final int PARTS = 4;
 
     /** Returns the caller with this metadata attached. */
-    public Caller on(Caller caller) {
+    public Caller attachTo(Caller caller) {
         return RequestMetadata.ofRelease(kind + " " + restores + " " + latest + " " + reviewed)
                 .addTo(caller);
     }
@@ -40,7 +40,7 @@ public record ReleaseMetadata(Release.Kind kind, int restores, int latest, boole
             return parts.length < PARTS
                     ? null
                     : new ReleaseMetadata(
-                            Release.Kind.valueOf(parts[0]),
+                            Release.ReleaseType.valueOf(parts[0]),
                             Integer.parseInt(parts[1]),
                             Integer.parseInt(parts[2]),
                             Boolean.parseBoolean(parts[3]));

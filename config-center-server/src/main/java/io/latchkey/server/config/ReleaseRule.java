@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  * client. It reads the revisions that {@link io.latchkey.server.config.RevisionRule} adds, so the two rules must be
  * used together.
  *
- * @param kept the number of releases to retain per namespace
+ * @param retained the number of releases to retain per namespace
  */
-public record ReleaseRule(int kept) implements WriteRule {
+public record ReleaseRule(int retained) implements WriteRule {
     /** More than one release is evicted after the limit has been lowered. */
-    private static final int DROPPED_AT_ONCE = 10;
+    private static final int EVICTION_BATCH_MAX = 10;
 
     /** A rollback to an earlier state must be based on the latest release. */
     @Override
     public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
         String path = op instanceof Txn.SetAcl ? null : NamespacePolicyRule.path(op);
-        ConfigKey key = path == null || context.caller().ids().isEmpty() ? null : ConfigKey.at(path);
+        ConfigKey key = path == null || context.caller().ids().isEmpty() ? null : ConfigKey.fromPath(path);
         int latest = key == null
                 ? ReleaseMetadata.ANY
                 : ReleaseMetadata.of(context.caller()).latest();
@@ -88,7 +88,7 @@ public record ReleaseRule(int kept) implements WriteRule {
                     ? gone.was().data()
                     : null;
             if (data != null) {
-                return Reviewers.in(new JsonObject(Buffer.buffer(data)));
+                return Reviewers.fromJson(new JsonObject(Buffer.buffer(data)));
             }
         }
         DraftStore drafts = new DraftStore(before, namespace);
@@ -112,7 +112,7 @@ public record ReleaseRule(int kept) implements WriteRule {
         boolean restored = context.note() != null && context.note().restores() > 0;
         return new Release(
                 number,
-                restored ? Release.Kind.ROLLBACK : mark.kind(),
+                restored ? Release.ReleaseType.ROLLBACK : mark.kind(),
                 ChangeAttribution.author(context, endedOwner),
                 ChangeAttribution.comment(context),
                 context.timeMs(),
@@ -140,11 +140,11 @@ public record ReleaseRule(int kept) implements WriteRule {
     }
 
     private void dropOldest(ZNode releases, String path, Release newest, NamespaceSettings settings, List<Txn> txns) {
-        int keep = settings.releases() == 0 ? kept : settings.releases();
+        int keep = settings.releases() == 0 ? retained : settings.releases();
         long fromMs =
                 settings.releaseDays() == 0 ? 0 : newest.timeMs() - TimeUnit.DAYS.toMillis(settings.releaseDays());
         int oldest = newest.number() - releases.childCount();
-        for (int number = oldest; number < oldest + DROPPED_AT_ONCE && number < newest.number(); number++) {
+        for (int number = oldest; number < oldest + EVICTION_BATCH_MAX && number < newest.number(); number++) {
             ZNode release = releases.child(Integer.toString(number));
             if (number > newest.number() - keep && (release == null || release.ctime() >= fromMs)) {
                 return;

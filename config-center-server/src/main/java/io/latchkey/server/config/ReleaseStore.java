@@ -13,7 +13,7 @@ public final class ReleaseStore {
     /** The parent of each namespace's releases. Only the server writes it. */
     static final String ROOT = ReservedPath.RELEASES;
     /** The default number of releases to retain. */
-    public static final int KEPT = 1_000;
+    public static final int DEFAULT_RETAINED = 1_000;
 
     private final @Nullable ZNode node;
 

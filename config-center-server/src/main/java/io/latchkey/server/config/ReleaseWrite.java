@@ -2,8 +2,8 @@ package io.latchkey.server.config;
 
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Why;
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.ConfigWriteException.Reason;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     String LOOK_AGAIN = "Review the current versions and retry";
 
     @Override
-    default boolean isLong() {
+    default boolean isExpensive() {
         return true;
     }
 
@@ -50,7 +50,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
         } else if (bytes > BYTES_MAX) {
             throw new ConfigWriteException(
-                    Why.TOO_LARGE,
+                    Reason.TOO_LARGE,
                     "a release of these " + edits.size() + " keys requires " + bytes
                             + " bytes including history, which exceeds the limit of " + BYTES_MAX
                             + " bytes; split it into several releases");
@@ -79,7 +79,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public boolean isLong() {
+        public boolean isExpensive() {
             int bytes = 0;
             for (KeyWrite edit : edits) {
                 byte[] value = edit.value();
@@ -114,7 +114,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             Release undone = PointInTimeView.find(ReleaseStore.of(center.tree(), namespace), namespace, release);
             if (undone.unnamed() > 0) {
                 throw new ConfigWriteException(
-                        Why.HISTORY_GONE,
+                        Reason.HISTORY_GONE,
                         "release " + release + " changed " + undone.unnamed()
                                 + " more keys than its record lists, so it cannot be undone; restore the namespace to release "
                                 + (release - 1) + " instead");
@@ -138,7 +138,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 throw ConfigWriteException.changedSince(
                         conflicts, "To discard those updates too, force the rollback of release " + release);
             }
-            ReleaseMetadata mark = new ReleaseMetadata(Release.Kind.ROLLBACK, release, ReleaseMetadata.ANY, false);
+            ReleaseMetadata mark =
+                    new ReleaseMetadata(Release.ReleaseType.ROLLBACK, release, ReleaseMetadata.ANY, false);
             return new Plan(requests(center, edits, noteBytes), mark);
         }
 
@@ -146,7 +147,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             KeyChange stored = center.revision(key, item.before());
             if (stored == null && item.before() > 0) {
                 throw new ConfigWriteException(
-                        Why.HISTORY_GONE,
+                        Reason.HISTORY_GONE,
                         "version " + item.before() + " of key '" + key.key() + "' is no longer retained");
             }
             return stored == null ? null : stored.value();
@@ -159,15 +160,15 @@ public sealed interface ReleaseWrite extends ConfigWrite {
      * @param seen the keys with their expected live versions (0 for none), or empty to restore all keys unconditionally
      * @param allowed throws unless the key may be changed
      */
-    record GoBack(
+    record RestoreToPoint(
             String namespace,
-            Moment moment,
+            PointInTime moment,
             Map<String, Integer> seen,
             int noteBytes,
             Consumer<ConfigKey> allowed,
             ReleaseSplitter splitter)
             implements ReleaseWrite {
-        public GoBack {
+        public RestoreToPoint {
             seen = Map.copyOf(seen);
         }
 
@@ -201,9 +202,10 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             // When restoring all keys, none may have changed since this tree, including those that the plan does not
             // touch.
             int latest = seen.isEmpty() ? ReleaseStore.newest(center.tree(), namespace) : ReleaseMetadata.ANY;
-            int restores =
-                    moment instanceof Moment.AtRelease at && seen.isEmpty() && splitter.isComplete() ? at.number() : 0;
-            ReleaseMetadata mark = new ReleaseMetadata(Release.Kind.ROLLBACK, restores, latest, false);
+            int restores = moment instanceof PointInTime.AtRelease at && seen.isEmpty() && splitter.isComplete()
+                    ? at.number()
+                    : 0;
+            ReleaseMetadata mark = new ReleaseMetadata(Release.ReleaseType.ROLLBACK, restores, latest, false);
             return new Plan(requests(center, edits, noteBytes), mark);
         }
     }

@@ -50,7 +50,7 @@ public record Reviewers(List<String> authors, List<String> approvers) {
         return json;
     }
 
-    public static Reviewers in(JsonObject json) {
+    public static Reviewers fromJson(JsonObject json) {
         return new Reviewers(names(json, AUTHORS), names(json, APPROVERS));
     }
 

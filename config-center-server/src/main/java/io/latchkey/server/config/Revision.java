@@ -15,7 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param trace the {@link TraceContext} of the request, or empty
  */
 public record Revision(
-        int version, Kind kind, String author, String comment, long timeMs, long zxid, int restores, String trace) {
+        int version,
+        ChangeType kind,
+        String author,
+        String comment,
+        long timeMs,
+        long zxid,
+        int restores,
+        String trace) {
     /**
      * Incremented when the meaning of a field changes. Not incremented for new fields, because older servers ignore
      * them.
@@ -23,12 +30,12 @@ public record Revision(
     private static final int FORMAT = 1;
 
     /** Creates a revision without a trace. */
-    public Revision(int version, Kind kind, String author, String comment, long timeMs, long zxid, int restores) {
+    public Revision(int version, ChangeType kind, String author, String comment, long timeMs, long zxid, int restores) {
         this(version, kind, author, comment, timeMs, zxid, restores, "");
     }
 
     /** The type of change. */
-    public enum Kind {
+    public enum ChangeType {
         PUT,
         DELETE,
         ROLLBACK
@@ -36,7 +43,7 @@ public record Revision(
 
     /** Returns whether the key had a value after the change. */
     public boolean hasValue() {
-        return kind != Kind.DELETE;
+        return kind != ChangeType.DELETE;
     }
 
     /** Encodes the revision; see {@link JsonHeaderCodec}. */
@@ -60,7 +67,7 @@ public record Revision(
 
     /** @throws IllegalArgumentException if the revision has a newer format */
     static Revision decode(byte[] data) {
-        JsonObject head = JsonHeaderCodec.head(data);
+        JsonObject head = JsonHeaderCodec.header(data);
         int format = head.getInteger("v", 0);
         if (format != FORMAT) {
             throw new IllegalArgumentException(
@@ -68,7 +75,7 @@ public record Revision(
         }
         return new Revision(
                 head.getInteger("version", 0),
-                Kind.valueOf(head.getString("kind", Kind.PUT.name())),
+                ChangeType.valueOf(head.getString("kind", ChangeType.PUT.name())),
                 head.getString("author", ""),
                 head.getString("comment", ""),
                 head.getLong("timeMs", 0L),

@@ -1,6 +1,6 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.Revision.Kind;
+import io.latchkey.server.config.Revision.ChangeType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
@@ -25,12 +25,12 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
     @Override
     public List<Txn> also(DataTree before, Txn op, Context context) {
         if (op instanceof Txn.Create create) {
-            ConfigKey key = create.data() == null ? null : ConfigKey.at(create.path());
+            ConfigKey key = create.data() == null ? null : ConfigKey.fromPath(create.path());
             return key == null ? List.of() : record(before, key, create.data(), create.acl(), 0, context);
         }
         byte[] value = op instanceof Txn.SetData set ? set.data() : null;
         String path = op instanceof Txn.SetData set ? set.path() : op instanceof Txn.Delete delete ? delete.path() : "";
-        ConfigKey key = ConfigKey.at(path);
+        ConfigKey key = ConfigKey.fromPath(path);
         ZNode was = key == null ? null : before.node(path);
         // Rewriting the same value records no revision, because it would evict useful history.
         return key == null || was == null || Arrays.equals(was.data(), value)
@@ -56,7 +56,7 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
         edit.add(
                 new Revision(
                         edit.nextVersion,
-                        value == null ? Kind.DELETE : restores > 0 ? Kind.ROLLBACK : Kind.PUT,
+                        value == null ? ChangeType.DELETE : restores > 0 ? ChangeType.ROLLBACK : ChangeType.PUT,
                         ChangeAttribution.author(context, endedOwner),
                         ChangeAttribution.comment(context),
                         context.timeMs(),

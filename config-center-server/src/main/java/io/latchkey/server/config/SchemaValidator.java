@@ -34,7 +34,7 @@ final class SchemaValidator {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** An error at one of these keywords only reports that a subschema has an error. */
-    private static final Set<String> ABOVE =
+    private static final Set<String> WRAPPER_KEYWORDS =
             Set.of("properties", "additionalProperties", "patternProperties", "items", "prefixItems", "allOf", "$ref");
 
     private final CpuBudget budget;
@@ -76,7 +76,7 @@ final class SchemaValidator {
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         } catch (SchemaException | PatternSyntaxException e) {
             return whole("invalid schema: " + e.getMessage());
-        } catch (TooMany e) {
+        } catch (TooManyValuesException e) {
             return whole("the document must not contain more than " + VALUES_MAX + " values after alias expansion");
         } catch (CpuBudget.ExceededException e) {
             return whole(String.valueOf(e.getMessage()));
@@ -88,13 +88,13 @@ final class SchemaValidator {
         }
     }
 
-    private static SyntaxFault whole(String why) {
-        return new SyntaxFault(0, 0, "", why);
+    private static SyntaxFault whole(String reason) {
+        return new SyntaxFault(0, 0, "", reason);
     }
 
     private @Nullable SyntaxFault fault(JsonObject schema, @Nullable Object document) {
         List<OutputUnit> errors = validators
-                .computeIfAbsent(schema, source -> new BoundedValidator(inNumbers(source), budget))
+                .computeIfAbsent(schema, source -> new BoundedValidator(normalizeExclusiveLimits(source), budget))
                 .errors(document);
         if (errors == null) {
             return null;
@@ -102,7 +102,7 @@ final class SchemaValidator {
             return whole("the document does not match the schema");
         }
         OutputUnit error = errors.stream()
-                .filter(one -> !ABOVE.contains(last(one.getKeywordLocation())))
+                .filter(one -> !WRAPPER_KEYWORDS.contains(last(one.getKeywordLocation())))
                 .findFirst()
                 .orElse(errors.get(errors.size() - 1));
         String path = error.getInstanceLocation().replaceFirst("^#/?", "");
@@ -112,9 +112,9 @@ final class SchemaValidator {
     /**
      * Converts the draft 4 form, which has the limit in {@code maximum} and marks it as exclusive with {@code true}.
      */
-    private static JsonObject inNumbers(JsonObject schema) {
+    private static JsonObject normalizeExclusiveLimits(JsonObject schema) {
         JsonObject plain = new JsonObject();
-        schema.forEach(member -> plain.put(member.getKey(), inNumbers(member.getValue())));
+        schema.forEach(member -> plain.put(member.getKey(), normalizeExclusiveLimits(member.getValue())));
         for (String limit : List.of("maximum", "minimum")) {
             String exclusive = "exclusive" + Character.toUpperCase(limit.charAt(0)) + limit.substring(1);
             if (plain.getValue(limit) instanceof Number number && plain.getValue(exclusive) instanceof Boolean is) {
@@ -128,13 +128,13 @@ final class SchemaValidator {
         return plain;
     }
 
-    private static @Nullable Object inNumbers(@Nullable Object value) {
+    private static @Nullable Object normalizeExclusiveLimits(@Nullable Object value) {
         if (value instanceof JsonArray list) {
             JsonArray plain = new JsonArray();
-            list.forEach(one -> plain.add(inNumbers(one)));
+            list.forEach(one -> plain.add(normalizeExclusiveLimits(one)));
             return plain;
         }
-        return value instanceof JsonObject schema ? inNumbers(schema) : value;
+        return value instanceof JsonObject schema ? normalizeExclusiveLimits(schema) : value;
     }
 
     private static String last(String location) {
@@ -148,7 +148,8 @@ final class SchemaValidator {
                                 .setCodePointLimit(Integer.MAX_VALUE)
                                 .setSchema(
                                         new ValidatedWrite
-                                                .OlderYaml()) // Parse as applications do, including << merges.
+                                                .Yaml11AmbiguityCheck()) // Parse as applications do, including <<
+                                                                         // merges.
                                 .build())
                         .loadAllFromString(text);
             case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));
@@ -164,7 +165,7 @@ final class SchemaValidator {
     /** Converts a parsed document to Vert.x JSON types. */
     private @Nullable Object json(@Nullable Object value) {
         if (++values > VALUES_MAX) {
-            throw new TooMany();
+            throw new TooManyValuesException();
         } else if (value instanceof Map<?, ?> map) {
             Map<String, @Nullable Object> members = new TreeMap<>();
             map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
@@ -178,10 +179,10 @@ final class SchemaValidator {
     }
 
     /** Aborts the traversal of a document. */
-    private static final class TooMany extends RuntimeException {
+    private static final class TooManyValuesException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooMany() {
+        TooManyValuesException() {
             super(null, null, false, false);
         }
     }

@@ -177,11 +177,11 @@ public final class SyntaxValidator {
                 }
                 return null;
             } catch (XMLStreamException e) {
-                String why = PLACE.matcher(String.valueOf(e.getMessage())).replaceFirst("");
+                String reason = PLACE.matcher(String.valueOf(e.getMessage())).replaceFirst("");
                 return e.getLocation() == null
-                        ? SyntaxFault.at(1, 1, why)
+                        ? SyntaxFault.at(1, 1, reason)
                         : SyntaxFault.at(
-                                e.getLocation().getLineNumber(), e.getLocation().getColumnNumber(), why);
+                                e.getLocation().getLineNumber(), e.getLocation().getColumnNumber(), reason);
             }
         }
     }
@@ -230,9 +230,9 @@ public final class SyntaxValidator {
             }
         }
 
-        private static SyntaxFault at(Optional<Mark> mark, String why) {
-            return mark.map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, why))
-                    .orElseGet(() -> SyntaxFault.at(1, 1, why));
+        private static SyntaxFault at(Optional<Mark> mark, String reason) {
+            return mark.map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, reason))
+                    .orElseGet(() -> SyntaxFault.at(1, 1, reason));
         }
 
         private @Nullable String problem(Event event) {
@@ -244,7 +244,7 @@ public final class SyntaxValidator {
                 if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
                     return "undefined anchor &" + alias.getAlias().getValue();
                 }
-                String twice = nodeBegins(node);
+                String twice = onNodeStart(node);
                 if (!(node instanceof AliasEvent)) {
                     node.getAnchor().ifPresent(anchors::add);
                 }
@@ -259,7 +259,7 @@ public final class SyntaxValidator {
         }
 
         /** Handles the start of a key or value. */
-        private @Nullable String nodeBegins(NodeEvent node) {
+        private @Nullable String onNodeStart(NodeEvent node) {
             Level level = levels.peek();
             if (level == null || !level.mapping) {
                 return null;
@@ -281,7 +281,7 @@ public final class SyntaxValidator {
     /** Checks TOML 1.0. */
     static final class TomlSyntax {
         static final ObjectReader TOML = new TomlMapper().reader();
-        private static final int WORDS_MAX = 200;
+        private static final int MESSAGE_LENGTH_MAX = 200;
 
         private TomlSyntax() {}
 
@@ -291,10 +291,10 @@ public final class SyntaxValidator {
                 return null;
             } catch (JsonProcessingException e) {
                 SyntaxFault fault = JsonSyntax.fault(e);
-                String why = fault.why(); // The message may quote a number with a million digits.
-                return why.length() <= WORDS_MAX
+                String reason = fault.message(); // The message may quote a number with a million digits.
+                return reason.length() <= MESSAGE_LENGTH_MAX
                         ? fault
-                        : SyntaxFault.at(fault.line(), fault.column(), why.substring(0, WORDS_MAX) + "...");
+                        : SyntaxFault.at(fault.line(), fault.column(), reason.substring(0, MESSAGE_LENGTH_MAX) + "...");
             }
         }
     }
@@ -306,7 +306,7 @@ public final class SyntaxValidator {
                 .build();
 
         /** Matches the parts of a message that describe the parser rather than the document. */
-        private static final Pattern ASIDE =
+        private static final Pattern PARSER_DETAILS =
                 Pattern.compile(" \\(start marker at .*|: enable `.*|, from `[^`]*`", Pattern.DOTALL);
 
         private JsonSyntax() {}
@@ -332,7 +332,7 @@ public final class SyntaxValidator {
                 }
                 return ended ? null : SyntaxFault.at(text, text.length(), "expected a JSON value");
             } catch (StreamConstraintsException e) {
-                return at(json.currentLocation(), fault(e).why()); // The exception has no location.
+                return at(json.currentLocation(), fault(e).message()); // The exception has no location.
             } catch (JsonProcessingException e) {
                 return fault(e);
             }
@@ -342,14 +342,14 @@ public final class SyntaxValidator {
         static SyntaxFault fault(JsonProcessingException e) {
             JsonLocation place = e.getLocation();
             String said = e.getOriginalMessage();
-            String why = said.contains("non-standard) comment")
+            String reason = said.contains("non-standard) comment")
                     ? "comments are not allowed in JSON"
-                    : ASIDE.matcher(said).replaceAll("");
-            return place == null ? SyntaxFault.at(1, 1, why) : at(place, why);
+                    : PARSER_DETAILS.matcher(said).replaceAll("");
+            return place == null ? SyntaxFault.at(1, 1, reason) : at(place, reason);
         }
 
-        private static SyntaxFault at(JsonLocation place, String why) {
-            return SyntaxFault.at(place.getLineNr(), place.getColumnNr(), why);
+        private static SyntaxFault at(JsonLocation place, String reason) {
+            return SyntaxFault.at(place.getLineNr(), place.getColumnNr(), reason);
         }
     }
 }

@@ -37,26 +37,26 @@ import org.snakeyaml.engine.v2.schema.Schema;
 public final class ValidatedWrite implements ConfigWrite {
     private final ConfigWrite write;
     private final String namespace;
-    private final @Nullable CheckLevel asked;
+    private final @Nullable CheckLevel requestedLevel;
     private final boolean isLong;
     private final SchemaValidator schemas = new SchemaValidator();
 
     private volatile List<ValidationIssue> findings = List.of();
 
     /**
-     * @param asked the level in the request, or null for the namespace's setting
+     * @param requestedLevel the level in the request, or null for the namespace's setting
      * @param isLong whether validation may be slow, apart from the write itself
      */
-    public ValidatedWrite(ConfigWrite write, String namespace, @Nullable CheckLevel asked, boolean isLong) {
+    public ValidatedWrite(ConfigWrite write, String namespace, @Nullable CheckLevel requestedLevel, boolean isLong) {
         this.namespace = namespace;
         this.write = write;
-        this.asked = asked;
+        this.requestedLevel = requestedLevel;
         this.isLong = isLong;
     }
 
     @Override
-    public boolean isLong() {
-        return isLong || write.isLong();
+    public boolean isExpensive() {
+        return isLong || write.isExpensive();
     }
 
     @Override
@@ -76,11 +76,11 @@ public final class ValidatedWrite implements ConfigWrite {
             byte[] value = ClientWriteValidator.value(op);
             ConfigKey key = value == null ? null : ClientWriteValidator.key(op);
             if (key != null && value != null) {
-                refused |= look(center, key, value, settings, found);
+                refused |= shouldReject(center, key, value, settings, found);
             }
         }
-        for (Map.Entry<ConfigKey, byte[]> one : plan.beside().entrySet()) {
-            refused |= look(center, one.getKey(), one.getValue(), settings, found);
+        for (Map.Entry<ConfigKey, byte[]> one : plan.indirectValues().entrySet()) {
+            refused |= shouldReject(center, one.getKey(), one.getValue(), settings, found);
         }
         if (refused) {
             throw ConfigWriteException.malformed(
@@ -91,7 +91,7 @@ public final class ValidatedWrite implements ConfigWrite {
     }
 
     /** Validates a value and returns whether it must be rejected. */
-    private boolean look(
+    private boolean shouldReject(
             ConfigTree center,
             ConfigKey key,
             byte[] value,
@@ -105,17 +105,18 @@ public final class ValidatedWrite implements ConfigWrite {
                 known.computeIfAbsent(key.namespace(), namespace -> FormatSettings.of(center.tree(), namespace));
         ValidationIssue finding = finding(settings, key.key(), value, schemas);
         if (finding == null) {
-            doubt(settings.format(key.key()), key.key(), value, found);
+            ambiguity(settings.format(key.key()), key.key(), value, found);
             return false;
         }
         found.add(finding);
-        return (asked == null ? settings.check() : asked) != CheckLevel.WARN;
+        return (requestedLevel == null ? settings.check() : requestedLevel) != CheckLevel.WARN;
     }
 
-    private static void doubt(ValueFormat format, String key, byte[] value, List<ValidationIssue> found) {
+    private static void ambiguity(ValueFormat format, String key, byte[] value, List<ValidationIssue> found) {
         String text = format == ValueFormat.YAML ? SyntaxValidator.text(value) : null;
         if (text != null) {
-            OlderYaml.differences(text).forEach(each -> found.add(new ValidationIssue(key, format, each, true)));
+            Yaml11AmbiguityCheck.differences(text)
+                    .forEach(each -> found.add(new ValidationIssue(key, format, each, true)));
         }
     }
 
@@ -138,21 +139,21 @@ public final class ValidatedWrite implements ConfigWrite {
      * Resolves unquoted words and numbers as YAML 1.1 does, which is how Spring reads them. Other readers, such as
      * {@code lock-client}, keep the literal text.
      */
-    static final class OlderYaml implements Schema {
+    static final class Yaml11AmbiguityCheck implements Schema {
         private static final Pattern WORD = Pattern.compile("(?i:yes|no|on|off)");
         private static final Pattern OCTAL = Pattern.compile("[-+]?0[0-7_]+");
         private static final Pattern DECIMAL = Pattern.compile("[-+]?(?:0|[1-9][0-9_]*)");
         private static final Pattern HEXADECIMAL = Pattern.compile("[-+]?0x_*[0-9a-fA-F][0-9a-fA-F_]*");
         private static final Pattern BINARY = Pattern.compile("[-+]?0b_*[01][01_]*");
-        private static final Pattern SIXTIES = Pattern.compile("[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+(?:\\.[0-9_]*)?");
+        private static final Pattern SEXAGESIMAL = Pattern.compile("[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+(?:\\.[0-9_]*)?");
         private static final Pattern FRACTION =
                 Pattern.compile("(?:[-+]?[0-9][0-9_]*\\.[0-9_]*|[-+]?\\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?"
                         + "|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+");
         /** A number in YAML 1.2 that is not a valid octal number. */
-        private static final Pattern NO_OCTAL = Pattern.compile("[-+]?0[0-9]*[89][0-9]*");
+        private static final Pattern INVALID_OCTAL = Pattern.compile("[-+]?0[0-9]*[89][0-9]*");
 
         /** A key followed by a separator other than a colon and a space, which makes the key and value one string. */
-        private static final Pattern NO_KEY =
+        private static final Pattern MISTYPED_KEY =
                 Pattern.compile("([\\w.-]+)(?::[\\u00a0\\u3000]|\\uff1a)(.*)", Pattern.DOTALL);
 
         private static final int DIGITS_MAX = 200;
@@ -181,7 +182,7 @@ public final class ValidatedWrite implements ConfigWrite {
                 return integer(digits.replaceFirst("0b", ""), 2);
             } else if (DECIMAL.matcher(plain).matches()) {
                 return integer(digits, 10);
-            } else if (SIXTIES.matcher(plain).matches()) {
+            } else if (SEXAGESIMAL.matcher(plain).matches()) {
                 BigDecimal sum = BigDecimal.ZERO;
                 for (String part : digits.replace("-", "").split(":", -1)) {
                     sum = sum.multiply(BigDecimal.valueOf(60)).add(new BigDecimal(part));
@@ -226,7 +227,7 @@ public final class ValidatedWrite implements ConfigWrite {
                 return null;
             }
             String written = scalar.getValue();
-            Matcher noKey = NO_KEY.matcher(written);
+            Matcher noKey = MISTYPED_KEY.matcher(written);
             if (noKey.matches()) {
                 return at(
                         scalar,
@@ -246,10 +247,10 @@ public final class ValidatedWrite implements ConfigWrite {
                             + ", or \"" + written + "\"");
         }
 
-        private static SyntaxFault at(Event event, String why) {
+        private static SyntaxFault at(Event event, String reason) {
             return event.getStartMark()
-                    .map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, why))
-                    .orElseGet(() -> SyntaxFault.at(1, 1, why));
+                    .map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, reason))
+                    .orElseGet(() -> SyntaxFault.at(1, 1, reason));
         }
 
         @Override
@@ -258,7 +259,7 @@ public final class ValidatedWrite implements ConfigWrite {
             return (text, implicit) -> {
                 Object value = implicit ? value(text) : null;
                 if (value == null) {
-                    return implicit && NO_OCTAL.matcher(text).matches() ? Tag.STR : usual.resolve(text, implicit);
+                    return implicit && INVALID_OCTAL.matcher(text).matches() ? Tag.STR : usual.resolve(text, implicit);
                 }
                 return value instanceof Boolean ? Tag.BOOL : value instanceof Double ? Tag.FLOAT : Tag.INT;
             };

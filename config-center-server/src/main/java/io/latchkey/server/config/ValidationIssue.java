@@ -9,24 +9,25 @@ import io.vertx.core.json.JsonObject;
  */
 public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault, boolean doubtful) {
     /** Describes the issue in one sentence. */
-    public String sentence() {
+    public String describe() {
         if (doubtful) {
-            return "'" + key + "', " + fault.place() + ": " + fault.why();
+            return "'" + key + "', " + fault.location() + ": " + fault.message();
         }
         boolean schema = fault.line() == 0;
-        return "'" + key + "' " + (schema ? "does not match its schema: " : "is not valid " + format.title() + ": ")
-                + fault.place() + ": " + fault.why();
+        return "'" + key + "' "
+                + (schema ? "does not match its schema: " : "is not valid " + format.displayName() + ": ")
+                + fault.location() + ": " + fault.message();
     }
 
     /** Returns the JSON form, in which {@code line} is 0 for a schema violation. */
     public JsonObject json() {
         return new JsonObject()
                 .put("key", key)
-                .put("format", format.word())
+                .put("format", format.externalName())
                 .put("line", fault.line())
                 .put("column", fault.column())
                 .put("path", fault.path())
-                .put("message", sentence());
+                .put("message", describe());
     }
 
     /**
@@ -35,15 +36,15 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
      * @param line the 1-based line, or 0 if the location is given by {@code path}
      * @param column the 1-based column, in characters
      * @param path the location in the document, such as {@code pool/max}, or empty if it is given by {@code line}
-     * @param why the error message
+     * @param message the error message
      */
-    record SyntaxFault(int line, int column, String path, String why) {
-        static SyntaxFault at(int line, int column, String why) {
-            return new SyntaxFault(Math.max(1, line), Math.max(1, column), "", why);
+    record SyntaxFault(int line, int column, String path, String message) {
+        static SyntaxFault at(int line, int column, String message) {
+            return new SyntaxFault(Math.max(1, line), Math.max(1, column), "", message);
         }
 
         /** Creates a fault at a 0-based character index. */
-        static SyntaxFault at(String text, int index, String why) {
+        static SyntaxFault at(String text, int index, String message) {
             int to = Math.min(index, text.length());
             int line = 1;
             int begin = 0;
@@ -51,11 +52,11 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
                 line++;
                 begin = feed + 1;
             }
-            return at(line, text.codePointCount(begin, to) + 1, why);
+            return at(line, text.codePointCount(begin, to) + 1, message);
         }
 
         /** Describes the location. */
-        String place() {
+        String location() {
             return line > 0 ? "line " + line + ", column " + column : path.isEmpty() ? "document root" : "at " + path;
         }
     }

@@ -23,12 +23,12 @@ public enum ValueFormat {
     }
 
     /** Returns the name used in requests and settings. */
-    public String word() {
+    public String externalName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the name used in messages. */
-    String title() {
+    String displayName() {
         return switch (this) {
             case PROPERTIES -> "properties";
             case TEXT -> "text";
@@ -37,9 +37,9 @@ public enum ValueFormat {
     }
 
     /** Returns null if the name is unknown. */
-    public static @Nullable ValueFormat named(String word) {
+    public static @Nullable ValueFormat fromName(String word) {
         for (ValueFormat format : values()) {
-            if (format.word().equalsIgnoreCase(word)) {
+            if (format.externalName().equalsIgnoreCase(word)) {
                 return format;
             }
         }

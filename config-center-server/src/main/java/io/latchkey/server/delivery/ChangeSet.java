@@ -53,13 +53,13 @@ public final class ChangeSet {
      * @param seen this set's own list if the subscriber sees exactly those changes
      */
     @SuppressWarnings("ReferenceEquality") // Comparing the values would be slower than encoding them again.
-    ChangeSet only(List<KeyChange> seen) {
+    ChangeSet filteredTo(List<KeyChange> seen) {
         return seen == changes ? this : new ChangeSet(seen, tree, zxid, complete);
     }
 
     /** @param encoding the cache key, which must be the same object on each call */
     @SuppressWarnings("unchecked") // The value stored under a function is that function's result.
-    public <T> T as(Function<ChangeSet, T> encoding) {
+    public <T> T encode(Function<ChangeSet, T> encoding) {
         Object made = encodings.get(encoding);
         if (made == null) {
             made = encoding.apply(this);

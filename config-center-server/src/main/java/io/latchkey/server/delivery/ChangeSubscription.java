@@ -27,25 +27,25 @@ public final class ChangeSubscription {
 
     private final SubscriptionDispatcher hub;
     final String namespace;
-    final FeedReader reader;
+    final ChangeSubscriber reader;
     /** The zxid up to which all changes have been sent, or negative if the client has nothing yet. */
-    private long told;
+    private long sentZxid;
 
     private boolean live;
-    private boolean restarting;
+    private boolean sendingSnapshot;
     private boolean replaced;
     private @Nullable Replay replay;
 
-    /** @param told the zxid after which the client resumes, or -1 */
-    public ChangeSubscription(SubscriptionDispatcher hub, String namespace, FeedReader reader, long told) {
+    /** @param sentZxid the zxid after which the client resumes, or -1 */
+    public ChangeSubscription(SubscriptionDispatcher hub, String namespace, ChangeSubscriber reader, long sentZxid) {
         this.hub = hub;
         this.namespace = namespace;
         this.reader = reader;
-        this.told = told;
+        this.sentZxid = sentZxid;
     }
 
-    private void told(long zxid) {
-        told = zxid;
+    private void sentZxid(long zxid) {
+        sentZxid = zxid;
     }
 
     /** Handles a transaction that changed the namespace. */
@@ -53,14 +53,14 @@ public final class ChangeSubscription {
         if (!live && replay == null) {
             return;
         }
-        List<KeyChange> seen = reader.seen(changes.changes(), changes.tree());
+        List<KeyChange> seen = reader.filterVisible(changes.changes(), changes.tree());
         if (seen.isEmpty()) {
             skip(changes); // The next heartbeat advances the zxid.
             return;
         }
-        ChangeSet part = changes.only(seen);
+        ChangeSet part = changes.filteredTo(seen);
         if (live) {
-            live = tellIfRoom(part);
+            live = trySend(part);
         } else if (replay != null) {
             replay.hold(part);
         }
@@ -75,13 +75,13 @@ public final class ChangeSubscription {
         }
     }
 
-    /** Sends the changes, or returns false if the client's buffer is full. {@link #onRoom} resumes later. */
-    private boolean tellIfRoom(ChangeSet changes) {
+    /** Sends the changes, or returns false if the client's buffer is full. {@link #onDrain} resumes later. */
+    private boolean trySend(ChangeSet changes) {
         boolean room = !reader.isFull();
         if (room) {
-            hub.show(changes.zxid());
-            reader.tell(changes);
-            told(changes.zxid());
+            hub.beforeExpose(changes.zxid());
+            reader.send(changes);
+            sentZxid(changes.zxid());
         }
         return room;
     }
@@ -93,16 +93,16 @@ public final class ChangeSubscription {
     }
 
     /** Called when the client's buffer has drained. */
-    public void onRoom() {
-        if (!live && !restarting && hub.source.isServing()) {
+    public void onDrain() {
+        if (!live && !sendingSnapshot && hub.source.isServing()) {
             catchUp();
         }
     }
 
     /** Sends a full snapshot, because the set of keys that the client may see has changed. */
-    public void again() {
+    public void resync() {
         fallBehind();
-        restart();
+        sendSnapshot();
     }
 
     /**
@@ -110,10 +110,10 @@ public final class ChangeSubscription {
      * not serving may skip transactions, so the hub calls this again when serving resumes.
      */
     void catchUp() {
-        if (restarting || !hub.source.isServing()) {
+        if (sendingSnapshot || !hub.source.isServing()) {
             return;
         }
-        if (told > hub.source.tree().zxid()) {
+        if (sentZxid > hub.source.tree().zxid()) {
             // Another server sent the client changes that this server does not have yet.
             live = false;
             hub.syncThenCatchUp(this);
@@ -123,9 +123,9 @@ public final class ChangeSubscription {
     }
 
     void catchUpAfterSync() {
-        if (told > hub.source.tree().zxid()) {
+        if (sentZxid > hub.source.tree().zxid()) {
             replaced = true;
-            restart();
+            sendSnapshot();
         } else {
             replay();
         }
@@ -134,19 +134,21 @@ public final class ChangeSubscription {
 
     private void replay() {
         live = false;
-        replaced |= RestoreMarker.endsCopy(hub.source.tree(), told);
-        if (told < 0 || replaced || reader.mustRestart(told, hub.source.tree())) {
-            restart();
+        replaced |= RestoreMarker.endsCopy(hub.source.tree(), sentZxid);
+        if (sentZxid < 0 || replaced || reader.needsSnapshot(sentZxid, hub.source.tree())) {
+            sendSnapshot();
         } else if (replay == null) {
             Replay begun = new Replay(hub.source.tree());
             replay = begun;
-            hub.source.missed(begun.tree, namespace, told, REPLAY_MAX).onComplete(missed -> {
-                if (replay == begun) {
-                    replay = null;
-                    begun.end(missed);
-                    reader.flush();
-                }
-            });
+            hub.source
+                    .missedChanges(begun.tree, namespace, sentZxid, REPLAY_MAX)
+                    .onComplete(missed -> {
+                        if (replay == begun) {
+                            replay = null;
+                            begun.end(missed);
+                            reader.flush();
+                        }
+                    });
         }
     }
 
@@ -158,22 +160,22 @@ public final class ChangeSubscription {
         return replaced;
     }
 
-    private void restart() {
-        if (restarting) {
+    private void sendSnapshot() {
+        if (sendingSnapshot) {
             return;
         }
-        restarting = true;
+        sendingSnapshot = true;
         live = false;
         DataTree tree = hub.source.tree();
-        hub.show(tree.zxid());
-        reader.restart(tree);
+        hub.beforeExpose(tree.zxid());
+        reader.sendSnapshot(tree);
     }
 
     /** Records that the client has a full snapshot at this zxid. */
-    public void restarted(long zxid) {
-        restarting = false;
+    public void onSnapshotSent(long zxid) {
+        sendingSnapshot = false;
         replaced = false;
-        told(zxid);
+        sentZxid(zxid);
         if (zxid == hub.source.tree().zxid()) {
             live = true;
         } else {
@@ -182,17 +184,17 @@ public final class ChangeSubscription {
     }
 
     /** @param serving whether the server is serving and the view has missed nothing */
-    void beat(boolean serving) {
-        if (restarting || reader.isFull()) {
+    void heartbeat(boolean serving) {
+        if (sendingSnapshot || reader.isFull()) {
             return;
         }
         if (!serving) {
-            reader.waiting();
+            reader.onNotServing();
         } else if (live) {
-            long now = Math.max(told, hub.source.tree().zxid());
-            hub.show(now);
-            reader.beat(now);
-            told(now);
+            long now = Math.max(sentZxid, hub.source.tree().zxid());
+            hub.beforeExpose(now);
+            reader.heartbeat(now);
+            sentZxid(now);
         } else {
             catchUp();
         }
@@ -216,19 +218,19 @@ public final class ChangeSubscription {
                 byte[] value = change.value();
                 sinceBytes += CHANGE_BYTES + (value == null ? 0 : value.length);
             }
-            if (!isTooMuch()) {
+            if (!exceedsBufferLimit()) {
                 since.add(changes);
             }
         }
 
         void skip(ChangeSet changes) {
             sinceBytes += (long) CHANGE_BYTES * changes.changes().size();
-            if (!isTooMuch()) {
+            if (!exceedsBufferLimit()) {
                 skipped.add(changes);
             }
         }
 
-        private boolean isTooMuch() {
+        private boolean exceedsBufferLimit() {
             return sinceBytes > HELD_BYTES_MAX;
         }
 
@@ -237,24 +239,24 @@ public final class ChangeSubscription {
                 return; // The next heartbeat retries.
             }
             if (missed.result().isEmpty()) {
-                restart();
-            } else if (tellMissed(missed.result().get())) {
-                told(Math.max(told, tree.zxid()));
-                if (isTooMuch()) {
+                sendSnapshot();
+            } else if (sendMissed(missed.result().get())) {
+                sentZxid(Math.max(sentZxid, tree.zxid()));
+                if (exceedsBufferLimit()) {
                     replay();
                 } else {
-                    live = since.stream().allMatch(ChangeSubscription.this::tellIfRoom);
+                    live = since.stream().allMatch(ChangeSubscription.this::trySend);
                     if (live) {
                         skipped.forEach(reader::skip);
-                        reader.caughtUp(told);
+                        reader.caughtUp(sentZxid);
                     }
                 }
             }
         }
 
         /** Sends the missed changes, one transaction at a time. Returns false if the client's buffer fills first. */
-        private boolean tellMissed(List<KeyChange> all) {
-            List<KeyChange> missed = reader.seen(all, tree);
+        private boolean sendMissed(List<KeyChange> all) {
+            List<KeyChange> missed = reader.filterVisible(all, tree);
             if (missed.isEmpty() && !all.isEmpty()) {
                 reader.skip(new ChangeSet(all, tree, tree.zxid(), true));
             }
@@ -266,17 +268,17 @@ public final class ChangeSubscription {
                 while (at < missed.size() && missed.get(at).revision().zxid() == zxid) {
                     ofOne.add(missed.get(at++));
                 }
-                room = tellIfRoom(new ChangeSet(ofOne, tree, zxid, at == missed.size()));
+                room = trySend(new ChangeSet(ofOne, tree, zxid, at == missed.size()));
             }
             return room;
         }
     }
 
     /** The subscriber of a {@link ChangeSubscription}. Called only on the event loop. */
-    public interface FeedReader {
+    public interface ChangeSubscriber {
         /**
          * Returns whether the client's buffer is full. After returning true, the reader calls {@link
-         * ChangeSubscription#onRoom} when it drains.
+         * ChangeSubscription#onDrain} when it drains.
          */
         boolean isFull();
 
@@ -285,25 +287,25 @@ public final class ChangeSubscription {
          *
          * @return the same list if it should receive all of them
          */
-        List<KeyChange> seen(List<KeyChange> changes, DataTree tree);
+        List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree);
 
         /**
          * Returns whether a client that is current up to this zxid needs a full snapshot, because its values cannot be
          * derived from the changes.
          */
-        default boolean mustRestart(long zxid, DataTree tree) {
+        default boolean needsSnapshot(long zxid, DataTree tree) {
             return false;
         }
 
         /** Sends changes, which must follow the previous ones without a gap. */
-        void tell(ChangeSet changes);
+        void send(ChangeSet changes);
 
         /**
          * Sends a full snapshot, because the client has missed too much or is subscribing without a zxid; see also
-         * {@link ChangeSubscription#isReplaced}. The reader then calls {@link ChangeSubscription#restarted},
+         * {@link ChangeSubscription#isReplaced}. The reader then calls {@link ChangeSubscription#onSnapshotSent},
          * immediately or later.
          */
-        void restart(DataTree tree);
+        void sendSnapshot(DataTree tree);
 
         /** Called for changes that the client may not see or has not subscribed to. */
         default void skip(ChangeSet changes) {
@@ -311,7 +313,7 @@ public final class ChangeSubscription {
         }
 
         /** Signals that the client is current up to this zxid, although no change affected it. */
-        void beat(long zxid);
+        void heartbeat(long zxid);
 
         /** Signals that the client has caught up to this zxid. */
         default void caughtUp(long zxid) {
@@ -319,10 +321,10 @@ public final class ChangeSubscription {
         }
 
         /** Signals that the server is not serving. */
-        void waiting();
+        void onNotServing();
 
         /** Called when users, roles or sign-ins have changed. */
-        void checkRights(DataTree tree, AccessPolicy rights);
+        void checkPermissions(DataTree tree, AccessPolicy policy);
 
         /** Flushes output that was written outside a turn of the event loop's view. */
         default void flush() {

@@ -31,7 +31,7 @@ public record ConfigSubscriber(
     private static final int LABELS_MAX = 100;
 
     /** The marker shared by the feed numbers of polling clients. */
-    public static final int ASKS = Integer.MIN_VALUE;
+    public static final int POLLING = Integer.MIN_VALUE;
 
     public ConfigSubscriber {
         labels = Map.copyOf(labels);
@@ -45,12 +45,12 @@ public record ConfigSubscriber(
     }
 
     /** Returns whether changes are pushed to the client. */
-    public boolean isTold() {
+    public boolean isPush() {
         return feed >= 0;
     }
 
     /** Returns why this subscription is invalid, or null if it is valid. */
-    public @Nullable String problem() {
+    public @Nullable String validationError() {
         if (labels.size() > LABELS_MAX) {
             return labels.size() + " labels; at most " + LABELS_MAX + " are allowed";
         }
@@ -68,7 +68,7 @@ public record ConfigSubscriber(
     }
 
     /** Returns whether the subscription covers this key of its namespace. */
-    public boolean follows(String key) {
+    public boolean subscribesTo(String key) {
         return prefix.isEmpty()
                 || (key.startsWith(prefix) && (key.length() == prefix.length() || key.charAt(prefix.length()) == '/'));
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param tookMicros the time from the commit, as seen by its server, to this acknowledgment
  * @param refused the values that the application cannot use
  */
-public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookMicros, List<Refusal> refused) {
+public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookMicros, List<RejectedValue> refused) {
     /** The connection status of a client. */
     public enum Presence {
         CONNECTED(0),
@@ -46,26 +46,28 @@ public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookM
      * @param version the value's version, or {@link #GONE} if a required key was deleted
      * @param reason the reason, whose prefix encodes its type so that earlier servers and clients pass it on unchanged
      */
-    public record Refusal(String key, int version, String reason) {
+    public record RejectedValue(String key, int version, String reason) {
         static final int GONE = -1;
 
         private static final String OVERRIDDEN = "overridden by ";
         private static final String RESTART = "needs a restart";
 
         /** Returns whether this refers to the change that set or deleted the key at that version. */
-        boolean isOf(int changed) {
+        boolean refersTo(int changed) {
             return version == GONE || version == changed;
         }
 
         /** Returns the version reported for a gray value, which no real key has. */
-        public static int versionByGray(int release) {
+        public static int grayVersion(int release) {
             return -1 - release;
         }
 
-        DeliveryReport.State state() {
+        DeliveryReport.DeliveryState state() {
             return reason.startsWith(OVERRIDDEN)
-                    ? DeliveryReport.State.OVERRIDDEN
-                    : reason.startsWith(RESTART) ? DeliveryReport.State.RESTART : DeliveryReport.State.REFUSED;
+                    ? DeliveryReport.DeliveryState.OVERRIDDEN
+                    : reason.startsWith(RESTART)
+                            ? DeliveryReport.DeliveryState.RESTART
+                            : DeliveryReport.DeliveryState.REFUSED;
         }
     }
 
@@ -73,7 +75,7 @@ public record DeliveryAck(Presence presence, long sinceMs, long zxid, long tookM
         refused = List.copyOf(refused);
     }
 
-    DeliveryAck become(Presence next, long nowMs) {
+    DeliveryAck withPresence(Presence next, long nowMs) {
         return new DeliveryAck(next, nowMs, zxid, tookMicros, refused);
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.Refusal;
+import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
@@ -21,18 +21,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class DeliveryGossip implements PeerGossip {
     private final DeliveryTable table;
-    private final Map<Integer, Told> told = new HashMap<>();
+    private final Map<Integer, PeerCursor> cursors = new HashMap<>();
 
     /** @param change the table change up to which the peer is current */
-    private record Told(long link, long change) {}
+    private record PeerCursor(long link, long change) {}
 
     public DeliveryGossip(DeliveryTable table) {
         this.table = table;
     }
 
     @Override
-    public List<byte[]> since(int peer, long link) {
-        Told before = told.get(peer);
+    public List<byte[]> pendingMessages(int peer, long link) {
+        PeerCursor before = cursors.get(peer);
         boolean fresh = before == null || before.link() != link;
         long from = fresh || before == null ? 0 : before.change();
         long now = table.changes(from);
@@ -41,13 +41,13 @@ public final class DeliveryGossip implements PeerGossip {
         }
         List<byte[]> pieces = new ArrayList<>();
         if (fresh) {
-            pieces.add(new byte[] {DeliveryPiece.AFRESH});
+            pieces.add(new byte[] {DeliveryGossipCodec.RESET});
         }
         Buffer piece = Buffer.buffer();
-        for (DeliveryTable.Own each : table.ownSince(from)) {
+        for (DeliveryTable.LocalSubscriber each : table.localChangedSince(from)) {
             Buffer one = each.joined() > from
-                    ? DeliveryPiece.whole(each.who(), each.receipt())
-                    : DeliveryPiece.receipt(each.who().id(), each.receipt());
+                    ? DeliveryGossipCodec.whole(each.who(), each.receipt())
+                    : DeliveryGossipCodec.receipt(each.who().id(), each.receipt());
             if (piece.length() + one.length() > PeerStatus.BYTES_MAX) {
                 pieces.add(piece.getBytes());
                 piece = Buffer.buffer();
@@ -57,27 +57,27 @@ public final class DeliveryGossip implements PeerGossip {
         if (piece.length() > 0) {
             pieces.add(piece.getBytes());
         }
-        told.put(peer, new Told(link, now));
+        cursors.put(peer, new PeerCursor(link, now));
         return pieces;
     }
 
     @Override
-    public void heardNews(int peer, byte[] piece) {
-        DeliveryPiece.read(peer, piece, table);
+    public void onMessage(int peer, byte[] piece) {
+        DeliveryGossipCodec.read(peer, piece, table);
     }
 
     @Override
-    public void lostPeer(int peer) {
-        told.remove(peer);
+    public void onPeerLost(int peer) {
+        cursors.remove(peer);
         table.lostPeer(peer);
     }
 
     /** The wire format of subscriber gossip. */
-    record DeliveryPiece(ByteBuffer in) {
+    record DeliveryGossipCodec(ByteBuffer in) {
         /** Resets the sender's state, discarding everything it sent before. */
-        static final byte AFRESH = 1;
+        static final byte RESET = 1;
 
-        private static final Logger log = LoggerFactory.getLogger(DeliveryPiece.class);
+        private static final Logger log = LoggerFactory.getLogger(DeliveryGossipCodec.class);
         private static final byte WHOLE = 2;
         private static final byte RECEIPT = 3;
         /** Ensures that a client and its acknowledgment always fit in one message. */
@@ -118,7 +118,7 @@ public final class DeliveryGossip implements PeerGossip {
                     .appendLong(receipt.tookMicros());
             Buffer refused = Buffer.buffer();
             int count = 0;
-            for (Refusal each : receipt.refused()) {
+            for (RejectedValue each : receipt.refused()) {
                 Buffer one = Buffer.buffer();
                 text(one, each.key());
                 one.appendInt(each.version());
@@ -147,7 +147,7 @@ public final class DeliveryGossip implements PeerGossip {
         /** Applies a message from a peer, skipping unreadable content. */
         static void read(int peer, byte[] piece, DeliveryTable table) {
             try {
-                new DeliveryPiece(ByteBuffer.wrap(piece)).read(peer, table);
+                new DeliveryGossipCodec(ByteBuffer.wrap(piece)).read(peer, table);
             } catch (BufferUnderflowException | IllegalArgumentException e) {
                 log.debug("server {} sent a delivery report in an unsupported format: {}", peer, e.toString());
             }
@@ -156,14 +156,14 @@ public final class DeliveryGossip implements PeerGossip {
         private void read(int peer, DeliveryTable table) {
             while (in.hasRemaining()) {
                 byte kind = in.get();
-                if (kind == AFRESH) {
+                if (kind == RESET) {
                     table.forgetPeer(peer);
                 } else if (kind == WHOLE) {
                     ConfigSubscriber who = new ConfigSubscriber(
                             in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
-                    table.heard(peer, who, receipt());
+                    table.peerUpdate(peer, who, receipt());
                 } else if (kind == RECEIPT) {
-                    table.heard(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
+                    table.peerUpdate(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
                 } else {
                     throw new IllegalArgumentException("kind " + kind);
                 }
@@ -183,9 +183,9 @@ public final class DeliveryGossip implements PeerGossip {
             long since = in.getLong();
             long zxid = in.getLong();
             long took = in.getLong();
-            List<Refusal> refused = new ArrayList<>();
+            List<RejectedValue> refused = new ArrayList<>();
             for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-                refused.add(new Refusal(text(), in.getInt(), text()));
+                refused.add(new RejectedValue(text(), in.getInt(), text()));
             }
             return new DeliveryAck(presence, since, zxid, took, refused);
         }

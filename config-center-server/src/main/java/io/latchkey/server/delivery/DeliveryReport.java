@@ -3,8 +3,8 @@ package io.latchkey.server.delivery;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.Refusal;
-import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
+import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param latencies the sorted times from commit to acknowledgment, in microseconds, for clients whose last
  *     acknowledgment was for this change
  */
-public record DeliveryReport(List<Client> clients, List<Long> latencies) {
-    private static final Comparator<Client> ORDER = Comparator.comparing(
-                    (Client client) -> client.known().who().application())
+public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
+    private static final Comparator<ClientStatus> ORDER = Comparator.comparing(
+                    (ClientStatus client) -> client.known().who().application())
             .thenComparing(client -> client.known().who().instance())
             .thenComparing(client -> client.known().who().client())
             .thenComparing(client -> client.known().who().feed());
 
     /** The delivery status at one client. If several apply, the first takes precedence. */
-    public enum State {
+    public enum DeliveryState {
         OFFLINE,
         PENDING,
         REFUSED,
@@ -48,15 +48,15 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
     }
 
     /** The last change that affects a client. */
-    public record Change(long zxid, long timeMs) {
-        public static final Change NONE = new Change(0, 0);
+    public record LastChange(long zxid, long timeMs) {
+        public static final LastChange NONE = new LastChange(0, 0);
     }
 
     /** The values that clients should have. */
-    public interface Wanted {
+    public interface ExpectedValues {
         /** Returns null if the client subscribes to none of the keys. */
         @Nullable
-        Change lastFor(ConfigSubscriber who);
+        LastChange lastFor(ConfigSubscriber who);
 
         /** Returns a key's version, or null if the report does not cover the key. */
         @Nullable
@@ -69,7 +69,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
          * Returns the zxid of the last gray release change. {@link #gray} holds only once the client has acknowledged
          * it. Returns 0 if the client does not report this.
          */
-        long grayZxid(Known known);
+        long grayZxid(SubscriberEntry known);
     }
 
     /**
@@ -80,27 +80,27 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
      * @param unread requested keys that nothing in the application has read
      * @param gray the keys with a different value, each with its gray release number
      */
-    public record Client(
-            Known known,
-            State state,
+    public record ClientStatus(
+            SubscriberEntry known,
+            DeliveryState state,
             long sinceMs,
-            List<Refusal> refused,
-            List<Refusal> others,
-            List<Refusal> unconfirmed,
-            List<Refusal> unread,
+            List<RejectedValue> refused,
+            List<RejectedValue> others,
+            List<RejectedValue> unconfirmed,
+            List<RejectedValue> unread,
             Map<String, Integer> gray) {}
 
     /** Builds a report sorted by application and instance. */
-    public static DeliveryReport of(List<Known> all, Wanted wanted) {
-        List<Client> clients = new ArrayList<>();
+    public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted) {
+        List<ClientStatus> clients = new ArrayList<>();
         List<Long> latencies = new ArrayList<>();
-        Map<String, @Nullable Change> byPrefix = new HashMap<>(); // Most clients subscribe to the same keys.
-        for (Known known : all) {
+        Map<String, @Nullable LastChange> byPrefix = new HashMap<>(); // Most clients subscribe to the same keys.
+        for (SubscriberEntry known : all) {
             ConfigSubscriber who = known.who();
             if (!byPrefix.containsKey(who.prefix())) {
                 byPrefix.put(who.prefix(), wanted.lastFor(who));
             }
-            Change last = byPrefix.get(who.prefix());
+            LastChange last = byPrefix.get(who.prefix());
             if (last != null) {
                 clients.add(client(known, last, wanted));
                 DeliveryAck receipt = known.receipt();
@@ -114,34 +114,35 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
         return new DeliveryReport(List.copyOf(clients), List.copyOf(latencies));
     }
 
-    private static Client client(Known known, Change last, Wanted wanted) {
+    private static ClientStatus client(SubscriberEntry known, LastChange last, ExpectedValues wanted) {
         DeliveryAck receipt = known.receipt();
         Map<String, Integer> gray = wanted.gray(known.who());
-        List<Refusal> refused = new ArrayList<>();
-        List<Refusal> others = new ArrayList<>();
-        List<Refusal> unconfirmed = new ArrayList<>();
-        List<Refusal> unread = new ArrayList<>();
-        for (Refusal each : receipt.refused()) {
+        List<RejectedValue> refused = new ArrayList<>();
+        List<RejectedValue> others = new ArrayList<>();
+        List<RejectedValue> unconfirmed = new ArrayList<>();
+        List<RejectedValue> unread = new ArrayList<>();
+        for (RejectedValue each : receipt.refused()) {
             Integer version = wanted.version(each.key());
             DeliveryRemark kind = DeliveryRemark.of(each.version(), each.reason());
             if (kind != null) {
-                Refusal note = new Refusal(each.key(), DeliveryRemark.mask(each.version()), kind.decode(each.reason()));
-                if (version != null && (note.isOf(version) || isOfGray(note, gray))) {
+                RejectedValue note =
+                        new RejectedValue(each.key(), DeliveryRemark.mask(each.version()), kind.decode(each.reason()));
+                if (version != null && (note.refersTo(version) || isOfGray(note, gray))) {
                     (kind == DeliveryRemark.UNREAD ? unread : unconfirmed)
-                            .add(new Refusal(note.key(), version, note.reason()));
+                            .add(new RejectedValue(note.key(), version, note.reason()));
                 }
             } else if (version == null) {
                 others.add(each);
-            } else if (each.isOf(version) || isOfGray(each, gray)) {
-                refused.add(new Refusal(each.key(), version, each.reason()));
+            } else if (each.refersTo(version) || isOfGray(each, gray)) {
+                refused.add(new RejectedValue(each.key(), version, each.reason()));
             }
         }
         boolean here = receipt.presence() == Presence.CONNECTED;
         long sinceMs = here ? Math.max(receipt.sinceMs(), last.timeMs()) : receipt.sinceMs();
-        State state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
-        return new Client(
+        DeliveryState state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
+        return new ClientStatus(
                 known,
-                state == State.APPLIED && !unconfirmed.isEmpty() ? State.UNCONFIRMED : state,
+                state == DeliveryState.APPLIED && !unconfirmed.isEmpty() ? DeliveryState.UNCONFIRMED : state,
                 sinceMs,
                 List.copyOf(refused),
                 List.copyOf(others),
@@ -150,25 +151,26 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
                 new TreeMap<>(gray));
     }
 
-    private static boolean isOfGray(Refusal refusal, Map<String, Integer> gray) {
-        Integer release = gray.get(refusal.key());
-        return release != null && refusal.version() == Refusal.versionByGray(release);
+    private static boolean isOfGray(RejectedValue rejection, Map<String, Integer> gray) {
+        Integer release = gray.get(rejection.key());
+        return release != null && rejection.version() == RejectedValue.grayVersion(release);
     }
 
-    private static State state(DeliveryAck receipt, long zxid, List<Refusal> refused, Map<String, Integer> gray) {
+    private static DeliveryState state(
+            DeliveryAck receipt, long zxid, List<RejectedValue> refused, Map<String, Integer> gray) {
         if (receipt.presence() != Presence.CONNECTED) {
-            return State.OFFLINE;
+            return DeliveryState.OFFLINE;
         }
         if (receipt.zxid() < zxid) {
-            return State.PENDING;
+            return DeliveryState.PENDING;
         }
         return refused.stream()
-                .map(Refusal::state)
+                .map(RejectedValue::state)
                 .min(Comparator.naturalOrder())
-                .orElse(gray.isEmpty() ? State.APPLIED : State.GRAY);
+                .orElse(gray.isEmpty() ? DeliveryState.APPLIED : DeliveryState.GRAY);
     }
 
-    public int count(State state) {
+    public int count(DeliveryState state) {
         return (int) clients.stream().filter(client -> client.state() == state).count();
     }
 
@@ -181,10 +183,10 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
 
     /** Determines which gray release, if any, gives a client a value other than the expected one. */
     public static final class GrayValues {
-        private final List<Part> parts = new ArrayList<>();
+        private final List<ReleaseKeys> parts = new ArrayList<>();
 
         /** @param others the release's keys whose values differ */
-        private record Part(GrayRelease release, Set<String> keys, Set<String> others) {}
+        private record ReleaseKeys(GrayRelease release, Set<String> keys, Set<String> others) {}
 
         /**
          * @param releases the releases in order of precedence
@@ -205,7 +207,7 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
                     }
                 }
                 if (!keys.isEmpty()) {
-                    parts.add(new Part(release, keys, others));
+                    parts.add(new ReleaseKeys(release, keys, others));
                 }
             }
         }
@@ -217,10 +219,10 @@ public record DeliveryReport(List<Client> clients, List<Long> latencies) {
             }
             Map<String, Integer> found = new HashMap<>();
             Set<String> decided = new HashSet<>();
-            for (Part part : parts) {
-                if (part.release().audience().has(who, part.release().number())) {
+            for (ReleaseKeys part : parts) {
+                if (part.release().audience().matches(who, part.release().number())) {
                     for (String key : part.keys()) {
-                        if (who.follows(key)
+                        if (who.subscribesTo(key)
                                 && decided.add(key)
                                 && part.others().contains(key)) {
                             found.put(key, part.release().number());

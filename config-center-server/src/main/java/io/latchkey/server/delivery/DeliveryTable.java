@@ -1,7 +1,7 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.Refusal;
+import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,14 +24,14 @@ public final class DeliveryTable {
 
     private final LongSupplier nowMs;
     /** The number of changes that have been assigned a sequence number. */
-    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong changesStarted = new AtomicLong();
     /** The number of changes that are visible in the table. */
-    private final AtomicLong done = new AtomicLong();
+    private final AtomicLong changesCompleted = new AtomicLong();
     /** The number of updates received from peers. */
-    private final AtomicLong heard = new AtomicLong();
+    private final AtomicLong peerUpdate = new AtomicLong();
 
-    private final Map<ConfigSubscriber.Id, Own> own = new ConcurrentHashMap<>();
-    private final Map<Integer, Map<ConfigSubscriber.Id, Known>> others = new ConcurrentHashMap<>();
+    private final Map<ConfigSubscriber.Id, LocalSubscriber> own = new ConcurrentHashMap<>();
+    private final Map<Integer, Map<ConfigSubscriber.Id, SubscriberEntry>> others = new ConcurrentHashMap<>();
 
     /** @param nowMs the wall clock, in epoch milliseconds */
     public DeliveryTable(LongSupplier nowMs) {
@@ -43,7 +43,7 @@ public final class DeliveryTable {
      *
      * @param server the server that it is or was connected to, or 0 for this one
      */
-    public record Known(ConfigSubscriber who, DeliveryAck receipt, int server) {}
+    public record SubscriberEntry(ConfigSubscriber who, DeliveryAck receipt, int server) {}
 
     /**
      * A client of this server.
@@ -52,23 +52,24 @@ public final class DeliveryTable {
      * @param joined the table change that added it
      * @param changed the table change of its last acknowledgment
      */
-    record Own(ConfigSubscriber who, long session, DeliveryAck receipt, long joined, long changed) {}
+    record LocalSubscriber(ConfigSubscriber who, long session, DeliveryAck receipt, long joined, long changed) {}
 
     /** Registers a subscriber. */
     public void joined(ConfigSubscriber who, long session) {
-        long change = begun.incrementAndGet();
+        long change = changesStarted.incrementAndGet();
         DeliveryAck first = new DeliveryAck(Presence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
-        own.put(who.id(), new Own(who, session, first, change, change));
-        done.incrementAndGet();
+        own.put(who.id(), new LocalSubscriber(who, session, first, change, change));
+        changesCompleted.incrementAndGet();
     }
 
     /** Records a client's acknowledgment. */
-    public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused) {
-        taken(who, zxid, tookMicros, refused, false);
+    public void acknowledge(ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused) {
+        acknowledge(who, zxid, tookMicros, refused, false);
     }
 
     /** @param late whether the client applied a change more than a second after it was sent */
-    public void taken(ConfigSubscriber who, long zxid, long tookMicros, List<Refusal> refused, boolean late) {
+    public void acknowledge(
+            ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
         update(
                 who,
                 was -> new DeliveryAck(
@@ -83,30 +84,30 @@ public final class DeliveryTable {
      * Records that a client was sent different values from the others, or a full snapshot, and has not yet acknowledged
      * them.
      */
-    public void owes(ConfigSubscriber who) {
+    public void markPending(ConfigSubscriber who) {
         update(who, was -> new DeliveryAck(was.presence(), was.sinceMs(), 0, 0, was.refused()));
     }
 
     /** Records that a client is no longer subscribed. */
-    public void gone(ConfigSubscriber who, boolean byItself) {
-        update(who, was -> was.become(byItself ? Presence.LEFT : Presence.LOST, nowMs.getAsLong()));
+    public void unregister(ConfigSubscriber who, boolean byItself) {
+        update(who, was -> was.withPresence(byItself ? Presence.LEFT : Presence.LOST, nowMs.getAsLong()));
     }
 
     /** Does not affect a later connection of the same client, which uses a different object. */
     @SuppressWarnings("ReferenceEquality")
     private void update(ConfigSubscriber who, UnaryOperator<DeliveryAck> change) {
-        long number = begun.incrementAndGet();
+        long number = changesStarted.incrementAndGet();
         own.computeIfPresent(
                 who.id(),
                 (id, was) -> was.who() != who
                         ? was
-                        : new Own(
+                        : new LocalSubscriber(
                                 who,
                                 was.session(),
                                 change.apply(was.receipt()),
                                 was.joined(),
                                 Math.max(was.changed(), number)));
-        done.incrementAndGet();
+        changesCompleted.incrementAndGet();
     }
 
     /**
@@ -116,14 +117,14 @@ public final class DeliveryTable {
      *     would miss
      */
     long changes(long before) {
-        long seen = done.get();
-        return seen == begun.get() ? seen : before;
+        long seen = changesCompleted.get();
+        return seen == changesStarted.get() ? seen : before;
     }
 
     /** Returns this server's clients that changed after the given change number. */
-    List<Own> ownSince(long change) {
-        List<Own> since = new ArrayList<>();
-        for (Own each : own.values()) {
+    List<LocalSubscriber> localChangedSince(long change) {
+        List<LocalSubscriber> since = new ArrayList<>();
+        for (LocalSubscriber each : own.values()) {
             if (each.changed() > change) {
                 since.add(each);
             }
@@ -132,11 +133,11 @@ public final class DeliveryTable {
     }
 
     /** Evicts clients that left or were lost long ago. Call periodically. */
-    public void tidy() {
+    public void evictExpired() {
         long now = nowMs.getAsLong();
-        own.values().removeIf(each -> isOver(each.receipt(), now));
-        others.values().forEach(known -> known.values().removeIf(each -> isOver(each.receipt(), now)));
-        List<Own> gone = new ArrayList<>(own.values().stream()
+        own.values().removeIf(each -> isExpired(each.receipt(), now));
+        others.values().forEach(known -> known.values().removeIf(each -> isExpired(each.receipt(), now)));
+        List<LocalSubscriber> gone = new ArrayList<>(own.values().stream()
                 .filter(each -> each.receipt().presence() != Presence.CONNECTED)
                 .toList());
         if (gone.size() > GONE_MAX) {
@@ -146,7 +147,7 @@ public final class DeliveryTable {
         }
     }
 
-    private static boolean isOver(DeliveryAck receipt, long now) {
+    private static boolean isExpired(DeliveryAck receipt, long now) {
         long age = now - receipt.sinceMs();
         return (receipt.presence() == Presence.LEFT && age > LEFT_MS)
                 || (receipt.presence() == Presence.LOST && age > LOST_MS);
@@ -154,30 +155,30 @@ public final class DeliveryTable {
 
     /** Returns a number that changes with every local or remote update. */
     public long revision() {
-        return done.get() + heard.get();
+        return changesCompleted.get() + peerUpdate.get();
     }
 
     // Updates from peers.
 
     void forgetPeer(int peer) {
         others.put(peer, new ConcurrentHashMap<>());
-        heard.incrementAndGet();
+        peerUpdate.incrementAndGet();
     }
 
-    void heard(int peer, ConfigSubscriber who, DeliveryAck receipt) {
-        ofPeer(peer).put(who.id(), new Known(who, receipt, peer));
-        heard.incrementAndGet();
+    void peerUpdate(int peer, ConfigSubscriber who, DeliveryAck receipt) {
+        ofPeer(peer).put(who.id(), new SubscriberEntry(who, receipt, peer));
+        peerUpdate.incrementAndGet();
     }
 
     /** Empty for a server on an earlier version, which does not gossip. */
-    private Map<ConfigSubscriber.Id, Known> ofPeer(int peer) {
+    private Map<ConfigSubscriber.Id, SubscriberEntry> ofPeer(int peer) {
         return others.computeIfAbsent(peer, id -> new ConcurrentHashMap<>());
     }
 
     /** Records an acknowledgment from a client that the peer has already announced. */
-    void heard(int peer, ConfigSubscriber.Id id, DeliveryAck receipt) {
-        ofPeer(peer).computeIfPresent(id, (same, known) -> new Known(known.who(), receipt, peer));
-        heard.incrementAndGet();
+    void peerUpdate(int peer, ConfigSubscriber.Id id, DeliveryAck receipt) {
+        ofPeer(peer).computeIfPresent(id, (same, known) -> new SubscriberEntry(known.who(), receipt, peer));
+        peerUpdate.incrementAndGet();
     }
 
     /** Marks the clients of an unreachable peer as lost until they reconnect to some server. */
@@ -185,9 +186,9 @@ public final class DeliveryTable {
         long now = nowMs.getAsLong();
         ofPeer(peer)
                 .replaceAll((id, known) -> known.receipt().presence() == Presence.CONNECTED
-                        ? new Known(known.who(), known.receipt().become(Presence.LOST, now), peer)
+                        ? new SubscriberEntry(known.who(), known.receipt().withPresence(Presence.LOST, now), peer)
                         : known);
-        heard.incrementAndGet();
+        peerUpdate.incrementAndGet();
     }
 
     // Queries.
@@ -197,40 +198,42 @@ public final class DeliveryTable {
      * omitted once it has a successor.
      */
     @SuppressWarnings("ReferenceEquality") // The entry comes from the same map.
-    public List<Known> of(String namespace) {
-        Map<ConfigSubscriber.Id, Known> found = new HashMap<>();
-        own.values().forEach(each -> add(new Known(each.who(), each.receipt(), 0), namespace, found));
+    public List<SubscriberEntry> of(String namespace) {
+        Map<ConfigSubscriber.Id, SubscriberEntry> found = new HashMap<>();
+        own.values().forEach(each -> add(new SubscriberEntry(each.who(), each.receipt(), 0), namespace, found));
         others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
-        Map<Place, Known> last = new HashMap<>();
-        found.values().forEach(each -> last.merge(Place.of(each.who()), each, DeliveryTable::newer));
+        Map<SubscriberSlot, SubscriberEntry> last = new HashMap<>();
+        found.values().forEach(each -> last.merge(SubscriberSlot.of(each.who()), each, DeliveryTable::newer));
         found.values()
                 .removeIf(each -> each.receipt().presence() == Presence.LEFT
-                        || (each.receipt().presence() == Presence.LOST && last.get(Place.of(each.who())) != each));
+                        || (each.receipt().presence() == Presence.LOST
+                                && last.get(SubscriberSlot.of(each.who())) != each));
         return List.copyOf(found.values());
     }
 
     /** A client with the same name and keys replaces a lost one. */
-    private record Place(String application, String instance, String prefix) {
-        static Place of(ConfigSubscriber who) {
-            return new Place(who.application(), who.instance(), who.prefix());
+    private record SubscriberSlot(String application, String instance, String prefix) {
+        static SubscriberSlot of(ConfigSubscriber who) {
+            return new SubscriberSlot(who.application(), who.instance(), who.prefix());
         }
     }
 
     /** Returns the subscriptions of this server's connected clients, by session. */
-    public Map<Long, List<ConfigSubscriber>> ownBySession() {
+    public Map<Long, List<ConfigSubscriber>> localBySession() {
         return own.values().stream()
                 .filter(each -> each.receipt().presence() == Presence.CONNECTED)
-                .collect(Collectors.groupingBy(Own::session, Collectors.mapping(Own::who, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        LocalSubscriber::session, Collectors.mapping(LocalSubscriber::who, Collectors.toList())));
     }
 
-    private static void add(Known known, String namespace, Map<ConfigSubscriber.Id, Known> found) {
+    private static void add(SubscriberEntry known, String namespace, Map<ConfigSubscriber.Id, SubscriberEntry> found) {
         if (known.who().namespace().equals(namespace)) {
             found.merge(known.who().id(), known, DeliveryTable::newer);
         }
     }
 
     /** Prefers the connected entry. If neither or both are connected, prefers the more recent. */
-    private static Known newer(Known a, Known b) {
+    private static SubscriberEntry newer(SubscriberEntry a, SubscriberEntry b) {
         boolean here = a.receipt().presence() == Presence.CONNECTED;
         boolean there = b.receipt().presence() == Presence.CONNECTED;
         if (here != there) {

@@ -18,9 +18,9 @@ public final class GrayOverlay {
     private final GrayReleaseStore releases;
     private final ConfigSubscriber who;
     /** The keys for which the client has a gray value, with the zxid of each. */
-    private final Map<String, Long> told = new HashMap<>();
-    /** Whether {@link #told} is complete. A reconnecting client may hold earlier gray values. */
-    private boolean known;
+    private final Map<String, Long> sent = new HashMap<>();
+    /** Whether {@link #sent} is complete. A reconnecting client may hold earlier gray values. */
+    private boolean complete;
 
     public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber who) {
         this.releases = releases;
@@ -35,9 +35,9 @@ public final class GrayOverlay {
         }
         Map<String, KeyChange> values = new LinkedHashMap<>();
         for (GrayRelease release : all) {
-            if (release.audience().has(who, release.number())) {
+            if (release.audience().matches(who, release.number())) {
                 release.items().stream()
-                        .filter(item -> who.follows(item.key().key()))
+                        .filter(item -> who.subscribesTo(item.key().key()))
                         .forEach(item -> values.putIfAbsent(item.key().key(), release.change(item)));
             }
         }
@@ -46,7 +46,7 @@ public final class GrayOverlay {
 
     /** Returns whether the client has missed gray release changes, so that its gray values are unknown. */
     public boolean hasMissed(long zxid, DataTree tree) {
-        return !known && GrayReleaseStore.changedAt(tree, who.namespace()) > zxid;
+        return !complete && GrayReleaseStore.changedAt(tree, who.namespace()) > zxid;
     }
 
     /**
@@ -55,10 +55,10 @@ public final class GrayOverlay {
      * @param published the changes published to all clients
      * @return the same list if no gray release is involved
      */
-    public List<KeyChange> of(List<KeyChange> published, DataTree tree) {
-        known = true;
+    public List<KeyChange> applyTo(List<KeyChange> published, DataTree tree) {
+        complete = true;
         Map<String, KeyChange> now = values(tree);
-        if (now.isEmpty() && told.isEmpty()) {
+        if (now.isEmpty() && sent.isEmpty()) {
             return published;
         }
         Map<String, KeyChange> tell = new LinkedHashMap<>();
@@ -68,12 +68,12 @@ public final class GrayOverlay {
             }
         }
         now.forEach((key, value) -> {
-            if (!Long.valueOf(value.revision().zxid()).equals(told.get(key))) {
+            if (!Long.valueOf(value.revision().zxid()).equals(sent.get(key))) {
                 tell.put(key, value);
             }
         });
         ConfigTree center = new ConfigTree(tree);
-        for (String key : told.keySet()) {
+        for (String key : sent.keySet()) {
             if (!now.containsKey(key) && !tell.containsKey(key)) {
                 tell.put(key, published(center, new ConfigKey(who.namespace(), key)));
             }
@@ -86,18 +86,19 @@ public final class GrayOverlay {
         ConfigTree.Entry entry = center.get(key);
         long now = center.tree().zxid();
         return entry == null
-                ? new KeyChange(key, new Revision(center.version(key), Revision.Kind.DELETE, "", "", 0, now, 0), null)
+                ? new KeyChange(
+                        key, new Revision(center.version(key), Revision.ChangeType.DELETE, "", "", 0, now, 0), null)
                 : new KeyChange(
                         key,
-                        new Revision(entry.newest().version(), Revision.Kind.PUT, "", "", 0, now, 0),
+                        new Revision(entry.newest().version(), Revision.ChangeType.PUT, "", "", 0, now, 0),
                         entry.value());
     }
 
     /** Resets the state for a full snapshot with these gray values. */
-    public void begin(Map<String, KeyChange> values) {
-        known = true;
-        told.clear();
-        told(values.values());
+    public void reset(Map<String, KeyChange> values) {
+        complete = true;
+        sent.clear();
+        sent(values.values());
     }
 
     /**
@@ -105,12 +106,12 @@ public final class GrayOverlay {
      *
      * @return whether any of them is or replaces a gray value
      */
-    public boolean told(Collection<KeyChange> changes) {
+    public boolean sent(Collection<KeyChange> changes) {
         boolean gray = false;
         for (KeyChange change : changes) {
-            boolean had = told.remove(change.key().key()) != null;
+            boolean had = sent.remove(change.key().key()) != null;
             if (isGray(change)) {
-                told.put(change.key().key(), change.revision().zxid());
+                sent.put(change.key().key(), change.revision().zxid());
             }
             gray |= had || isGray(change);
         }

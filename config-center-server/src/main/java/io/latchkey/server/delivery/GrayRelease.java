@@ -52,17 +52,17 @@ public record GrayRelease(
     }
 
     /** Returns whether the client receives a key from this release, unless another takes precedence. */
-    public boolean isFor(ConfigSubscriber who) {
-        return items.stream().anyMatch(item -> who.follows(item.key().key())) && audience.has(who, number);
+    public boolean appliesTo(ConfigSubscriber who) {
+        return items.stream().anyMatch(item -> who.subscribesTo(item.key().key())) && audience.matches(who, number);
     }
 
     /** Returns a copy with a different audience. */
-    GrayRelease to(GrayTargeting others) {
+    GrayRelease withAudience(GrayTargeting others) {
         return new GrayRelease(number, others, priority, author, comment, timeMs, zxid, approved, reviewers, items);
     }
 
     /** Returns this release as started on the tree, with each item based on the key's live version. */
-    GrayRelease begun(ConfigTree center, boolean approvedNow) {
+    GrayRelease startedAt(ConfigTree center, boolean approvedNow) {
         List<Item> seen = items.stream()
                 .map(item -> item.base() != Item.ANY
                         ? item
@@ -76,12 +76,12 @@ public record GrayRelease(
      * fails.
      */
     public int version() {
-        return DeliveryAck.Refusal.versionByGray(number);
+        return DeliveryAck.RejectedValue.grayVersion(number);
     }
 
     /** Returns the change delivered to the selected clients. */
     public KeyChange change(Item item) {
-        Revision.Kind kind = item.value() == null ? Revision.Kind.DELETE : Revision.Kind.PUT;
+        Revision.ChangeType kind = item.value() == null ? Revision.ChangeType.DELETE : Revision.ChangeType.PUT;
         return new KeyChange(item.key(), new Revision(version(), kind, author, comment, timeMs, zxid, 0), item.value());
     }
 }

@@ -37,9 +37,9 @@ public final class GrayReleaseStore {
             .thenComparingInt(GrayRelease::number)
             .reversed();
 
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
+    private final Map<String, CachedReleases> cache = new ConcurrentHashMap<>();
 
-    private record Known(ZNode node, List<GrayRelease> releases) {}
+    private record CachedReleases(ZNode node, List<GrayRelease> releases) {}
 
     static String path(String namespace) {
         return BELOW + namespace;
@@ -83,7 +83,7 @@ public final class GrayReleaseStore {
 
     /** Returns the version of the release's audience, for conditional updates, or 0 if the release has ended. */
     public static int version(DataTree tree, String namespace, int number) {
-        return new ConfigTree(tree).changes(path(namespace, number));
+        return new ConfigTree(tree).writeCount(path(namespace, number));
     }
 
     /** Returns the releases in order of precedence. */
@@ -93,10 +93,10 @@ public final class GrayReleaseStore {
         if (node == null) {
             return List.of();
         }
-        Known before = known.get(namespace);
+        CachedReleases before = cache.get(namespace);
         if (before == null || before.node() != node) {
-            before = new Known(node, read(node, namespace));
-            known.put(namespace, before);
+            before = new CachedReleases(node, read(node, namespace));
+            cache.put(namespace, before);
         }
         return before.releases();
     }
@@ -140,12 +140,12 @@ public final class GrayReleaseStore {
                 node.ctime(),
                 node.mzxid(),
                 json.getBoolean("approved", false),
-                Reviewers.in(json),
+                Reviewers.fromJson(json),
                 items);
     }
 
     private static GrayRelease.Item item(String namespace, byte[] data) {
-        JsonObject head = JsonHeaderCodec.head(data);
+        JsonObject head = JsonHeaderCodec.header(data);
         return new GrayRelease.Item(
                 new ConfigKey(namespace, head.getString("key", "")),
                 JsonHeaderCodec.value(data),

@@ -51,7 +51,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
     }
 
     /** Returns why the criteria are invalid, or null if they are valid. */
-    public @Nullable String problem() {
+    public @Nullable String validationError() {
         if (percent < 1 || percent > ALL) {
             return "percent must be between 1 and 100, but is " + percent;
         }
@@ -67,17 +67,17 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
     }
 
     /** @param release the release number, which makes each release select different instances */
-    public boolean has(ConfigSubscriber who, int release) {
+    public boolean matches(ConfigSubscriber who, int release) {
         return labels.entrySet().stream()
                         .allMatch(label -> label.getValue().equals(who.labels().get(label.getKey())))
                 && (addresses.isEmpty() || addresses.stream().anyMatch(address -> isIn(who.address(), address)))
-                && (percent == ALL || place(who, release) < percent);
+                && (percent == ALL || bucket(who, release) < percent);
     }
 
     /**
      * Returns a bucket from 0 to 99 that is the same for all of an instance's connections and keys, on every server.
      */
-    private static int place(ConfigSubscriber who, int release) {
+    private static int bucket(ConfigSubscriber who, int release) {
         int hash = (release + " " + who.instance()).hashCode();
         hash ^= hash >>> 16;
         hash *= 0x45d9f3b;

@@ -6,7 +6,7 @@ import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.config.Draft;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.KeyWrite;
@@ -59,7 +59,7 @@ public sealed interface GrayWrite extends ConfigWrite {
     private static Request change(ConfigTree center, String namespace, int last) {
         ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
         return folder == null
-                ? ConfigTree.ownNode(GrayReleaseStore.path(namespace), number(last))
+                ? ConfigTree.createInternalNode(GrayReleaseStore.path(namespace), number(last))
                 : new Request.SetData(GrayReleaseStore.path(namespace), number(last), folder.version());
     }
 
@@ -70,19 +70,19 @@ public sealed interface GrayWrite extends ConfigWrite {
             }
         }
         throw new ConfigWriteException(
-                Why.NO_KEY,
+                Reason.NO_KEY,
                 "gray release " + number + " not found in namespace '" + namespace
                         + "'; it may have been promoted or aborted");
     }
 
     private static boolean isReviewed(ConfigTree center, String namespace) {
-        return NamespaceSettings.reviewedFor(center.tree(), namespace) != null;
+        return NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null;
     }
 
     private static void requireApproval(GrayRelease release) {
         if (!release.approved()) {
             throw new ConfigWriteException(
-                    Why.REVIEW_NEEDED,
+                    Reason.REVIEW_NEEDED,
                     "gray release " + release.number() + " is not approved; abort it and save drafts for review");
         }
     }
@@ -112,34 +112,34 @@ public sealed interface GrayWrite extends ConfigWrite {
     /**
      * Starts a gray release.
      *
-     * @param wished the release, whose number and times are ignored
+     * @param requested the release, whose number and times are ignored
      * @param override whether to bypass approval
      */
-    record Start(String namespace, GrayRelease wished, boolean override) implements GrayWrite {
+    record Start(String namespace, GrayRelease requested, boolean override) implements GrayWrite {
         @Override
         public Plan plan(ConfigTree center) {
             center.requireNamespace(namespace);
-            if (!wished.approved() && !override && isReviewed(center, namespace)) {
+            if (!requested.approved() && !override && isReviewed(center, namespace)) {
                 throw new ConfigWriteException(
-                        Why.REVIEW_NEEDED,
+                        Reason.REVIEW_NEEDED,
                         "this namespace requires review; save drafts with gray release rules, have them approved, and"
                                 + " publish them");
             }
-            requireSeen(center);
+            requireCurrentBase(center);
             checkSize();
             ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
                 throw new ConfigWriteException(
-                        Why.TOO_LARGE,
+                        Reason.TOO_LARGE,
                         "namespace '" + namespace + "' has reached the limit of " + RELEASES_MAX
                                 + " gray releases; promote or abort one first");
             }
             int number = last(folder) + 1;
-            List<Request> ops = new ArrayList<>(center.ownFolders(GrayReleaseStore.ROOT));
+            List<Request> ops = new ArrayList<>(center.createInternalFolders(GrayReleaseStore.ROOT));
             ops.add(change(center, namespace, number));
             String path = GrayReleaseStore.path(namespace, number);
-            GrayRelease made = wished.begun(center, wished.approved() || override);
-            ops.add(ConfigTree.ownNode(path, GrayReleaseStore.encode(made)));
+            GrayRelease made = requested.startedAt(center, requested.approved() || override);
+            ops.add(ConfigTree.createInternalNode(path, GrayReleaseStore.encode(made)));
             int place = 0;
             for (GrayRelease.Item item : made.items()) {
                 ops.add(new Request.Create(
@@ -152,10 +152,10 @@ public sealed interface GrayWrite extends ConfigWrite {
         }
 
         /** Rejects values based on an outdated version, which would revert later changes. */
-        private void requireSeen(ConfigTree center) {
+        private void requireCurrentBase(ConfigTree center) {
             require(
                     center,
-                    wished,
+                    requested,
                     item -> item.base() == GrayRelease.Item.ANY || item.base() == center.liveVersion(item.key()),
                     "Review the current versions and retry");
         }
@@ -163,7 +163,7 @@ public sealed interface GrayWrite extends ConfigWrite {
         /** The values are stored separately from the published ones. */
         private Map<ConfigKey, byte[]> values() {
             Map<ConfigKey, byte[]> values = new HashMap<>();
-            for (GrayRelease.Item item : wished.items()) {
+            for (GrayRelease.Item item : requested.items()) {
                 byte[] value = item.value();
                 if (value != null) {
                     values.put(item.key(), value);
@@ -174,15 +174,16 @@ public sealed interface GrayWrite extends ConfigWrite {
 
         private void checkSize() {
             long bytes = 0;
-            for (GrayRelease.Item item : wished.items()) {
+            for (GrayRelease.Item item : requested.items()) {
                 byte[] value = item.value();
                 bytes += value == null ? 0 : value.length;
             }
-            if (wished.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
+            if (requested.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Why.TOO_LARGE,
+                        Reason.TOO_LARGE,
                         "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
-                                + " bytes of values, but has " + wished.items().size() + " keys and " + bytes
+                                + " bytes of values, but has "
+                                + requested.items().size() + " keys and " + bytes
                                 + " bytes");
             }
         }
@@ -193,20 +194,21 @@ public sealed interface GrayWrite extends ConfigWrite {
      *
      * @param seen the expected audience version, or -1 for any
      */
-    record Widen(String namespace, int number, GrayTargeting audience, int seen, Consumer<ConfigKey> allowed)
+    record ChangeAudience(String namespace, int number, GrayTargeting audience, int seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
         @Override
         public Plan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
             String path = GrayReleaseStore.path(namespace, number);
-            center.requireSeen(path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
+            center.requireVersion(
+                    path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
             release.items().forEach(item -> allowed.accept(item.key()));
             if (isReviewed(center, namespace)) {
                 requireApproval(release);
             }
-            byte[] data = GrayReleaseStore.encode(release.to(audience));
+            byte[] data = GrayReleaseStore.encode(release.withAudience(audience));
             return new Plan(List.of(
-                    new Request.SetData(path, data, center.changes(path) - 1),
+                    new Request.SetData(path, data, center.writeCount(path) - 1),
                     change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace))))));
         }
     }
@@ -229,8 +231,8 @@ public sealed interface GrayWrite extends ConfigWrite {
      * @param versions the expected live versions (0 for none); other keys must be unchanged since the release started
      * @param force whether to overwrite any current values
      */
-    record Seen(Map<String, Integer> versions, boolean force) {
-        public Seen {
+    record ExpectedVersions(Map<String, Integer> versions, boolean force) {
+        public ExpectedVersions {
             versions = Map.copyOf(versions);
         }
 
@@ -248,7 +250,7 @@ public sealed interface GrayWrite extends ConfigWrite {
      *
      * @param override whether to bypass approval
      */
-    record Promote(String namespace, int number, boolean override, Seen seen, Consumer<ConfigKey> allowed)
+    record Promote(String namespace, int number, boolean override, ExpectedVersions seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
         @Override
         public Plan plan(ConfigTree center) {
@@ -291,28 +293,28 @@ public sealed interface GrayWrite extends ConfigWrite {
      */
     record GrayDrafts(DraftWrite.Publish publish, Note note) implements ConfigWrite {
         @Override
-        public boolean isLong() {
-            return publish.isLong();
+        public boolean isExpensive() {
+            return publish.isExpensive();
         }
 
         @Override
         public Plan plan(ConfigTree center) {
-            List<Draft> drafts = publish.ready(center);
+            List<Draft> drafts = publish.publishableDrafts(center);
             Start start = start(center, drafts);
             if (start == null) {
                 return publish.plan(center);
             }
-            Plan plan = start.plan(center).and(DraftWrite.Publish.removal(center, drafts));
-            return new Plan(plan.requests(), publish.mark(center), plan.beside());
+            Plan plan = start.plan(center).withRequests(DraftWrite.Publish.removal(center, drafts));
+            return new Plan(plan.requests(), publish.mark(center), plan.indirectValues());
         }
 
         /** Returns null if the drafts are published to all clients. */
         private @Nullable Start start(ConfigTree center, List<Draft> drafts) {
-            String first = drafts.get(0).first();
+            String first = drafts.get(0).initialAudience();
             for (Draft draft : drafts) {
-                if (!draft.first().equals(first)) {
+                if (!draft.initialAudience().equals(first)) {
                     throw new ConfigWriteException(
-                            Why.NOT_ACCEPTED,
+                            Reason.NOT_ACCEPTED,
                             "the drafts for '" + drafts.get(0).key().key() + "' and '"
                                     + draft.key().key()
                                     + "' have different gray release rules; publish them separately");
@@ -325,8 +327,9 @@ public sealed interface GrayWrite extends ConfigWrite {
             List<GrayRelease.Item> items = drafts.stream()
                     .map(draft -> new GrayRelease.Item(draft.key(), draft.value(), draft.base()))
                     .toList();
-            AccessPolicy rights = new AccessStore().of(center.tree());
-            boolean approved = publish.override() || drafts.stream().allMatch(draft -> draft.missing(rights) == 0);
+            AccessPolicy policy = new AccessStore().of(center.tree());
+            boolean approved =
+                    publish.override() || drafts.stream().allMatch(draft -> draft.missingApprovals(policy) == 0);
             int priority = json.getInteger("priority", 0);
             return new Start(
                     publish.namespace(),

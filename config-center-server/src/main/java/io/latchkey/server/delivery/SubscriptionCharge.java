@@ -31,10 +31,10 @@ public final class SubscriptionCharge {
     }
 
     /** Charges the subscription with these refusals in its receipt. Returns false if the memory is not available. */
-    public boolean tryCharge(List<DeliveryAck.Refusal> refused) {
+    public boolean tryCharge(List<DeliveryAck.RejectedValue> refused) {
         long text = clientBytes;
-        for (DeliveryAck.Refusal refusal : refused) {
-            text += bytes(refusal.key()) + bytes(refusal.reason());
+        for (DeliveryAck.RejectedValue rejection : refused) {
+            text += bytes(rejection.key()) + bytes(rejection.reason());
         }
         long more = BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES) - charged;
         if (more < 0) {

@@ -30,24 +30,24 @@ public final class SubscriptionDispatcher implements LoopObserver {
     /** Callbacks from the feeds to their event loop. */
     public interface Host {
         /** Signals a new feed, which requires the view to apply each transaction immediately. */
-        default void need() {}
+        default void onFeedAdded() {}
 
         default void release() {}
 
         /** Called before the tree at this zxid is exposed to a client. */
-        default void show(long zxid) {}
+        default void beforeExpose(long zxid) {}
     }
 
     final FeedSource source;
     private final Host host;
     private final AccessStore access = new AccessStore();
-    private AccessPolicy rights = AccessPolicy.OPEN;
+    private AccessPolicy policy = AccessPolicy.OPEN;
     /** The parent znode of browser sessions at the last permission check. */
     private @Nullable ZNode sessions;
 
     private final Map<String, Set<ChangeSubscription>> feeds = new HashMap<>();
     /** Set if the server stopped serving or transactions were missed, so that feeds must catch up from the tree. */
-    private boolean broken;
+    private boolean needsCatchUp;
 
     /**
      * The caller must register the hub as an observer of the view.
@@ -63,8 +63,8 @@ public final class SubscriptionDispatcher implements LoopObserver {
         this.host = host;
     }
 
-    void show(long zxid) {
-        host.show(zxid);
+    void beforeExpose(long zxid) {
+        host.beforeExpose(zxid);
     }
 
     public boolean isEmpty() {
@@ -73,15 +73,15 @@ public final class SubscriptionDispatcher implements LoopObserver {
 
     /** Adds a feed and starts it. */
     public void add(ChangeSubscription feed) {
-        checkAllRights();
+        checkAllPermissions();
         feeds.computeIfAbsent(feed.namespace, namespace -> new LinkedHashSet<>())
                 .add(feed);
-        host.need();
+        host.onFeedAdded();
         source.catchUp();
         if (source.isServing()) {
             feed.catchUp();
         } else {
-            broken = true;
+            needsCatchUp = true;
         }
     }
 
@@ -98,9 +98,9 @@ public final class SubscriptionDispatcher implements LoopObserver {
     }
 
     /** Sends a heartbeat to all subscribers and resumes stalled feeds. */
-    public void beat() {
-        boolean serving = source.isServing() && !broken;
-        all().forEach(feed -> feed.beat(serving));
+    public void heartbeat() {
+        boolean serving = source.isServing() && !needsCatchUp;
+        all().forEach(feed -> feed.heartbeat(serving));
     }
 
     /** Ends all feeds at shutdown. */
@@ -125,14 +125,14 @@ public final class SubscriptionDispatcher implements LoopObserver {
     }
 
     /** Rechecks all feeds if permissions or browser sessions have changed. */
-    private void checkAllRights() {
+    private void checkAllPermissions() {
         DataTree tree = source.tree();
         AccessPolicy now = access.of(tree);
         ZNode sessionsNow = AccessStore.sessions(tree);
-        if (now != rights || sessionsNow != sessions) {
-            rights = now;
+        if (now != policy || sessionsNow != sessions) {
+            policy = now;
             sessions = sessionsNow;
-            all().forEach(feed -> feed.reader.checkRights(tree, now));
+            all().forEach(feed -> feed.reader.checkPermissions(tree, now));
         }
     }
 
@@ -164,15 +164,15 @@ public final class SubscriptionDispatcher implements LoopObserver {
 
     @Override
     public void onLost() {
-        broken = true;
+        needsCatchUp = true;
         all().forEach(ChangeSubscription::fallBehind);
     }
 
     @Override
     public void onCaughtUp(ServerState state) {
-        checkAllRights();
-        if (broken && state.serving()) {
-            broken = false;
+        checkAllPermissions();
+        if (needsCatchUp && state.serving()) {
+            needsCatchUp = false;
             all().forEach(ChangeSubscription::catchUp);
         }
     }
@@ -209,11 +209,12 @@ public final class SubscriptionDispatcher implements LoopObserver {
 
         /** Runs on a worker thread, because it is slow for many keys. */
         @Override
-        public Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max) {
+        public Future<Optional<List<KeyChange>>> missedChanges(
+                DataTree tree, String namespace, long notified, int max) {
             ConfigTree center = new ConfigTree(tree);
-            return vertx.executeBlocking(() -> history.after(center, namespace, told, max), false)
+            return vertx.executeBlocking(() -> history.changesAfter(center, namespace, notified, max), false)
                     .onFailure(e -> log.error(
-                            "cannot send the changes of {} after {} to clients; will retry", namespace, told, e));
+                            "cannot send the changes of {} after {} to clients; will retry", namespace, notified, e));
         }
     }
 
@@ -234,8 +235,8 @@ public final class SubscriptionDispatcher implements LoopObserver {
          *
          * @param tree the tree up to which to report changes
          * @return a future completed on the event loop, with the result of {@link
-         *     io.latchkey.server.config.KeyChangeIndex#after}
+         *     io.latchkey.server.config.KeyChangeIndex#changesAfter}
          */
-        Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max);
+        Future<Optional<List<KeyChange>>> missedChanges(DataTree tree, String namespace, long notified, int max);
     }
 }

@@ -69,36 +69,36 @@ final class AdminUi {
     void serve(RoutingContext context) {
         UiFiles files = known;
         if (files != null) {
-            answer(context, files);
+            respond(context, files);
         } else {
             // Concurrent first requests each load all files, with identical results.
             context.vertx()
                     .executeBlocking(() -> UiFiles.read(page), false)
                     .onSuccess(read -> {
                         known = read;
-                        answer(context, read);
+                        respond(context, read);
                     })
                     .onFailure(context::fail);
         }
     }
 
-    private static void answer(RoutingContext context, UiFiles files) {
+    private static void respond(RoutingContext context, UiFiles files) {
         HttpServerRequest request = context.request();
         UiFiles.UiFile file = files.at(request.path());
         if (file == null) {
             context.fail(404);
             return;
         }
-        boolean fixed = files.isFixed(request.path());
+        boolean fixed = files.isImmutable(request.path());
         HttpServerResponse response = request.response()
                 .putHeader("ETag", file.tag())
                 .putHeader("Cache-Control", fixed ? "max-age=31536000, immutable" : "no-cache")
                 .putHeader("Vary", "Accept-Encoding");
-        if (EntityTag.known(request.getHeader("If-None-Match"), file.tag())) {
+        if (EntityTag.matchesIfNoneMatch(request.getHeader("If-None-Match"), file.tag())) {
             response.setStatusCode(304).end();
             return;
         }
-        boolean zip = takesGzip(request.getHeader("Accept-Encoding"));
+        boolean zip = acceptsGzip(request.getHeader("Accept-Encoding"));
         if (zip) {
             response.putHeader("Content-Encoding", "gzip");
         }
@@ -106,7 +106,7 @@ final class AdminUi {
         Responses.end(context, zip ? file.zipped() : file.plain());
     }
 
-    private static boolean takesGzip(@Nullable String acceptEncoding) {
+    private static boolean acceptsGzip(@Nullable String acceptEncoding) {
         return acceptEncoding != null
                 && acceptEncoding.contains("gzip")
                 && !acceptEncoding.replace(" ", "").contains("gzip;q=0");
@@ -127,7 +127,7 @@ final class AdminUi {
         private static final Pattern NAMED = Pattern.compile("(?<= (?:src|href)=\")(?=[a-z])");
 
         /** The entry scripts of the page and its worker. */
-        private static final List<String> FIRSTS = List.of("js/app.js", "js/stream/worker.js");
+        private static final List<String> ENTRY_SCRIPTS = List.of("js/app.js", "js/stream/worker.js");
 
         /** Match the page's style sheet links, as a group and individually. */
         private static final Pattern STYLES = Pattern.compile("(?:<link rel=\"stylesheet\" href=\"[^\"]+\">\\s*)+");
@@ -167,7 +167,8 @@ final class AdminUi {
             if (connection instanceof JarURLConnection jar) {
                 jar.setUseCaches(false);
                 try (JarFile file = jar.getJarFile()) {
-                    for (JarEntry entry : file.stream().filter(UiFiles::isOurs).toList()) {
+                    for (JarEntry entry :
+                            file.stream().filter(UiFiles::isFirstParty).toList()) {
                         try (InputStream in = file.getInputStream(entry)) {
                             bytes.put(entry.getName().substring(FOLDER.length()), in.readAllBytes());
                         }
@@ -179,7 +180,7 @@ final class AdminUi {
             return of(bytes);
         }
 
-        private static boolean isOurs(JarEntry entry) {
+        private static boolean isFirstParty(JarEntry entry) {
             return !entry.isDirectory() && entry.getName().startsWith(FOLDER);
         }
 
@@ -213,18 +214,18 @@ final class AdminUi {
             byte[] page = bytes.get(PAGE);
             if (page != null) {
                 String text = new String(page, StandardCharsets.UTF_8);
-                UiFile asked = file(
+                UiFile requested = file(
                         PAGE,
                         NAMED.matcher(text).replaceAll(prefix.substring(1)).getBytes(StandardCharsets.UTF_8));
-                files.put("/", asked);
-                files.put("/" + PAGE, asked);
+                files.put("/", requested);
+                files.put("/" + PAGE, requested);
             }
             return new UiFiles(Map.copyOf(files), prefix);
         }
 
         /** Bundles the files that the page would otherwise request sequentially. */
         private static void link(SortedMap<String, byte[]> bytes) {
-            if (!bytes.keySet().containsAll(FIRSTS)) {
+            if (!bytes.keySet().containsAll(ENTRY_SCRIPTS)) {
                 return; // Tests use only part of the UI.
             }
             Map<String, String> scripts = new HashMap<>();
@@ -233,7 +234,7 @@ final class AdminUi {
                     scripts.put(name, new String(content, StandardCharsets.UTF_8));
                 }
             });
-            UiModules.link(scripts, FIRSTS)
+            ModuleBundler.link(scripts, ENTRY_SCRIPTS)
                     .forEach((name, linked) -> bytes.put(name, linked.getBytes(StandardCharsets.UTF_8)));
         }
 
@@ -270,7 +271,7 @@ final class AdminUi {
         }
 
         /** Returns whether the content at the path is immutable. */
-        boolean isFixed(String path) {
+        boolean isImmutable(String path) {
             return path.startsWith(prefix);
         }
     }
@@ -282,14 +283,14 @@ final class AdminUi {
      *
      * <p>Only the import and export forms that the UI's sources use are supported, each at the start of a line.
      */
-    static final class UiModules {
+    static final class ModuleBundler {
         private static final String OURS = "js/";
         /** The registry in which later bundles find the modules that are already loaded. */
-        private static final String KNOWN = "$modules";
+        private static final String REGISTRY = "$modules";
 
         private static final Pattern IMPORT =
                 Pattern.compile("(?m)^import (?:(\\* as \\w+|\\{[^}]*}) from )?'([^']+)';$");
-        private static final Pattern PASSED_ON = Pattern.compile("(?m)^export (\\*|\\{[^}]*}) from '([^']+)';$");
+        private static final Pattern RE_EXPORT = Pattern.compile("(?m)^export (\\*|\\{[^}]*}) from '([^']+)';$");
         private static final Pattern EXPORT =
                 Pattern.compile("(?m)^export (?=(?:const|class|function|async function) (\\w+))");
         private static final Pattern DYNAMIC = Pattern.compile("\\bimport\\('([^']+)'\\)");
@@ -297,7 +298,7 @@ final class AdminUi {
 
         private final SortedMap<String, String> sources;
 
-        private UiModules(SortedMap<String, String> sources) {
+        private ModuleBundler(SortedMap<String, String> sources) {
             this.sources = sources;
         }
 
@@ -307,15 +308,15 @@ final class AdminUi {
          * @return the bundles, under the paths of their entry modules
          */
         static Map<String, String> link(Map<String, String> sources, List<String> firsts) {
-            UiModules modules = new UiModules(new TreeMap<>(sources));
+            ModuleBundler modules = new ModuleBundler(new TreeMap<>(sources));
             Map<String, String> linked = new LinkedHashMap<>();
             for (String first : firsts) {
-                Set<String> there = modules.needs(first);
-                linked.put(first, modules.pack(first, there, false));
-                modules.later(there).forEach((later, known) -> {
-                    Set<String> more = modules.needs(later);
+                Set<String> there = modules.dependencies(first);
+                linked.put(first, modules.bundle(first, there, false));
+                modules.lazyModules(there).forEach((later, known) -> {
+                    Set<String> more = modules.dependencies(later);
                     more.removeAll(known);
-                    linked.put(later, modules.pack(later, more, true));
+                    linked.put(later, modules.bundle(later, more, true));
                 });
             }
             return linked;
@@ -330,7 +331,7 @@ final class AdminUi {
         }
 
         /** Returns a module and its transitive imports, in dependency order. */
-        private Set<String> needs(String path) {
+        private Set<String> dependencies(String path) {
             Set<String> found = new LinkedHashSet<>();
             collect(path, new ArrayList<>(), found);
             return found;
@@ -343,7 +344,7 @@ final class AdminUi {
                 return;
             }
             way.add(path);
-            for (Pattern kind : List.of(IMPORT, PASSED_ON)) {
+            for (Pattern kind : List.of(IMPORT, RE_EXPORT)) {
                 kind.matcher(source(path))
                         .results()
                         .forEach(imported -> collect(resolve(path, from(imported)), way, found));
@@ -357,12 +358,12 @@ final class AdminUi {
         }
 
         /** Returns the dynamically imported modules, each with the modules already loaded by then. */
-        private Map<String, Set<String>> later(Set<String> begun) {
+        private Map<String, Set<String>> lazyModules(Set<String> begun) {
             Map<String, Set<String>> there = new LinkedHashMap<>();
             Deque<Set<String>> open = new ArrayDeque<>(List.of(begun));
             while (!open.isEmpty()) {
                 Set<String> now = open.remove();
-                for (String later : laterThan(now)) {
+                for (String later : dynamicImportsOf(now)) {
                     Set<String> known = there.get(later);
                     Set<String> surely = new LinkedHashSet<>(now);
                     if (known != null) {
@@ -371,7 +372,7 @@ final class AdminUi {
                     if (!surely.equals(known)) {
                         there.put(later, surely);
                         Set<String> then = new LinkedHashSet<>(surely);
-                        then.addAll(needs(later));
+                        then.addAll(dependencies(later));
                         open.add(then);
                     }
                 }
@@ -380,7 +381,7 @@ final class AdminUi {
         }
 
         /** Returns the UI's own modules that these modules import dynamically. */
-        private Set<String> laterThan(Set<String> there) {
+        private Set<String> dynamicImportsOf(Set<String> there) {
             Set<String> later = new LinkedHashSet<>();
             for (String path : there) {
                 DYNAMIC.matcher(source(path))
@@ -392,12 +393,12 @@ final class AdminUi {
             return later;
         }
 
-        private String pack(String entry, Set<String> paths, boolean exports) {
+        private String bundle(String entry, Set<String> paths, boolean exports) {
             Map<String, String> others = new LinkedHashMap<>();
-            StringBuilder pack = new StringBuilder("const " + KNOWN + " = globalThis." + KNOWN + " ??= {};\n");
+            StringBuilder pack = new StringBuilder("const " + REGISTRY + " = globalThis." + REGISTRY + " ??= {};\n");
             for (String path : paths) {
                 List<String> names = new ArrayList<>();
-                String text = inside(entry, path, others, names);
+                String text = rewriteForBundle(entry, path, others, names);
                 // The entry module may use await, which is allowed only at the top level.
                 pack.append(
                         path.equals(entry) && !exports
@@ -419,7 +420,7 @@ final class AdminUi {
         }
 
         /** Returns a module's source with its imports rewritten for a bundle. */
-        private String inside(String entry, String path, Map<String, String> others, List<String> exported) {
+        private String rewriteForBundle(String entry, String path, Map<String, String> others, List<String> exported) {
             String text = COMMENT.matcher(source(path)).replaceAll("");
             text = IMPORT.matcher(text).replaceAll(found -> {
                 String place = place(resolve(path, from(found)), others);
@@ -429,7 +430,7 @@ final class AdminUi {
                         : what.startsWith("*") ? what.substring("* as ".length()) : what.replace(" as ", ": ");
                 return Matcher.quoteReplacement(what == null ? "" : "const " + names + " = " + place + ";");
             });
-            text = PASSED_ON.matcher(text).replaceAll(found -> {
+            text = RE_EXPORT.matcher(text).replaceAll(found -> {
                 String place = place(resolve(path, from(found)), others);
                 String what = found.group(1);
                 if (what.equals("*")) {
@@ -453,7 +454,7 @@ final class AdminUi {
 
         private static String place(String path, Map<String, String> others) {
             return path.startsWith(OURS)
-                    ? KNOWN + "['" + path + "']"
+                    ? REGISTRY + "['" + path + "']"
                     : others.computeIfAbsent(path, other -> "$" + others.size());
         }
 

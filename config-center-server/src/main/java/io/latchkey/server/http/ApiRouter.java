@@ -142,7 +142,7 @@ final class ApiRouter {
     Router router() {
         Router router = Router.router(vertx);
         Map<Integer, BodyHandler> bodies = new HashMap<>();
-        router.route().handler(RequestTrace::take);
+        router.route().handler(RequestTrace::capture);
         router.route().handler(limiter::enter);
         router.route().handler(guard::check);
         for (Endpoint endpoint : endpoints) {
@@ -162,7 +162,7 @@ final class ApiRouter {
             }
         }
         router.route("/*").method(GET).method(HEAD).handler(shared.ui()::serve);
-        router.route().failureHandler(context -> RequestTrace.of(context).during(() -> fail(context)));
+        router.route().failureHandler(context -> RequestTrace.of(context).runWith(() -> fail(context)));
         router.errorHandler(404, this::notFound);
         router.errorHandler(405, this::methodNotAllowed);
         router.errorHandler(400, context -> Responses.fail(context, ProblemException.ofStatus(400)));
@@ -173,8 +173,8 @@ final class ApiRouter {
         try {
             endpoint.content().check(context.request());
             RequestLimiter.expectBody(context, bytesMax);
-        } catch (ProblemException refusal) {
-            Responses.fail(context, refusal);
+        } catch (ProblemException rejection) {
+            Responses.fail(context, rejection);
             return;
         }
         context.next();
@@ -182,7 +182,7 @@ final class ApiRouter {
 
     private static void perform(RoutingContext context, Endpoint endpoint) {
         RequestLimiter.bodyRead(context);
-        RequestTrace.of(context).during(() -> {
+        RequestTrace.of(context).runWith(() -> {
             try {
                 endpoint.action().perform(new ApiRequest(context, endpoint));
             } catch (RuntimeException e) {
@@ -282,12 +282,12 @@ final class ApiRouter {
         CrossSiteGuard(HttpConfig config, BooleanSupplier open) {
             this.open = open;
             this.proxies = config.proxies();
-            this.strictSeconds = config.lasting().strictSeconds();
-            this.address = bare(config.address());
+            this.strictSeconds = config.lifetimes().hstsMaxAgeSeconds();
+            this.address = stripBrackets(config.address());
         }
 
         /** Strips the brackets that enclose an IPv6 address in a URL. */
-        private static String bare(String host) {
+        private static String stripBrackets(String host) {
             return host.toLowerCase(Locale.ROOT).replaceAll("^\\[|]$", "");
         }
 
@@ -300,7 +300,7 @@ final class ApiRouter {
                     .putHeader("Cross-Origin-Resource-Policy", "same-origin")
                     .putHeader("Cache-Control", "no-store");
             // max-age=0 must be sent too: omitting the header leaves the policy in force (RFC 6797, section 6.1.1).
-            if (proxies.encrypted(context.request())) {
+            if (proxies.isSecure(context.request())) {
                 context.response().putHeader("Strict-Transport-Security", "max-age=" + strictSeconds);
             }
             ProblemException problem = problem(context.request());
@@ -316,7 +316,7 @@ final class ApiRouter {
             if (authority == null || authority.host() == null) {
                 return ProblemException.badRequest("the request must have a valid Host header");
             }
-            String host = bare(authority.host());
+            String host = stripBrackets(authority.host());
             if (open.getAsBoolean() && !LOOPBACK.matcher(host).matches() && !address.equals(host)) {
                 return ProblemException.forbidden("host '" + authority.host()
                         + "' is not allowed: until the first user is created, the server accepts only localhost. Use localhost"
@@ -328,14 +328,14 @@ final class ApiRouter {
             String site = request.getHeader("Sec-Fetch-Site");
             if ("same-origin".equals(site)) {
                 return null; // Trust the browser's comparison, because a proxy may have terminated TLS and changed
-                             // Host.
+                // Host.
             }
             if ("cross-site".equals(site) || "same-site".equals(site)) {
                 return ProblemException.forbidden("cross-origin write requests are not allowed");
             }
             String origin = request.getHeader("Origin");
             String called = request.getHeader("Host"); // HTTP/2 has no Host header.
-            String own = (proxies.encrypted(request) ? "https://" : "http://") + (called == null ? authority : called);
+            String own = (proxies.isSecure(request) ? "https://" : "http://") + (called == null ? authority : called);
             if (origin != null && !origin.equalsIgnoreCase(own)) {
                 return ProblemException.forbidden("cross-origin write from " + origin + " to " + own
                         + " is not allowed. If the server is behind a proxy, list the proxy in http.proxies and configure it"

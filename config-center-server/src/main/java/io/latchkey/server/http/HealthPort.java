@@ -36,7 +36,7 @@ public final class HealthPort {
                 new HttpServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS);
         return vertx.createHttpServer(options)
                 .connectionHandler(health::admit)
-                .requestHandler(health::answer)
+                .requestHandler(health::respond)
                 .listen(port, "0.0.0.0")
                 .onSuccess(server -> {
                     AcceptedConnections accepted = AcceptedConnections.of(vertx);
@@ -54,7 +54,7 @@ public final class HealthPort {
         }
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         int status = switch (String.valueOf(request.path())) {
             case "/livez" -> 200;
             case "/readyz", "/healthz" -> ready.getAsBoolean() ? 200 : 503;

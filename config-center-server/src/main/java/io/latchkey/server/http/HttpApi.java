@@ -75,9 +75,9 @@ public final class HttpApi {
                         new KeyIndex(),
                         new KeyChangeIndex(),
                         new AtomicLong(),
-                        CompatAdapter.of(config.clientsOf().served(), dependencies),
+                        CompatAdapter.of(config.compat().served(), dependencies),
                         new SharedPort(vertx, config.port()),
-                        new SharedPort(vertx, config.clientsOf().nacosPort())))
+                        new SharedPort(vertx, config.compat().nacosPort())))
                 .compose(shared -> deploy(vertx, shared));
     }
 
@@ -95,18 +95,18 @@ public final class HttpApi {
         AcceptedConnections connections = AcceptedConnections.of(vertx);
         if (connections != null) {
             boolean tls = config.tls() != null;
-            OtherScheme strangers = new OtherScheme(vertx.getOrCreateContext(), tls);
+            SchemeMismatchResponder strangers = new SchemeMismatchResponder(vertx.getOrCreateContext(), tls);
             HttpDependencies server = shared.dependencies();
-            BooleanSupplier hasDescriptors = () -> connections.descriptors().hasRoom(false);
+            BooleanSupplier hasDescriptors = () -> connections.descriptors().hasCapacity(false);
             ConnectionGate gate = new ConnectionGate("the HTTP port", false, config, server, hasDescriptors);
             server.usage().countConnections(gate::open);
-            connections.guard(shared.port().actual(), gate.and(accepted -> {
+            connections.guard(shared.port().boundPort(), gate.and(accepted -> {
                 accepted.pipeline().addFirst(new TlsDetectionHandler(tls, strangers));
                 return true;
             }));
-            if (shared.nacosPort().actual() != 0) {
+            if (shared.nacosPort().boundPort() != 0) {
                 connections.guard(
-                        shared.nacosPort().actual(),
+                        shared.nacosPort().boundPort(),
                         new ConnectionGate("http.nacosGrpcPort", true, config, server, hasDescriptors));
             }
         }
@@ -123,12 +123,12 @@ public final class HttpApi {
 
     /** Returns the bound port. */
     public int port() {
-        return shared.port().actual();
+        return shared.port().boundPort();
     }
 
     /** Returns the gRPC port for Nacos clients, or 0 if it is disabled. */
     public int nacosPort() {
-        return shared.nacosPort().actual();
+        return shared.nacosPort().boundPort();
     }
 
     /** Ends event streams, closes connections and releases the port. */
@@ -137,8 +137,8 @@ public final class HttpApi {
     }
 
     /** Responds to clients that use {@code http://} on an {@code https://} port or vice versa. Thread-safe. */
-    static final class OtherScheme implements TlsDetectionHandler.Stranger {
-        private final RateLimitedLogger refusals = new RateLimitedLogger(OtherScheme.class);
+    static final class SchemeMismatchResponder implements TlsDetectionHandler.MismatchListener {
+        private final RateLimitedLogger rejections = new RateLimitedLogger(SchemeMismatchResponder.class);
         private final Context context;
         private final boolean tls;
 
@@ -146,20 +146,20 @@ public final class HttpApi {
          * @param context the context on which to log
          * @param tls whether the port uses TLS
          */
-        OtherScheme(Context context, boolean tls) {
+        SchemeMismatchResponder(Context context, boolean tls) {
             this.context = context;
             this.tls = tls;
         }
 
         /** TLS clients cannot read the response, but report the missing TLS themselves. */
         @Override
-        public byte[] comes(Channel from, boolean text) {
+        public byte[] onMismatch(Channel from, boolean text) {
             String line = from.remoteAddress()
                     + (tls
                             ? " sent a plaintext request to the HTTP port, which requires TLS"
                             : " attempted TLS on the HTTP port, which does not have TLS enabled")
                     + "; use " + address(from) + (tls ? "" : ", or set http.tlsCertificate");
-            context.runOnContext(ignored -> refusals.warn("scheme", line));
+            context.runOnContext(ignored -> rejections.warn("scheme", line));
             return text || !tls ? answer() : new byte[0];
         }
 
@@ -176,7 +176,7 @@ public final class HttpApi {
         }
 
         private byte[] answer() {
-            ProblemException problem = ProblemException.otherScheme(
+            ProblemException problem = ProblemException.wrongScheme(
                     tls
                             ? "this port requires TLS; use an https:// URL"
                             : "TLS is not enabled on this port; use an http:// URL");
@@ -196,11 +196,11 @@ public final class HttpApi {
         /** The HTTP/2 limit. A client that needs more opens another connection. */
         private static final int STREAMS_PER_CONNECTION = 100;
 
-        private final RateLimitedLogger refusals = new RateLimitedLogger(HttpVerticle.class);
+        private final RateLimitedLogger rejections = new RateLimitedLogger(HttpVerticle.class);
         private final HttpContext shared;
         private @Nullable LocalTreeView view;
         private @Nullable SubscriptionDispatcher hub;
-        private @Nullable CompatAdapter otherClients;
+        private @Nullable CompatAdapter adapters;
         private @Nullable HttpServer server;
 
         HttpVerticle(HttpContext shared) {
@@ -213,8 +213,8 @@ public final class HttpApi {
                     LocalTreeView.attach(context, shared.dependencies().engine());
             view = attached;
             return attached.started().compose(ignored -> {
-                HttpReadTracker reads = new HttpReadTracker(attached, shared.shown());
-                return mayListen(attached, reads).compose(yes -> listen(attached, reads));
+                HttpReadTracker reads = new HttpReadTracker(attached, shared.exposedZxid());
+                return checkBindAllowed(attached, reads).compose(yes -> listen(attached, reads));
             });
         }
 
@@ -222,8 +222,8 @@ public final class HttpApi {
          * Without users, a server may serve only its own host. A newly joined server must first learn from its peers
          * whether users exist.
          */
-        private Future<Void> mayListen(LocalTreeView attached, HttpReadTracker reads) {
-            if (PeerAddress.loopback(shared.config().address())) {
+        private Future<Void> checkBindAllowed(LocalTreeView attached, HttpReadTracker reads) {
+            if (PeerAddress.isLoopback(shared.config().address())) {
                 return Future.succeededFuture();
             }
             return reads.until(() -> attached.state().serving())
@@ -248,8 +248,8 @@ public final class HttpApi {
                     shared.keys(),
                     new AccessStore(),
                     new AccessWriter(attached));
-            CompatAdapter others = shared.otherClients().on(vertx, loop, shared.nacosPort());
-            otherClients = others;
+            CompatAdapter others = shared.adapters().create(vertx, loop, shared.nacosPort());
+            adapters = others;
             HttpServerOptions options = new HttpServerOptions()
                     .setMaxInitialLineLength(FIRST_LINE_BYTES_MAX)
                     .setMaxHeaderSize(HEADERS_BYTES_MAX)
@@ -260,28 +260,28 @@ public final class HttpApi {
                     .setMaxFormAttributeSize(config.limits().releaseBytesMax())
                     .setCompressionSupported(false)
                     .setDecompressionSupported(false);
-            HttpServer made = vertx.createHttpServer(config.on(options))
-                    .exceptionHandler(this::broken)
+            HttpServer made = vertx.createHttpServer(config.applyTo(options))
+                    .exceptionHandler(this::onConnectionFailure)
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).router());
             server = made;
-            vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.beat());
+            vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.heartbeat());
             PasswordChecker signIns = shared.dependencies().passwords();
             vertx.setPeriodic(AuditEventRecorder.FLUSH_MS, ignored -> {
                 signIns.audit().flush(attached);
                 signIns.tokens().flush(attached);
             });
-            return made.listen(shared.port().wanted(), config.address())
-                    .onSuccess(bound -> shared.port().opened(bound.actualPort()))
+            return made.listen(shared.port().requestedPort(), config.address())
+                    .onSuccess(bound -> shared.port().onBound(bound.actualPort()))
                     .compose(bound -> others.open());
         }
 
         /** Reports TLS failures. Other failures are ordinary disconnects. */
-        private void broken(Throwable failure) {
+        private void onConnectionFailure(Throwable failure) {
             if (failure instanceof SSLException) {
-                refusals.warn(
+                rejections.warn(
                         "tls",
                         "TLS handshake with an HTTP client failed: "
-                                + TlsErrorFormatter.text(
+                                + TlsErrorFormatter.describe(
                                         failure,
                                         "; the client must use an https:// URL",
                                         "; the client must trust http.tlsCertificate"));
@@ -290,7 +290,7 @@ public final class HttpApi {
 
         @Override
         public Future<?> stop() {
-            return otherClients == null ? stopHttp() : otherClients.close().transform(left -> stopHttp());
+            return adapters == null ? stopHttp() : adapters.close().transform(left -> stopHttp());
         }
 
         private Future<Void> stopHttp() {
@@ -308,8 +308,8 @@ public final class HttpApi {
      * The state shared by the event loops of one HTTP server.
      *
      * @param openApi the API description as served
-     * @param shown the highest zxid exposed to any client
-     * @param otherClients the adapters for clients of other configuration centers
+     * @param exposedZxid the highest zxid exposed to any client
+     * @param adapters the adapters for clients of other configuration centers
      * @param port the HTTP port
      * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
      */
@@ -321,8 +321,8 @@ public final class HttpApi {
             KeyIndex keys,
             KeyChangeIndex history,
 
-            AtomicLong shown,
-            CompatAdapter.ForLoops otherClients,
+            AtomicLong exposedZxid,
+            CompatAdapter.AdapterFactory adapters,
             SharedPort port,
             SharedPort nacosPort) {}
 }

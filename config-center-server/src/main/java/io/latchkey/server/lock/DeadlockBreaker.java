@@ -42,21 +42,21 @@ final class DeadlockBreaker {
 
     private final LocalTreeView view;
     /** The fencing tokens of entries whose deletion is in flight. */
-    private final Set<Long> going = new HashSet<>();
+    private final Set<Long> pendingDeletions = new HashSet<>();
 
     DeadlockBreaker(LocalTreeView view) {
         this.view = view;
     }
 
     /** Breaks the deadlocks that have a victim, unless that is already in progress. */
-    void end(List<Deadlock> deadlocks) {
+    void breakDeadlocks(List<Deadlock> deadlocks) {
         if (!view.state().serving() || view.state().role() != Role.LEADING) {
             return;
         }
         for (Deadlock deadlock : deadlocks) {
             Wait victim = victim(deadlock);
-            if (victim != null && going.add(victim.token())) {
-                end(deadlock, victim);
+            if (victim != null && pendingDeletions.add(victim.token())) {
+                breakDeadlocks(deadlock, victim);
             }
         }
     }
@@ -68,12 +68,12 @@ final class DeadlockBreaker {
                 .orElse(null);
     }
 
-    private void end(Deadlock deadlock, Wait victim) {
+    private void breakDeadlocks(Deadlock deadlock, Wait victim) {
         DataTree tree = view.tree();
         String entry = ZPath.child(victim.lock(), victim.entry());
         ZNode node = tree.node(entry);
         if (node == null || node.czxid() != victim.token()) {
-            going.remove(victim.token());
+            pendingDeletions.remove(victim.token());
             return; // The entry is already gone.
         }
         byte[] reason = deadlock.describe().getBytes(StandardCharsets.UTF_8);
@@ -81,7 +81,7 @@ final class DeadlockBreaker {
         Request deletion = ForcedReleases.deletion(tree, entry, node, record);
         view.submit(Submission.ofServer(deletion)).onComplete(done -> {
             // If this failed, the next check finds the deadlock again and retries.
-            going.remove(victim.token());
+            pendingDeletions.remove(victim.token());
             if (done.succeeded() && done.result().tree().node(entry) == null) {
                 log.warn(
                         "canceled the lock request of session 0x{} for {} to break a deadlock",

@@ -22,9 +22,9 @@ public final class DeadlockRegistry {
     private static final Logger log = LoggerFactory.getLogger(DeadlockRegistry.class);
 
     /** After a possible deadlock is logged, short-lived cycles of the same sessions are not logged for 10 minutes. */
-    static final long QUIET_CHECKS = 600_000 / LockMonitor.LOOK_MS;
+    static final long QUIET_CHECKS = 600_000 / LockMonitor.CHECK_INTERVAL_MS;
     /** A possible deadlock that lasts 10 seconds is logged even in a quiet period. */
-    static final long PERSISTENT_CHECKS = 10_000 / LockMonitor.LOOK_MS;
+    static final long PERSISTENT_CHECKS = 10_000 / LockMonitor.CHECK_INTERVAL_MS;
 
     private static final int QUIET_GROUPS_MAX = 1_000;
 
@@ -56,12 +56,12 @@ public final class DeadlockRegistry {
      * @param total the number of deadlocks of both kinds since this server started
      * @param certainTotal the number of certain deadlocks since this server started
      */
-    public record State(List<Deadlock> now, long total, long certainTotal) {
-        static final State NONE = new State(List.of(), 0, 0);
+    public record DeadlockSnapshot(List<Deadlock> now, long total, long certainTotal) {
+        static final DeadlockSnapshot NONE = new DeadlockSnapshot(List.of(), 0, 0);
 
         /** Returns the state restricted to the deadlocks whose locks the caller may all read. */
-        public State seen(Predicate<String> paths) {
-            return new State(
+        public DeadlockSnapshot visibleTo(Predicate<String> paths) {
+            return new DeadlockSnapshot(
                     now.stream()
                             .filter(deadlock -> deadlock.waits().stream().allMatch(wait -> paths.test(wait.lock())))
                             .toList(),
@@ -90,7 +90,7 @@ public final class DeadlockRegistry {
      * @param found the cycles, certain ones first
      * @return the deadlocks that are new, or have become certain
      */
-    List<Deadlock> see(List<Deadlock> found) {
+    List<Deadlock> update(List<Deadlock> found) {
         checks++;
         Set<Deadlock> before = new HashSet<>(previous);
         previous = found;
@@ -154,13 +154,13 @@ public final class DeadlockRegistry {
         return confirmed;
     }
 
-    State state() {
+    DeadlockSnapshot state() {
         List<Deadlock> now = current.values().stream()
                 .map(tracked -> tracked.deadlock)
                 .sorted(Comparator.comparing((Deadlock deadlock) -> !deadlock.certain())
                         .thenComparingLong(deadlock -> deadlock.waits().get(0).token()))
                 .toList();
-        return new State(now, total, certainTotal);
+        return new DeadlockSnapshot(now, total, certainTotal);
     }
 
     /**

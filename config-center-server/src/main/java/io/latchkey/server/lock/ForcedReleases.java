@@ -27,16 +27,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Force-releases lock queue entries and records who did so and why. The deletion and its record are one transaction.
- * The latest {@link #KEPT_MAX} records are retained in the replicated tree. Confined to one event loop.
+ * The latest {@link #RETAINED_MAX} records are retained in the replicated tree. Confined to one event loop.
  */
 public record ForcedReleases(LocalTreeView view) {
     /** The parent znode of the records. */
     public static final String PATH = ReservedPath.FORCED_RELEASES;
 
     /** The path prefix of the records. */
-    static final String BELOW = PATH + "/";
+    static final String PATH_PREFIX = PATH + "/";
     /** The number of records retained per kind. */
-    public static final int KEPT_MAX = 1_000;
+    public static final int RETAINED_MAX = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger(ForcedReleases.class);
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
@@ -44,7 +44,7 @@ public record ForcedReleases(LocalTreeView view) {
      * The maximum number of attempts. An attempt is retried after a concurrent forced release or an update by the
      * holder.
      */
-    private static final int ROUNDS_MAX = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
     /**
      * A request to force-release an entry.
@@ -55,13 +55,13 @@ public record ForcedReleases(LocalTreeView view) {
      * @param author the requester's declared name
      * @param from the requester's address
      */
-    public record Order(String path, String entry, long token, String author, String from, String reason) {}
+    public record ReleaseRequest(String path, String entry, long token, String author, String from, String reason) {}
 
     /** Thrown if the entry was released, was lost or never existed. */
-    public static final class NoSuchEntry extends RuntimeException {
+    public static final class NoSuchEntryException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private NoSuchEntry(String message) {
+        private NoSuchEntryException(String message) {
             super(message, null, false, false);
         }
     }
@@ -70,24 +70,24 @@ public record ForcedReleases(LocalTreeView view) {
      * Force-releases the entry.
      *
      * @param caller the requester; must be trusted
-     * @return a future completed on the event loop; fails with {@link NoSuchEntry}, {@link
+     * @return a future completed on the event loop; fails with {@link NoSuchEntryException}, {@link
      *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
      *     {@link io.latchkey.server.replica.OverloadedException}
      */
-    public Future<ForcedRelease.Done> perform(Order order, Caller caller) {
+    public Future<ForcedRelease.Completed> perform(ReleaseRequest order, Caller caller) {
         TraceLogContext trace = TraceLogContext.current();
         view.catchUp();
-        return attempt(order, caller, view.tree(), 1).onSuccess(done -> trace.during(() -> log(done.what())));
+        return attempt(order, caller, view.tree(), 1).onSuccess(done -> trace.runWith(() -> log(done.what())));
     }
 
-    private Future<ForcedRelease.Done> attempt(Order order, Caller caller, DataTree tree, int round) {
+    private Future<ForcedRelease.Completed> attempt(ReleaseRequest order, Caller caller, DataTree tree, int round) {
         String entry = ZPath.child(order.path(), order.entry());
         boolean possible = order.entry().indexOf('/') < 0 && EntryName.parse(order.entry()) != null;
         ZNode node = possible ? tree.node(entry) : null;
         if (node == null || node.czxid() != order.token()) {
             // This server may lag behind the one that listed the entry.
             return round > 1
-                    ? Future.failedFuture(new NoSuchEntry("the entry with fencing token " + order.token()
+                    ? Future.failedFuture(new NoSuchEntryException("the entry with fencing token " + order.token()
                             + " is no longer in the queue of " + order.path() + "; nothing was changed"))
                     : view.sync().compose(synced -> attempt(order, caller, synced, round + 1));
         }
@@ -96,14 +96,15 @@ public record ForcedReleases(LocalTreeView view) {
                 node.owner(),
                 LockInspector.entry(order.entry(), node).owner(),
                 tree.queue(order.path()).isGranted(order.entry()));
-        Request.Create kept = new Request.Create(BELOW, record.encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
+        Request.Create kept =
+                new Request.Create(PATH_PREFIX, record.encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
         return view.submit(new Submission(0, 0, caller, null, deletion(tree, entry, node, kept)))
                 .compose(committed -> {
                     ErrorCode error = committed.result().error();
                     if (error == ErrorCode.OK) {
-                        return Future.succeededFuture(new ForcedRelease.Done(
+                        return Future.succeededFuture(new ForcedRelease.Completed(
                                 record, committed.zxid(), committed.txn().timeMs()));
-                    } else if (round >= ROUNDS_MAX) {
+                    } else if (round >= ATTEMPTS_MAX) {
                         return Future.failedFuture(
                                 new IllegalStateException("the forced release was rejected with " + error));
                     }
@@ -121,7 +122,7 @@ public record ForcedReleases(LocalTreeView view) {
         ops.add(new Request.Delete(entry, node.stat().version()));
         ops.add(record);
         List<String> kept = names(tree, folder);
-        for (String oldest : kept.subList(0, Math.max(0, kept.size() + 1 - KEPT_MAX))) {
+        for (String oldest : kept.subList(0, Math.max(0, kept.size() + 1 - RETAINED_MAX))) {
             ops.add(new Request.Delete(ZPath.child(folder, oldest), Request.ANY_VERSION));
         }
         return new Request.Multi(ops);
@@ -147,16 +148,16 @@ public record ForcedReleases(LocalTreeView view) {
     }
 
     /** Returns the records, newest first. Thread-safe. */
-    public static List<ForcedRelease.Done> newest(DataTree tree, int limit) {
+    public static List<ForcedRelease.Completed> newest(DataTree tree, int limit) {
         List<String> names = names(tree, PATH);
         Collections.reverse(names);
-        List<ForcedRelease.Done> records = new ArrayList<>();
+        List<ForcedRelease.Completed> records = new ArrayList<>();
         for (String name : names.subList(0, Math.min(limit, names.size()))) {
-            ZNode node = tree.node(BELOW + name);
+            ZNode node = tree.node(PATH_PREFIX + name);
             ForcedRelease what = node == null ? null : ForcedRelease.decode(node.data());
             if (node != null && what != null) {
-                records.add(
-                        new ForcedRelease.Done(what, node.czxid(), node.stat().ctime()));
+                records.add(new ForcedRelease.Completed(
+                        what, node.czxid(), node.stat().ctime()));
             }
         }
         return records;
@@ -177,9 +178,9 @@ public record ForcedReleases(LocalTreeView view) {
      * @param owner the client's self-description
      * @param held whether the entry held the lock, as far as this server knew
      */
-    public record ForcedRelease(Order order, long session, String owner, boolean held) {
+    public record ForcedRelease(ReleaseRequest order, long session, String owner, boolean held) {
         /** A committed forced release, with the {@code zxid} and {@code timeMs} of its transaction. */
-        public record Done(ForcedRelease what, long zxid, long timeMs) {}
+        public record Completed(ForcedRelease what, long zxid, long timeMs) {}
 
         byte[] encode() {
             return new JsonObject()
@@ -203,7 +204,7 @@ public record ForcedReleases(LocalTreeView view) {
             }
             try {
                 JsonObject json = new JsonObject(Buffer.buffer(bytes));
-                Order order = new Order(
+                ReleaseRequest order = new ReleaseRequest(
                         json.getString("path", ""),
                         json.getString("entry", ""),
                         Long.parseLong(json.getString("token", "0")),

@@ -13,29 +13,29 @@ import java.util.regex.Pattern;
  * entries, so two clients may both consider themselves the holder.
  */
 public final class KazooConflictDetector {
-    private static final int LOOKED_MAX = 100;
-    private static final int TOLD_MAX = 1_000;
+    private static final int EXAMINED_MAX = 100;
+    private static final int REPORTED_MAX = 1_000;
     /** Precedes the sequence number in all of kazoo's entry names. */
     private static final String MARK = "lock__";
 
     private static final Pattern KAZOOS = Pattern.compile(".*__r?lock__(\\d{10}|-\\d{9,10})");
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
 
     /** Returns whether the names include both kazoo and other entries. */
     public static boolean isMixed(Collection<String> names) {
-        long kazoos = names.stream().filter(KazooConflictDetector::isKazoos).count();
+        long kazoos = names.stream().filter(KazooConflictDetector::isKazooEntry).count();
         return kazoos > 0 && kazoos < names.size();
     }
 
     /** Returns whether kazoo created the entry, given its name or path. */
-    public static boolean isKazoos(String entry) {
+    public static boolean isKazooEntry(String entry) {
         return entry.contains(MARK) && KAZOOS.matcher(entry).matches();
     }
 
     /** Returns whether kazoo is among the first holders or waiters. */
-    public static boolean hasKazoos(EntryQueue queue) {
-        return queue.first(LOOKED_MAX).stream().anyMatch(KazooConflictDetector::isKazoos);
+    public static boolean hasKazooEntry(EntryQueue queue) {
+        return queue.first(EXAMINED_MAX).stream().anyMatch(KazooConflictDetector::isKazooEntry);
     }
 
     /**
@@ -44,15 +44,16 @@ public final class KazooConflictDetector {
      *
      * @param contended the queues with waiters; no other queue can be mixed
      */
-    List<String> fresh(DataTree tree, Set<String> contended) {
-        if (told.size() >= TOLD_MAX) {
+    List<String> newlyMixed(DataTree tree, Set<String> contended) {
+        if (reported.size() >= REPORTED_MAX) {
             return List.of();
         }
         List<String> fresh = contended.stream()
-                .filter(path -> !told.contains(path) && isMixed(tree.queue(path).first(LOOKED_MAX)))
+                .filter(path ->
+                        !reported.contains(path) && isMixed(tree.queue(path).first(EXAMINED_MAX)))
                 .sorted()
                 .toList();
-        told.addAll(fresh);
+        reported.addAll(fresh);
         return fresh;
     }
 }

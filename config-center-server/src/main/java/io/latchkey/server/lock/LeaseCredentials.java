@@ -41,7 +41,7 @@ public record LeaseCredentials(long sessionId, byte[] password) {
     }
 
     /** Returns the session, or null if it has ended or has a different password. */
-    public @Nullable Session in(DataTree tree) {
+    public @Nullable Session findSession(DataTree tree) {
         Session session = tree.session(sessionId);
         return session != null && MessageDigest.isEqual(session.password(), password) ? session : null;
     }

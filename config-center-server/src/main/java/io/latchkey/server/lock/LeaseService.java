@@ -19,7 +19,7 @@ public record LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waits
     }
 
     /** Returns credentials for a new lease. */
-    public LeaseCredentials next() {
+    public LeaseCredentials newCredentials() {
         return new LeaseCredentials(ids.newId(), ids.newPassword());
     }
 }

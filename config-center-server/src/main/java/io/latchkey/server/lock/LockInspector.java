@@ -3,8 +3,8 @@ package io.latchkey.server.lock;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.server.lock.LockQueue.Entry;
-import io.latchkey.server.lock.LockQueue.Kind;
 import io.latchkey.server.lock.LockQueue.Mode;
+import io.latchkey.server.lock.LockQueue.QueueType;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.NodeKind;
@@ -28,14 +28,14 @@ public final class LockInspector {
     public static final String ELECTIONS = "/elections/";
 
     /** The maximum number of queues examined, to avoid stalling an event loop. */
-    private static final int LOOKED_MAX = 200_000;
+    private static final int EXAMINED_MAX = 200_000;
 
     private static final int OWNER_BYTES_MAX = 200;
 
     private LockInspector() {}
 
     /** The sort order of queues. */
-    public enum Order {
+    public enum SortOrder {
         /** Locks, then elections, then other queues, each by path. */
         NAME,
         /** Longest queue first. */
@@ -49,9 +49,9 @@ public final class LockInspector {
      * @param total the number of queues in use
      * @param complete false if not all queues were examined, so that others might rank higher
      */
-    public record Found(List<LockQueue> queues, int total, boolean complete) {}
+    public record QueueListing(List<LockQueue> queues, int total, boolean complete) {}
 
-    private record Candidate(String path, Kind kind, int size) {}
+    private record Candidate(String path, QueueType kind, int size) {}
 
     /**
      * Lists the locks in use.
@@ -60,16 +60,17 @@ public final class LockInspector {
      * @param entriesMax the maximum number of holders, and of waiters, per queue
      * @param seen tests whether the caller may see a queue; hidden queues are not counted
      */
-    public static Found of(DataTree tree, Order order, int queuesMax, int entriesMax, Predicate<String> seen) {
+    public static QueueListing list(
+            DataTree tree, SortOrder order, int queuesMax, int entriesMax, Predicate<String> seen) {
         Comparator<Candidate> byName = Comparator.comparing(Candidate::kind).thenComparing(Candidate::path);
-        Comparator<Candidate> comparator = order == Order.NAME
+        Comparator<Candidate> comparator = order == SortOrder.NAME
                 ? byName
                 : Comparator.comparingInt(Candidate::size).reversed().thenComparing(byName);
         PriorityQueue<Candidate> first = new PriorityQueue<>(comparator.reversed());
         int looked = 0;
         int unseen = 0;
         for (String path : tree.queuePaths()) {
-            if (++looked > LOOKED_MAX) {
+            if (++looked > EXAMINED_MAX) {
                 break;
             }
             if (!seen.test(path)) {
@@ -85,7 +86,7 @@ public final class LockInspector {
                 .sorted(comparator)
                 .map(candidate -> describe(tree, candidate.path(), entriesMax))
                 .toList();
-        return new Found(queues, tree.queuePaths().size() - unseen, looked <= LOOKED_MAX);
+        return new QueueListing(queues, tree.queuePaths().size() - unseen, looked <= EXAMINED_MAX);
     }
 
     /**
@@ -135,11 +136,11 @@ public final class LockInspector {
         return data == null || data.length > OWNER_BYTES_MAX ? "" : new String(data, StandardCharsets.UTF_8);
     }
 
-    static Kind kind(String path) {
+    static QueueType kind(String path) {
         if (path.startsWith(LOCKS)) {
-            return Kind.LOCK;
+            return QueueType.LOCK;
         }
-        return path.startsWith(ELECTIONS) ? Kind.ELECTION : Kind.OTHER;
+        return path.startsWith(ELECTIONS) ? QueueType.ELECTION : QueueType.OTHER;
     }
 
     /** Returns the display name of the lock at the path. */

@@ -30,7 +30,7 @@ public final class LockMonitor extends VerticleBase {
      * The check interval: short relative to the one second within which users should see changes, and long relative to
      * the cost of a check.
      */
-    static final long LOOK_MS = 250;
+    static final long CHECK_INTERVAL_MS = 250;
 
     private static final int SEARCH_SHARE = 20;
     /** The maximum pause after a search, which may have been slow only because the host was busy. */
@@ -40,21 +40,21 @@ public final class LockMonitor extends VerticleBase {
     private final LockTracker tracker = new LockTracker();
     private final DeadlockRegistry deadlocks = new DeadlockRegistry();
     private final KazooConflictDetector mixed = new KazooConflictDetector();
-    private volatile LockStats figures = LockStats.NONE;
+    private volatile LockStats stats = LockStats.NONE;
     private volatile long changes;
     /** The time since which no transaction was missed, in epoch milliseconds, or 0 before the first. */
     private volatile long knownSinceMs;
 
-    private volatile DeadlockRegistry.State deadlocked = DeadlockRegistry.State.NONE;
+    private volatile DeadlockRegistry.DeadlockSnapshot deadlocked = DeadlockRegistry.DeadlockSnapshot.NONE;
     /** The state of the waits at the last search, and its result. */
-    private long lookedAt = -1;
+    private long changesAtLastSearch = -1;
 
     private List<Deadlock> cycles = List.of();
     private long nextSearchNanos = System.nanoTime();
     private @Nullable LocalTreeView view;
     private long timer;
     /** Set if transactions may have been missed, so that the tracker must be reset. */
-    private boolean broken = true;
+    private boolean needsReset = true;
 
     private LockMonitor(ZabServer engine) {
         this.engine = engine;
@@ -78,7 +78,7 @@ public final class LockMonitor extends VerticleBase {
         attached.addListener(this::onBatch);
         attached.addObserver(new Observer(attached));
         DeadlockBreaker breaker = new DeadlockBreaker(attached);
-        timer = vertx.setPeriodic(LOOK_MS, ignored -> look(attached, breaker));
+        timer = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check(attached, breaker));
         return attached.started();
     }
 
@@ -95,32 +95,32 @@ public final class LockMonitor extends VerticleBase {
     }
 
     private void onBatch(Batch batch) {
-        broken |= !batch.state().serving();
+        needsReset |= !batch.state().serving();
     }
 
-    private void look(LocalTreeView attached, DeadlockBreaker breaker) {
+    private void check(LocalTreeView attached, DeadlockBreaker breaker) {
         attached.catchUp();
-        figures = tracker.figures();
+        stats = tracker.stats();
         changes = tracker.changes();
-        if (!broken) {
+        if (!needsReset) {
             search(attached);
         }
-        if (!broken && tracker.waits.changes() == lookedAt) {
-            deadlocks.see(cycles);
+        if (!needsReset && tracker.waits.changes() == changesAtLastSearch) {
+            deadlocks.update(cycles);
             deadlocked = deadlocks.state();
-            breaker.end(deadlocks.confirmed());
+            breaker.breakDeadlocks(deadlocks.confirmed());
         }
     }
 
     /** Searches only if something has changed, and pauses after a slow search. */
     private void search(LocalTreeView attached) {
         long begun = System.nanoTime();
-        if (tracker.waits.changes() == lookedAt || begun - nextSearchNanos < 0) {
+        if (tracker.waits.changes() == changesAtLastSearch || begun - nextSearchNanos < 0) {
             return;
         }
-        lookedAt = tracker.waits.changes();
+        changesAtLastSearch = tracker.waits.changes();
         cycles = DeadlockFinder.find(attached.tree(), tracker.waits, tracker.contended());
-        for (String path : mixed.fresh(attached.tree(), tracker.contended())) {
+        for (String path : mixed.newlyMixed(attached.tree(), tracker.contended())) {
             LOG.warn(
                     "kazoo and other clients share lock {}; kazoo ignores their queue entries unless its lock is created"
                             + " with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
@@ -131,7 +131,7 @@ public final class LockMonitor extends VerticleBase {
     }
 
     /** Returns the deadlocks as of the last check. Thread-safe. */
-    public DeadlockRegistry.State deadlocks() {
+    public DeadlockRegistry.DeadlockSnapshot deadlocks() {
         return deadlocked;
     }
 
@@ -152,8 +152,8 @@ public final class LockMonitor extends VerticleBase {
     }
 
     /** Returns the metrics as of the last check, at most a few hundred milliseconds ago. Thread-safe. */
-    public LockStats figures() {
-        return figures;
+    public LockStats stats() {
+        return stats;
     }
 
     /**
@@ -177,22 +177,22 @@ public final class LockMonitor extends VerticleBase {
 
         @Override
         public void beforeReply(Committed committed) {
-            if (!broken) {
+            if (!needsReset) {
                 tracker.apply(attached.tree(), committed);
             }
         }
 
         @Override
         public void onLost() {
-            broken = true;
+            needsReset = true;
         }
 
         @Override
         public void onCaughtUp(ServerState state) {
-            if (broken && state.serving()) {
+            if (needsReset && state.serving()) {
                 tracker.reset(attached.tree());
                 knownSinceMs = WallClock.nowMs();
-                broken = false;
+                needsReset = false;
             }
         }
     }

@@ -14,9 +14,9 @@ import java.util.List;
  * @param waiting the number of waiters
  */
 public record LockQueue(
-        String path, String name, Kind kind, List<Entry> holders, int held, List<Entry> queue, int waiting) {
+        String path, String name, QueueType kind, List<Entry> holders, int held, List<Entry> queue, int waiting) {
     /** The purpose of a queue. */
-    public enum Kind {
+    public enum QueueType {
         LOCK,
         ELECTION,
         /** A queue elsewhere in the tree, such as that of a Curator recipe under an application's path. */

@@ -1,9 +1,9 @@
 package io.latchkey.server.lock;
 
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.lock.LockStats.End;
 import io.latchkey.server.lock.LockStats.Histogram;
-import io.latchkey.server.lock.LockStats.Top;
+import io.latchkey.server.lock.LockStats.QueueLength;
+import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.server.monitoring.MetricsReport;
 import java.util.Arrays;
 import java.util.List;
@@ -19,8 +19,8 @@ import java.util.function.Predicate;
  * @param held the holders, counting every reader of a shared lock
  * @param waiting the waiting entries
  * @param contended the locks that have waiters
- * @param atOnce the grants without a wait
- * @param afterWait the grants after a wait
+ * @param immediateGrants the grants without a wait
+ * @param grantsAfterWait the grants after a wait
  * @param withdrawn the waits that ended without a grant
  * @param ended the holds, by how they ended
  * @param waits the wait times of granted entries, by the leader's clock
@@ -32,21 +32,33 @@ public record LockStats(
         long held,
         long waiting,
         int contended,
-        long atOnce,
-        long afterWait,
+        long immediateGrants,
+        long grantsAfterWait,
         long withdrawn,
-        Map<End, Long> ended,
+        Map<ReleaseCause, Long> ended,
         Histogram.Snapshot waits,
         Histogram.Snapshot holds,
-        List<Top> top) {
+        List<QueueLength> top) {
     /** Returns a copy restricted to the paths that the caller may see. */
-    public LockStats seen(Predicate<String> paths) {
-        List<Top> known = top.stream().filter(lock -> paths.test(lock.path())).toList();
-        return new LockStats(inUse, held, waiting, contended, atOnce, afterWait, withdrawn, ended, waits, holds, known);
+    public LockStats visibleTo(Predicate<String> paths) {
+        List<QueueLength> known =
+                top.stream().filter(lock -> paths.test(lock.path())).toList();
+        return new LockStats(
+                inUse,
+                held,
+                waiting,
+                contended,
+                immediateGrants,
+                grantsAfterWait,
+                withdrawn,
+                ended,
+                waits,
+                holds,
+                known);
     }
 
     /** Writes the metrics. Clients cannot increase the number of samples. */
-    public void write(MetricsReport text, DeadlockRegistry.State deadlocks) {
+    public void write(MetricsReport text, DeadlockRegistry.DeadlockSnapshot deadlocks) {
         text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
                 .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
                 .gauge("latchkey_locks_waiting", "Lock requests that are waiting.", waiting)
@@ -68,15 +80,15 @@ public record LockStats(
                         "Age of the oldest possible deadlock; 0 if there is none.",
                         deadlocks.possibleAgeSeconds(WallClock.nowMs()));
         text.counters("latchkey_lock_grants_total", "Lock grants since this server started.")
-                .add(Map.of("after", "nothing"), atOnce)
-                .add(Map.of("after", "wait"), afterWait);
+                .add(Map.of("after", "nothing"), immediateGrants)
+                .add(Map.of("after", "wait"), grantsAfterWait);
         text.counter(
                 "latchkey_lock_withdrawals_total", "Lock requests that left the queue without a grant.", withdrawn);
         MetricsReport.Series reasons = text.counters(
                 "latchkey_lock_holds_ended_total",
                 "Ended lock holds by reason. Reasons other than released and session_closed mean that the lock was"
                         + " lost.");
-        for (End end : End.values()) {
+        for (ReleaseCause end : ReleaseCause.values()) {
             long count = ended.getOrDefault(end, 0L);
             reasons.add(Map.of("how", end.name().toLowerCase(Locale.ROOT)), count);
         }
@@ -84,7 +96,7 @@ public record LockStats(
         histogram(text, "latchkey_lock_hold_seconds", "Time for which locks were held.", holds);
         MetricsReport.Series longest =
                 text.gauges("latchkey_lock_top_waiting", "Number of waiters for each of the ten most contended locks.");
-        for (Top lock : top) {
+        for (QueueLength lock : top) {
             longest.add(Map.of("lock", lock.path()), lock.waiting());
         }
     }
@@ -94,7 +106,7 @@ public record LockStats(
     }
 
     /** How a hold ended. */
-    public enum End {
+    public enum ReleaseCause {
         /** The owning session deleted the entry. */
         RELEASED,
         /** The owning session deleted the entry after marking it as having reached its maximum hold time. */
@@ -110,10 +122,10 @@ public record LockStats(
     }
 
     /** The number of waiters for one lock. */
-    public record Top(String path, int waiting) {}
+    public record QueueLength(String path, int waiting) {}
 
     /** The metrics before any transaction has been seen. */
-    static final LockStats NONE = new LockTracker().figures();
+    static final LockStats NONE = new LockTracker().stats();
 
     /** A histogram of durations. One thread writes; others read a {@link #snapshot}. */
     static final class Histogram {

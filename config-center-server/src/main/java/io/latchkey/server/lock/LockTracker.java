@@ -2,9 +2,9 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.LockStats.End;
 import io.latchkey.server.lock.LockStats.Histogram;
-import io.latchkey.server.lock.LockStats.Top;
+import io.latchkey.server.lock.LockStats.QueueLength;
+import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -44,7 +44,7 @@ final class LockTracker {
     /** The grant times of entries that had to wait, by entry path. */
     private final Map<String, Long> granted = new ConcurrentHashMap<>();
 
-    private final Map<End, Long> ended = new EnumMap<>(End.class);
+    private final Map<ReleaseCause, Long> ended = new EnumMap<>(ReleaseCause.class);
     private final Histogram waitTimes = new Histogram();
     private final Histogram holdTimes = new Histogram();
     /** Every grant after this zxid was observed. */
@@ -54,12 +54,12 @@ final class LockTracker {
     private int inUse;
     private long held;
     private long waiting;
-    private long atOnce;
-    private long afterWait;
+    private long immediateGrants;
+    private long grantsAfterWait;
     private long withdrawn;
 
     LockTracker() {
-        for (End end : End.values()) {
+        for (ReleaseCause end : ReleaseCause.values()) {
             ended.put(end, 0L);
         }
     }
@@ -92,21 +92,21 @@ final class LockTracker {
     }
 
     /** One transaction's effect on one queue. */
-    private static final class Touched {
+    private static final class QueueChange {
         final List<Change.Created> created = new ArrayList<>();
         final List<Change.Deleted> deleted = new ArrayList<>();
     }
 
     /** @param before the tree immediately before the transaction */
     void apply(DataTree before, Committed committed) {
-        Map<String, Touched> queues = null;
-        End sessionEnd = null;
+        Map<String, QueueChange> queues = null;
+        ReleaseCause sessionEnd = null;
         boolean forced = false;
         for (Change change : committed.changes()) {
             if (change instanceof Change.SessionClosed closed) {
-                sessionEnd = closed.expired() ? End.SESSION_EXPIRED : End.SESSION_CLOSED;
+                sessionEnd = closed.expired() ? ReleaseCause.SESSION_EXPIRED : ReleaseCause.SESSION_CLOSED;
             } else if (change instanceof Change.Created created) {
-                forced |= created.path().startsWith(ForcedReleases.BELOW);
+                forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
                 if (isEntry(created.path())) {
                     queues = queues == null ? new LinkedHashMap<>() : queues;
                     touched(queues, created.path()).created.add(created);
@@ -121,19 +121,20 @@ final class LockTracker {
         }
         changes++;
         inUse = committed.tree().queuePaths().size();
-        End end = sessionEnd != null ? sessionEnd : forced ? End.FORCED : null;
+        ReleaseCause end = sessionEnd != null ? sessionEnd : forced ? ReleaseCause.FORCED : null;
         queues.forEach((path, touched) -> apply(path, touched, before, committed, end));
     }
 
-    private static Touched touched(Map<String, Touched> queues, String entry) {
-        return queues.computeIfAbsent(ZPath.parent(entry), path -> new Touched());
+    private static QueueChange touched(Map<String, QueueChange> queues, String entry) {
+        return queues.computeIfAbsent(ZPath.parent(entry), path -> new QueueChange());
     }
 
     private static boolean isEntry(String path) {
         return EntryName.parse(path) != null;
     }
 
-    private void apply(String path, Touched touched, DataTree before, Committed committed, @Nullable End end) {
+    private void apply(
+            String path, QueueChange touched, DataTree before, Committed committed, @Nullable ReleaseCause end) {
         EntryQueue was = before.queue(path);
         EntryQueue now = committed.tree().queue(path);
         boolean holderGone = false;
@@ -162,7 +163,7 @@ final class LockTracker {
                 held++;
                 // A tombstone is not a grant; it only blocks the lock.
                 if (created.node().kind() != NodeKind.TOMBSTONE) {
-                    atOnce++;
+                    immediateGrants++;
                     waitTimes.record(0);
                 }
                 jumped |= isExclusive(name) && was.size() > 0;
@@ -202,14 +203,15 @@ final class LockTracker {
         return entry != null && !entry.shared();
     }
 
-    private void ended(Change.Deleted deleted, Committed committed, @Nullable End end) {
+    private void ended(Change.Deleted deleted, Committed committed, @Nullable ReleaseCause end) {
         held--;
         if (deleted.was().kind() == NodeKind.TOMBSTONE) {
             return;
         }
         long owner = deleted.was().owner();
-        End byOwner = Arrays.equals(MAX_HOLD, deleted.was().data()) ? End.MAX_HOLD : End.RELEASED;
-        End how = end != null ? end : committed.txn().sessionId() == owner ? byOwner : End.REMOVED;
+        ReleaseCause byOwner =
+                Arrays.equals(MAX_HOLD, deleted.was().data()) ? ReleaseCause.MAX_HOLD : ReleaseCause.RELEASED;
+        ReleaseCause how = end != null ? end : committed.txn().sessionId() == owner ? byOwner : ReleaseCause.REMOVED;
         ended.merge(how, 1L, Long::sum);
         Long since = grantedMs(
                 deleted.path(), deleted.was().czxid(), deleted.was().stat().ctime());
@@ -232,7 +234,7 @@ final class LockTracker {
             }
             String entry = ZPath.child(path, name);
             held++;
-            afterWait++;
+            grantsAfterWait++;
             waitTimes.record(committed.txn().timeMs() - node.stat().ctime());
             // Must precede stopWaiting(), or grantedMs() could mistake this for an immediate grant.
             if (granted.size() < GRANTS_MAX) {
@@ -274,20 +276,20 @@ final class LockTracker {
         return changes;
     }
 
-    LockStats figures() {
-        List<Top> top = waitingByQueue.entrySet().stream()
+    LockStats stats() {
+        List<QueueLength> top = waitingByQueue.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(TOP)
-                .map(e -> new Top(e.getKey(), e.getValue()))
+                .map(e -> new QueueLength(e.getKey(), e.getValue()))
                 .toList();
         return new LockStats(
                 inUse,
                 held,
                 waiting,
                 waitingByQueue.size(),
-                atOnce,
-                afterWait,
+                immediateGrants,
+                grantsAfterWait,
                 withdrawn,
                 Map.copyOf(ended),
                 waitTimes.snapshot(),

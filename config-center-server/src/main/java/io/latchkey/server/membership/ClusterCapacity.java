@@ -37,14 +37,14 @@ public final class ClusterCapacity {
     }
 
     /** Records the limit that a server reports for itself; 0 if its release does not report one. */
-    public void heard(int server, long bytes) {
+    public void recordLimit(int server, long bytes) {
         if (bytes > 0) {
             others.put(server, bytes);
         }
     }
 
     /** Records limits from a secondary source. They apply only to servers whose limit is not known yet. */
-    public void recall(Map<Integer, Long> limits) {
+    public void recordFallbackLimits(Map<Integer, Long> limits) {
         limits.forEach((server, bytes) -> {
             if (bytes > 0) {
                 others.putIfAbsent(server, bytes);
@@ -59,12 +59,12 @@ public final class ClusterCapacity {
 
     /** The data limit in bytes: the lowest limit of this server and the given members. */
     public long bytesMax(QuorumConfig members) {
-        Integer smallest = smallest(members);
+        Integer smallest = limitingMember(members);
         return smallest == null ? budget.data() : others.get(smallest, budget.data());
     }
 
     /** The member with the lowest limit, or null if no member has a lower limit than this server. */
-    private @Nullable Integer smallest(QuorumConfig members) {
+    private @Nullable Integer limitingMember(QuorumConfig members) {
         Integer smallest = null;
         long least = budget.data();
         for (Map.Entry<Integer, Long> other : others.all().entrySet()) {
@@ -86,13 +86,13 @@ public final class ClusterCapacity {
     }
 
     /** A warning for the operator, or null if the data is well below the limit. */
-    public @Nullable String attention(DataTree tree, QuorumConfig members) {
+    public @Nullable String alert(DataTree tree, QuorumConfig members) {
         long bytes = tree.memoryBytes();
         long max = bytesMax(members);
         if (bytes < max / 100 * WARNING_PERCENT) {
             return null;
         }
-        Integer smallest = smallest(members);
+        Integer smallest = limitingMember(members);
         return "data uses " + bytes * 100 / max + " percent of the limit derived from "
                 + (smallest == null ? "this server's heap" : "the smallest heap (server " + smallest + ")") + ", "
                 + bytes / MB + " of " + max / MB + " MB: "

@@ -25,7 +25,7 @@ public record ClusterMembers(QuorumConfig initial) {
     }
 
     /** Returns whether no change is in progress, in which case removed servers may be shut down. */
-    public boolean settled(DataTree tree) {
+    public boolean isSettled(DataTree tree) {
         return !of(tree).isJoint();
     }
 
@@ -48,11 +48,11 @@ public record ClusterMembers(QuorumConfig initial) {
     public byte[] zooKeeperText(DataTree tree) {
         byte[] stored = stored(tree);
         if (stored != null) {
-            return AddressesForClients.orNone(stored);
+            return ClientAddresses.stripIfIncomplete(stored);
         }
         return initial.members().size() == 1
                 ? NOTHING
-                : AddressesForClients.orNone(QuorumNode.zooKeeperText(initial, 0));
+                : ClientAddresses.stripIfIncomplete(QuorumNode.zooKeeperText(initial, 0));
     }
 
     private static byte @Nullable [] stored(DataTree tree) {
@@ -65,21 +65,21 @@ public record ClusterMembers(QuorumConfig initial) {
      * Handles the client addresses in the configuration text. Curator replaces its connect string with them, so the
      * text must contain the configured address of every server, or no addresses at all.
      */
-    static final class AddressesForClients {
+    static final class ClientAddresses {
         private static final String SERVER = "server.";
         /** A placeholder for a server that started standalone and has no configured address. */
-        static final PeerAddress NOWHERE = new PeerAddress("localhost", 1);
+        static final PeerAddress PLACEHOLDER = new PeerAddress("localhost", 1);
 
-        private AddressesForClients() {}
+        private ClientAddresses() {}
 
         /** Returns the text without any client addresses if one of them is unknown. */
-        static byte[] orNone(byte[] zooKeeperText) {
+        static byte[] stripIfIncomplete(byte[] zooKeeperText) {
             String text = new String(zooKeeperText, StandardCharsets.UTF_8);
             boolean good = text.lines()
                     .filter(line -> line.startsWith(SERVER))
                     .map(line -> MemberSpec.ofZooKeeper(line.substring(line.indexOf('=') + 1)))
                     .allMatch(server -> !server.address().clients().isEmpty()
-                            && !server.peers().equals(NOWHERE));
+                            && !server.peers().equals(PLACEHOLDER));
             return good ? zooKeeperText : text.replaceAll("(?m);.*$", "").getBytes(StandardCharsets.UTF_8);
         }
     }

@@ -34,7 +34,7 @@ public final class FeatureLevels {
     }
 
     /** Returns the error message for a feature that is not available, or null if it is available. */
-    public @Nullable String whyUnsupported(Feature feature, QuorumConfig members) {
+    public @Nullable String unsupportedReason(Feature feature, QuorumConfig members) {
         List<Integer> lagging = members.ids().stream()
                 .filter(id -> levelOf(id) < feature.level)
                 .sorted()

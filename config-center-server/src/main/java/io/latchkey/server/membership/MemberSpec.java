@@ -82,12 +82,12 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
     }
 
     /** Returns a copy with a different weight. */
-    public MemberSpec weighing(int newWeight) {
+    public MemberSpec withWeight(int newWeight) {
         return new MemberSpec(address, observer, newWeight);
     }
 
     /** Converts to the engine's representation, with the initial disk label. */
-    public Member member(int id) {
+    public Member toMember(int id) {
         return new Member(id, observer ? Member.Kind.OBSERVER : Member.Kind.VOTER, weight, 0, address.toString());
     }
 

@@ -25,14 +25,14 @@ public final class MembershipChange {
         Map<Integer, Member> members = new TreeMap<>();
         now.members().forEach(member -> members.put(member.id(), member));
         leaving.forEach(members::remove);
-        joining.forEach((id, entry) -> members.put(id, entry.member(id)));
+        joining.forEach((id, entry) -> members.put(id, entry.toMember(id)));
         return checked(members);
     }
 
     /** Replaces the membership with these servers. */
     public static QuorumConfig full(Map<Integer, MemberSpec> servers) {
         Map<Integer, Member> members = new TreeMap<>();
-        servers.forEach((id, entry) -> members.put(id, entry.member(id)));
+        servers.forEach((id, entry) -> members.put(id, entry.toMember(id)));
         return checked(members);
     }
 
@@ -43,7 +43,7 @@ public final class MembershipChange {
         List<String> places = new ArrayList<>();
         for (Member member : members.values()) {
             MemberSpec entry = MemberSpec.of(member);
-            if (entry.peers().wildcard()) {
+            if (entry.peers().isWildcard()) {
                 throw new IllegalArgumentException("server " + member.id() + " has the wildcard address "
                         + entry.peers() + "; specify a reachable address for every server");
             }

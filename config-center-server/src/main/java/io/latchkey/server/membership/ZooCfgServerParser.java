@@ -22,7 +22,7 @@ public final class ZooCfgServerParser {
     private final List<SortedSet<Integer>> groups = new ArrayList<>();
 
     /** Returns whether the key describes servers. */
-    public static boolean concerns(String key) {
+    public static boolean isServerKey(String key) {
         return key.startsWith(SERVER) || key.startsWith(WEIGHT) || key.startsWith(GROUP);
     }
 
@@ -83,7 +83,7 @@ public final class ZooCfgServerParser {
                 throw new IllegalArgumentException("weight." + weight.getKey() + " refers to an unknown server");
             }
             if (!server.observer()) {
-                weighed.put(weight.getKey(), server.weighing(weight.getValue()));
+                weighed.put(weight.getKey(), server.withWeight(weight.getValue()));
             }
         }
         return weighed;

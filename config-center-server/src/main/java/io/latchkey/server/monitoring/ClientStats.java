@@ -20,7 +20,7 @@ public record ClientStats(
         int queued,
         long received,
         long sent,
-        @Nullable SessionFigures session) {
+        @Nullable SessionStats session) {
     /**
      * The statistics of a connection that has a session.
      *
@@ -32,7 +32,7 @@ public record ClientStats(
      * @param lastLatencyMs the last request's time from receipt to response
      * @param latencyMs the latency of all requests
      */
-    public record SessionFigures(
+    public record SessionStats(
             long id,
             String lastOp,
             long establishedMs,
@@ -65,7 +65,7 @@ public record ClientStats(
                 .put("outstanding_requests", queued)
                 .put("packets_received", received)
                 .put("packets_sent", sent);
-        SessionFigures s = session;
+        SessionStats s = session;
         return brief || s == null
                 ? json
                 : json.put("session_id", s.id)

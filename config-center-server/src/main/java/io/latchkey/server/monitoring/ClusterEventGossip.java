@@ -21,46 +21,46 @@ public final class ClusterEventGossip implements PeerGossip {
 
     private static final int BYTES = Long.BYTES + 3;
 
-    private final PeerGossip rest;
+    private final PeerGossip delegate;
     private final ClusterEvents events;
     /** In the order of arrival. */
     private final Set<ClusterEvent> known = new LinkedHashSet<>();
     /** Includes events that have since been evicted. */
     private long count;
 
-    private final Map<Integer, Told> told = new HashMap<>();
+    private final Map<Integer, PeerCursor> cursors = new HashMap<>();
 
-    private record Told(long link, long count) {}
+    private record PeerCursor(long link, long count) {}
 
-    /** @param rest the handler of all other gossip */
-    public ClusterEventGossip(PeerGossip rest, ClusterEvents events) {
-        this.rest = rest;
+    /** @param delegate the handler of all other gossip */
+    public ClusterEventGossip(PeerGossip delegate, ClusterEvents events) {
+        this.delegate = delegate;
         this.events = events;
     }
 
-    private boolean note(ClusterEvent event) {
+    private boolean addEvent(ClusterEvent event) {
         if (!known.add(event)) {
             return false;
         }
         count++;
-        if (known.size() > ClusterEvents.KEPT) {
+        if (known.size() > ClusterEvents.RETAINED_MAX) {
             known.remove(known.iterator().next());
         }
         return true;
     }
 
     @Override
-    public List<byte[]> since(int peer, long link) {
-        List<ClusterEvent> own = events.own();
+    public List<byte[]> pendingMessages(int peer, long link) {
+        List<ClusterEvent> own = events.localEvents();
         for (int i = own.size() - 1; i >= 0; i--) {
-            note(own.get(i));
+            addEvent(own.get(i));
         }
-        Told before = told.get(peer);
+        PeerCursor before = cursors.get(peer);
         if (before != null && before.link() == link && before.count() == count) {
-            return rest.since(peer, link); // The common case; this is called very often.
+            return delegate.pendingMessages(peer, link); // The common case; this is called very often.
         }
-        List<byte[]> pieces = new ArrayList<>(rest.since(peer, link));
-        told.put(peer, new Told(link, count));
+        List<byte[]> pieces = new ArrayList<>(delegate.pendingMessages(peer, link));
+        cursors.put(peer, new PeerCursor(link, count));
         long missing = before == null || before.link() != link ? known.size() : count - before.count();
         Buffer piece = Buffer.buffer();
         for (ClusterEvent event :
@@ -84,17 +84,17 @@ public final class ClusterEventGossip implements PeerGossip {
     }
 
     @Override
-    public void heardNews(int peer, byte[] piece) {
+    public void onMessage(int peer, byte[] piece) {
         if (piece.length == 0 || piece[0] != CODE) {
-            rest.heardNews(peer, piece);
+            delegate.onMessage(peer, piece);
             return;
         }
         Buffer read = Buffer.buffer(piece);
         boolean news = false;
         for (int at = 1; at + BYTES <= read.length(); at += BYTES) {
-            ClusterEvent.Kind kind = ClusterEvent.Kind.of(read.getByte(at + Long.BYTES));
+            ClusterEvent.ClusterEventType kind = ClusterEvent.ClusterEventType.of(read.getByte(at + Long.BYTES));
             if (kind != null) {
-                news |= note(new ClusterEvent(
+                news |= addEvent(new ClusterEvent(
                         read.getLong(at),
                         kind,
                         read.getUnsignedByte(at + Long.BYTES + 1),
@@ -102,14 +102,14 @@ public final class ClusterEventGossip implements PeerGossip {
             }
         }
         if (news) {
-            Set<ClusterEvent> own = Set.copyOf(events.own());
-            events.hear(known.stream().filter(event -> !own.contains(event)).toList());
+            Set<ClusterEvent> own = Set.copyOf(events.localEvents());
+            events.merge(known.stream().filter(event -> !own.contains(event)).toList());
         }
     }
 
     @Override
-    public void lostPeer(int peer) {
-        rest.lostPeer(peer);
-        told.remove(peer);
+    public void onPeerLost(int peer) {
+        delegate.onPeerLost(peer);
+        cursors.remove(peer);
     }
 }

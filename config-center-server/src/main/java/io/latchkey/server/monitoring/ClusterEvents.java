@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * servers are merged in, so that all servers report the same history, including one that was down.
  */
 public final class ClusterEvents {
-    static final int KEPT = 1_000;
+    static final int RETAINED_MAX = 1_000;
 
     /** Newest first. */
-    private volatile List<ClusterEvent> own = List.of();
+    private volatile List<ClusterEvent> localEvents = List.of();
     /** Unordered. */
-    private volatile List<ClusterEvent> heard = List.of();
+    private volatile List<ClusterEvent> remoteEvents = List.of();
     /** The servers whose link has been lost. */
     private final Set<Integer> down = new HashSet<>();
 
-    private @Nullable Look before;
+    private @Nullable Observation before;
 
     /**
      * This server's observation of the cluster.
@@ -36,8 +36,8 @@ public final class ClusterEvents {
      * @param members the members, or empty if not yet known
      * @param linked the peers that this server has a link to
      */
-    public record Look(long timeMs, int self, int leader, Set<Integer> members, Set<Integer> linked) {
-        public Look {
+    public record Observation(long timeMs, int self, int leader, Set<Integer> members, Set<Integer> linked) {
+        public Observation {
             members = Set.copyOf(members);
             linked = Set.copyOf(linked);
         }
@@ -48,86 +48,86 @@ public final class ClusterEvents {
      *
      * @param seenBy the servers that observed it, because a link may be down on one side only
      */
-    public record Told(ClusterEvent event, SortedSet<Integer> seenBy) {}
+    public record ReportedEvent(ClusterEvent event, SortedSet<Integer> seenBy) {}
 
     /** Records an observation. Must be called from a single thread. */
-    public void see(Look now) {
-        Look last = before;
+    public void observe(Observation now) {
+        Observation last = before;
         if (last == null) {
-            add(now, ClusterEvent.Kind.STARTED, now.self());
-            last = new Look(now.timeMs(), now.self(), 0, Set.of(), Set.of());
+            add(now, ClusterEvent.ClusterEventType.STARTED, now.self());
+            last = new Observation(now.timeMs(), now.self(), 0, Set.of(), Set.of());
         }
         // Without a leader, keep the previous one, which may continue to lead.
         int leader = now.leader() > 0 ? now.leader() : last.leader();
         if (leader != last.leader()) {
-            add(now, ClusterEvent.Kind.LEADER, leader);
+            add(now, ClusterEvent.ClusterEventType.LEADER, leader);
         }
         Set<Integer> members = now.members().isEmpty() ? last.members() : now.members();
         if (!last.members().isEmpty()) {
-            without(members, last.members()).forEach(id -> add(now, ClusterEvent.Kind.JOINED, id));
-            without(last.members(), members).forEach(id -> add(now, ClusterEvent.Kind.LEFT, id));
+            without(members, last.members()).forEach(id -> add(now, ClusterEvent.ClusterEventType.JOINED, id));
+            without(last.members(), members).forEach(id -> add(now, ClusterEvent.ClusterEventType.LEFT, id));
         }
         for (int id : without(last.linked(), now.linked())) {
             if (members.contains(id) && down.add(id)) {
-                add(now, ClusterEvent.Kind.DOWN, id);
+                add(now, ClusterEvent.ClusterEventType.DOWN, id);
             }
         }
         for (int id : now.linked()) {
             if (down.remove(id)) {
-                add(now, ClusterEvent.Kind.UP, id);
+                add(now, ClusterEvent.ClusterEventType.UP, id);
             }
         }
         down.retainAll(members);
-        before = new Look(now.timeMs(), now.self(), leader, members, now.linked());
+        before = new Observation(now.timeMs(), now.self(), leader, members, now.linked());
     }
 
     private static List<Integer> without(Set<Integer> all, Set<Integer> some) {
         return all.stream().filter(id -> !some.contains(id)).sorted().toList();
     }
 
-    private void add(Look now, ClusterEvent.Kind kind, int server) {
+    private void add(Observation now, ClusterEvent.ClusterEventType kind, int server) {
         List<ClusterEvent> more = new ArrayList<>();
         more.add(new ClusterEvent(now.timeMs(), kind, server, now.self()));
-        more.addAll(own.subList(0, Math.min(own.size(), KEPT - 1)));
-        own = List.copyOf(more);
+        more.addAll(localEvents.subList(0, Math.min(localEvents.size(), RETAINED_MAX - 1)));
+        localEvents = List.copyOf(more);
     }
 
     /** Returns the events that this server has observed since it started, newest first. Thread-safe. */
-    List<ClusterEvent> own() {
-        return own;
+    List<ClusterEvent> localEvents() {
+        return localEvents;
     }
 
     /** Merges events observed by other servers. Must be called from a single thread. */
-    void hear(List<ClusterEvent> events) {
-        heard = List.copyOf(events);
+    void merge(List<ClusterEvent> events) {
+        remoteEvents = List.copyOf(events);
     }
 
     /** Returns the events observed by any server, newest first. Thread-safe. */
-    public List<Told> newest() {
-        List<ClusterEvent> all = new ArrayList<>(own);
+    public List<ReportedEvent> newest() {
+        List<ClusterEvent> all = new ArrayList<>(localEvents);
         Collections.reverse(all); // Restore the order of observation, including within one observation.
-        all.addAll(heard);
+        all.addAll(remoteEvents);
         all.sort(Comparator.comparingLong(ClusterEvent::timeMs));
-        List<Told> story = new ArrayList<>();
-        Map<String, Told> last = new HashMap<>();
+        List<ReportedEvent> story = new ArrayList<>();
+        Map<String, ReportedEvent> last = new HashMap<>();
         for (ClusterEvent event : all) {
-            Told before = last.get(about(event));
+            ReportedEvent before = last.get(subjectOf(event));
             if (before != null
                     && before.event().kind() == event.kind()
                     && before.event().server() == event.server()) {
                 before.seenBy().add(event.by()); // No state change: another server observed it earlier.
                 continue;
             }
-            Told told = new Told(event, new TreeSet<>(Set.of(event.by())));
-            last.put(about(event), told);
-            story.add(told);
+            ReportedEvent notified = new ReportedEvent(event, new TreeSet<>(Set.of(event.by())));
+            last.put(subjectOf(event), notified);
+            story.add(notified);
         }
         Collections.reverse(story);
-        return List.copyOf(story.subList(0, Math.min(story.size(), KEPT)));
+        return List.copyOf(story.subList(0, Math.min(story.size(), RETAINED_MAX)));
     }
 
     /** Returns the subject whose state the event changes. */
-    private static String about(ClusterEvent event) {
+    private static String subjectOf(ClusterEvent event) {
         return switch (event.kind()) {
             case LEADER -> "leader";
             case DOWN, UP -> "link " + event.server();
@@ -143,9 +143,9 @@ public final class ClusterEvents {
      * @param server the affected server
      * @param by the observing server
      */
-    public record ClusterEvent(long timeMs, Kind kind, int server, int by) {
+    public record ClusterEvent(long timeMs, ClusterEventType kind, int server, int by) {
         /** The type of event. */
-        public enum Kind {
+        public enum ClusterEventType {
             /** The server became the leader. */
             LEADER(0),
             /** The observer lost its link to the server. */
@@ -162,13 +162,13 @@ public final class ClusterEvents {
             /** The wire code. */
             final byte code;
 
-            Kind(int code) {
+            ClusterEventType(int code) {
                 this.code = (byte) code;
             }
 
             /** Returns null for a code from a later release. */
-            static @Nullable Kind of(byte code) {
-                for (Kind kind : values()) {
+            static @Nullable ClusterEventType of(byte code) {
+                for (ClusterEventType kind : values()) {
                     if (kind.code == code) {
                         return kind;
                     }

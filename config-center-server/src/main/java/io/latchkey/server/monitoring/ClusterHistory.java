@@ -16,17 +16,17 @@ import java.util.function.LongSupplier;
  * The recent history of the cluster, for later analysis.
  *
  * @param events the cluster events
- * @param figures this server's load since it started
+ * @param metrics this server's load since it started
  */
-public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
-    private static final int LOOK_MS = 1_000;
+public record ClusterHistory(ClusterEvents events, MetricHistory metrics) {
+    private static final int POLL_INTERVAL_MS = 1_000;
 
     public ClusterHistory() {
         this(new ClusterEvents());
     }
 
     public ClusterHistory(ClusterEvents events) {
-        this(events, new ClusterFigures());
+        this(events, new MetricHistory());
     }
 
     /**
@@ -34,23 +34,23 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
      *
      * @param waiting supplies the number of lock waiters
      */
-    public void follow(Vertx vertx, Context loop, ZabServer engine, ClusterView cluster, LongSupplier waiting) {
+    public void startSampling(Vertx vertx, Context loop, ZabServer engine, ClusterView cluster, LongSupplier waiting) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
         view.setEager(false);
-        int looksForSample = ClusterFigures.STEP_MS / LOOK_MS;
+        int looksForSample = MetricHistory.STEP_MS / POLL_INTERVAL_MS;
         long[] looks = {0};
-        vertx.setPeriodic(LOOK_MS, timer -> {
+        vertx.setPeriodic(POLL_INTERVAL_MS, timer -> {
             view.catchUp();
             EngineStatus status = engine.status();
             long nowMs = WallClock.nowMs();
-            events.see(new ClusterEvents.Look(
+            events.observe(new ClusterEvents.Observation(
                     nowMs,
                     status.state().serverId(),
                     status.state().leader(),
                     Set.copyOf(cluster.membership().of(view.tree()).ids()),
                     cluster.status().all().keySet()));
             if (looks[0]++ % looksForSample == 0) {
-                figures.sample(
+                metrics.sample(
                         nowMs, status.committedZxid(), view.tree().sessions().size(), waiting.getAsLong());
             }
         });
@@ -59,11 +59,11 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
     /**
      * A few metrics from the last hours at a fixed interval, so that the admin UI can show history as soon as it opens.
      */
-    public static final class ClusterFigures {
+    public static final class MetricHistory {
         /** The sampling interval. */
         public static final int STEP_MS = 10_000;
 
-        private static final int KEPT = 6 * 360;
+        private static final int SAMPLES_MAX = 6 * 360;
 
         private volatile List<Sample> samples = List.of();
         private volatile long lastMs;
@@ -87,7 +87,8 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
             if (lastMs > 0) {
                 long commits = commits(committedZxid) * 1_000 / Math.max(1, nowMs - lastMs);
                 List<Sample> kept = samples;
-                List<Sample> more = new ArrayList<>(kept.subList(Math.max(0, kept.size() + 1 - KEPT), kept.size()));
+                List<Sample> more =
+                        new ArrayList<>(kept.subList(Math.max(0, kept.size() + 1 - SAMPLES_MAX), kept.size()));
                 more.add(new Sample(commits, sessions, waiting));
                 samples = List.copyOf(more);
             }
@@ -101,7 +102,7 @@ public record ClusterHistory(ClusterEvents events, ClusterFigures figures) {
         }
 
         /** Returns the time of the latest sample, in epoch milliseconds. Thread-safe. */
-        public long toMs() {
+        public long lastSampleMs() {
             return lastMs;
         }
 

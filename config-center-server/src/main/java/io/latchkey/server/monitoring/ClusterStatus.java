@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class ClusterStatus implements PeerStatus {
     private final Supplier<EngineStatus> status;
     private final LongSupplier wallMs;
-    private final Clocks clocks = new Clocks();
-    private final ClusterCapacity room;
+    private final ClockSkew clockSkew = new ClockSkew();
+    private final ClusterCapacity capacity;
     private final FeatureLevels features;
     private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
 
@@ -38,58 +38,59 @@ public final class ClusterStatus implements PeerStatus {
 
     /**
      * @param status supplies this server's status
-     * @param room receives the peers' data limits
+     * @param capacity receives the peers' data limits
      */
-    public ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features) {
-        this(status, room, features, WallClock::nowMs);
+    public ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity capacity, FeatureLevels features) {
+        this(status, capacity, features, WallClock::nowMs);
     }
 
     /** @param wallMs the wall clock, in epoch milliseconds */
-    ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity room, FeatureLevels features, LongSupplier wallMs) {
+    ClusterStatus(
+            Supplier<EngineStatus> status, ClusterCapacity capacity, FeatureLevels features, LongSupplier wallMs) {
         this.features = features;
         this.status = status;
-        this.room = room;
+        this.capacity = capacity;
         this.wallMs = wallMs;
     }
 
     @Override
-    public boolean serves() {
+    public boolean isServing() {
         return status.get().state().serving();
     }
 
     @Override
-    public byte[] own() {
+    public byte[] localStatus() {
         return ServerStatus.of(
                         status.get(),
                         wallMs.getAsLong(),
-                        room.budget().data(),
-                        room.reported().all())
+                        capacity.budget().data(),
+                        capacity.reported().all())
                 .encode();
     }
 
     @Override
-    public void heard(int peer, byte[] status) {
+    public void onStatus(int peer, byte[] status) {
         ServerStatus decoded = ServerStatus.decode(status);
         if (decoded != null) {
             heard.put(peer, decoded);
             features.reported().put(peer, decoded.featureLevel());
-            room.heard(peer, decoded.dataBytesMax());
+            capacity.recordLimit(peer, decoded.dataBytesMax());
             Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
             if (!reported.isEmpty()) {
                 reported.remove(this.status.get().state().serverId());
-                room.recall(reported);
+                capacity.recordFallbackLimits(reported);
             }
             if (decoded.clockMs() != 0) {
-                clocks.compare(peer, decoded.clockMs() - wallMs.getAsLong());
+                clockSkew.compare(peer, decoded.clockMs() - wallMs.getAsLong());
             }
         }
     }
 
     @Override
-    public void lost(int peer) {
+    public void onLinkDown(int peer) {
         heard.remove(peer);
 
-        clocks.forget(peer);
+        clockSkew.forget(peer);
     }
 
     /**
@@ -116,13 +117,13 @@ public final class ClusterStatus implements PeerStatus {
         return features;
     }
 
-    public ClusterCapacity room() {
-        return room;
+    public ClusterCapacity capacity() {
+        return capacity;
     }
 
     /** Returns the clock offsets of the other servers. */
-    public Clocks clocks() {
-        return clocks;
+    public ClockSkew clockSkew() {
+        return clockSkew;
     }
 
     /** Returns the statuses by server ID, omitting servers that have no link or have not reported yet. */
@@ -134,10 +135,10 @@ public final class ClusterStatus implements PeerStatus {
      * Detects clock skew between servers. The leader's clock timestamps all changes and expires tokens and TTLs, and no
      * server can detect on its own that its clock is wrong. Thread-safe.
      */
-    public static final class Clocks {
-        private static final Logger log = LoggerFactory.getLogger(Clocks.class);
+    public static final class ClockSkew {
+        private static final Logger log = LoggerFactory.getLogger(ClockSkew.class);
         /** Exceeds the combined delay of the network and a busy event loop. */
-        static final long DIFFERENCE_MS_MAX = 10_000;
+        static final long SKEW_MS_MAX = 10_000;
 
         private final Map<Integer, Long> aheadMs = new ConcurrentSkipListMap<>();
 
@@ -157,7 +158,7 @@ public final class ClusterStatus implements PeerStatus {
         }
 
         private static boolean differs(long ms) {
-            return Math.abs(ms) > DIFFERENCE_MS_MAX;
+            return Math.abs(ms) > SKEW_MS_MAX;
         }
 
         private static String text(int server, long ms) {
@@ -176,7 +177,7 @@ public final class ClusterStatus implements PeerStatus {
         }
 
         /** Returns one alert per server with a large clock skew. */
-        public List<String> attention() {
+        public List<String> alerts() {
             return aheadMs.entrySet().stream()
                     .filter(each -> differs(each.getValue()))
                     .map(each -> text(each.getKey(), each.getValue()))
@@ -184,7 +185,7 @@ public final class ClusterStatus implements PeerStatus {
         }
 
         /** Returns the largest skew to another server in milliseconds, or 0 if there is none to compare with. */
-        public long differenceMs() {
+        public long maxSkewMs() {
             return aheadMs.values().stream().mapToLong(Math::abs).max().orElse(0);
         }
     }

@@ -16,6 +16,6 @@ public record ClusterView(
         ClusterMembers membership, ClusterStatus status, RemotePresenceTable sessions, EditPresenceTracker editors) {
     /** Returns the data limit for this tree's members; see {@link ClusterCapacity}. */
     public long dataBytesMax(DataTree tree) {
-        return status.room().bytesMax(membership.of(tree));
+        return status.capacity().bytesMax(membership.of(tree));
     }
 }

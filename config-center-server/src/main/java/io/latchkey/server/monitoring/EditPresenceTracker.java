@@ -1,6 +1,6 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.monitoring.RemotePresenceTable.Present;
+import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +15,14 @@ import java.util.function.LongSupplier;
  * entry periodically, and an entry expires after a minute. Thread-safe.
  */
 public final class EditPresenceTracker {
-    private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int WINDOWS_MAX = 10_000;
 
-    private final RemotePresenceTable elsewhere = new RemotePresenceTable();
-    private final Map<Long, Own> own = new ConcurrentHashMap<>();
+    private final RemotePresenceTable remoteEditors = new RemotePresenceTable();
+    private final Map<Long, LocalEditor> own = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
 
-    private record Own(Present present, long saidNanos) {}
+    private record LocalEditor(PresenceEntry present, long saidNanos) {}
 
     /** @param nanos a clock like {@link System#nanoTime} */
     public EditPresenceTracker(LongSupplier nanos) {
@@ -30,8 +30,8 @@ public final class EditPresenceTracker {
     }
 
     /** Returns the editors on other servers. */
-    public RemotePresenceTable elsewhere() {
-        return elsewhere;
+    public RemotePresenceTable remoteEditors() {
+        return remoteEditors;
     }
 
     /**
@@ -39,44 +39,44 @@ public final class EditPresenceTracker {
      * listed but still sees the others.
      */
     public void open(long window, String key, String person) {
-        if (own.containsKey(window) || here().size() < WINDOWS_MAX) {
-            own.put(window, new Own(new Present(place(key), person), nanos.getAsLong()));
+        if (own.containsKey(window) || localEditors().size() < WINDOWS_MAX) {
+            own.put(window, new LocalEditor(new PresenceEntry(keyId(key), person), nanos.getAsLong()));
         }
     }
 
     /** The window may already have opened another key. */
     public void close(long window, String key) {
-        Own last = own.get(window);
-        if (last != null && last.present().where().equals(place(key))) {
+        LocalEditor last = own.get(window);
+        if (last != null && last.present().where().equals(keyId(key))) {
             own.remove(window, last);
         }
     }
 
     /** Returns the people editing the key in other windows. An unauthenticated editor has an empty name. */
-    public List<String> besides(long window, String key) {
-        String place = place(key);
-        Map<Long, Present> all = new TreeMap<>();
-        elsewhere.forEach(all::put);
-        all.putAll(here());
+    public List<String> otherEditors(long window, String key) {
+        String place = keyId(key);
+        Map<Long, PresenceEntry> all = new TreeMap<>();
+        remoteEditors.forEach(all::put);
+        all.putAll(localEditors());
         all.remove(window);
         return all.values().stream()
                 .filter(present -> present.where().equals(place))
-                .map(Present::who)
+                .map(PresenceEntry::who)
                 .distinct()
                 .toList();
     }
 
     /** Returns the editors registered with this server, by window. */
-    public Map<Long, Present> here() {
+    public Map<Long, PresenceEntry> localEditors() {
         long now = nanos.getAsLong();
-        own.values().removeIf(one -> now - one.saidNanos() > SILENT_NANOS);
-        Map<Long, Present> here = new TreeMap<>();
+        own.values().removeIf(one -> now - one.saidNanos() > EXPIRY_NANOS);
+        Map<Long, PresenceEntry> here = new TreeMap<>();
         own.forEach((window, one) -> here.put(window, one.present()));
         return here;
     }
 
     /** Returns a short identifier for the key, regardless of its length. */
-    private static String place(String key) {
+    private static String keyId(String key) {
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

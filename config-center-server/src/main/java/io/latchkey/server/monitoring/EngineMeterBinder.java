@@ -127,7 +127,7 @@ public final class EngineMeterBinder {
     }
 
     /** Returns all metrics in the Prometheus text format, like {@link MetricsReport}. */
-    public String text() {
+    public String scrape() {
         return registry.scrape(MetricsReport.CONTENT_TYPE);
     }
 }

@@ -117,10 +117,11 @@ public final class MetricsReport {
     /** Returns the metrics in the Prometheus text format. */
     public String text() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PrometheusTextFormatWriter.create()
-                .write(
-                        out,
-                        new MetricSnapshots(metrics.stream().map(Supplier::get).toList()));
+        PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
+        // One at a time, because the library rejects a set that has both a gauge x and a counter x_total.
+        for (Supplier<MetricSnapshot> metric : metrics) {
+            writer.write(out, MetricSnapshots.of(metric.get()));
+        }
         // The library writes 1 as 1.0, but scripts compare these values as integers.
         return VALUE.matcher(out.toString(StandardCharsets.UTF_8))
                 .replaceAll(value ->

@@ -15,7 +15,7 @@ public record MinAvgMax(long count, double sum, long min, long max) {
     private static final int DIGITS = 4;
 
     /** Merges two series. */
-    public MinAvgMax with(MinAvgMax other) {
+    public MinAvgMax merge(MinAvgMax other) {
         if (count == 0 || other.count == 0) {
             return count == 0 ? other : this;
         }

@@ -1,6 +1,6 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.monitoring.RemotePresenceTable.Present;
+import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
@@ -21,86 +21,88 @@ import org.jspecify.annotations.Nullable;
  * loop of the peer links.
  */
 public final class PresenceGossip implements PeerGossip {
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** A peer that has missed more changes receives the full state. */
     private static final int CHANGES_MAX = 10_000;
 
-    private final PeerGossip rest;
-    private final Kind kind;
-    private final RemotePresenceTable elsewhere;
-    private final Supplier<Map<Long, Present>> here;
+    private final PeerGossip delegate;
+    private final PresenceType kind;
+    private final RemotePresenceTable remote;
+    private final Supplier<Map<Long, PresenceEntry>> local;
     private final LongSupplier nanos;
-    private final Map<Integer, Told> told = new HashMap<>();
-    private Map<Long, Present> seen = Map.of();
+    private final Map<Integer, PeerCursor> cursors = new HashMap<>();
+    private Map<Long, PresenceEntry> lastSnapshot = Map.of();
     /** The recent changes that some peer has not received yet. */
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
 
     private long count; // The total number of changes.
-    private long lookedNanos;
+    private long lastCheckNanos;
 
     /** The type of presence. A message starts with its code, or with the code plus one to reset the sender's state. */
-    public enum Kind {
+    public enum PresenceType {
         /** Clients, by session. */
         SESSIONS(16),
         /** Users editing a key, by window. */
         EDITORS(18);
 
-        private final byte told;
-        private final byte afresh;
+        private final byte cursors;
+        private final byte resetCode;
 
-        Kind(int code) {
-            this.told = (byte) code;
-            this.afresh = (byte) (code + 1);
+        PresenceType(int code) {
+            this.cursors = (byte) code;
+            this.resetCode = (byte) (code + 1);
         }
     }
 
     /** @param present null for a departure */
-    private record Change(long id, @Nullable Present present) {}
+    private record Change(long id, @Nullable PresenceEntry present) {}
 
     /** @param count the number of changes that the peer has received */
-    private record Told(long link, long count) {}
+    private record PeerCursor(long link, long count) {}
 
     /**
-     * @param rest the handler of all other gossip
-     * @param elsewhere receives the peers' entries
-     * @param here supplies this server's entries; if there can be many, it must return the same map while nothing
+     * @param delegate the handler of all other gossip
+     * @param remote receives the peers' entries
+     * @param local supplies this server's entries; if there can be many, it must return the same map while nothing
      *     changes
      * @param nanos a clock like {@link System#nanoTime}
      */
     public PresenceGossip(
-            PeerGossip rest,
-            Kind kind,
-            RemotePresenceTable elsewhere,
-            Supplier<Map<Long, Present>> here,
+            PeerGossip delegate,
+            PresenceType kind,
+            RemotePresenceTable remote,
+            Supplier<Map<Long, PresenceEntry>> local,
             LongSupplier nanos) {
-        this.rest = rest;
+        this.delegate = delegate;
         this.kind = kind;
-        this.elsewhere = elsewhere;
-        this.here = here;
+        this.remote = remote;
+        this.local = local;
         this.nanos = nanos;
-        this.lookedNanos = nanos.getAsLong() - LOOK_NANOS;
+        this.lastCheckNanos = nanos.getAsLong() - CHECK_INTERVAL_NANOS;
     }
 
-    private void look() {
+    private void detectChanges() {
         long nowNanos = nanos.getAsLong();
-        if (nowNanos - lookedNanos < LOOK_NANOS) {
+        if (nowNanos - lastCheckNanos < CHECK_INTERVAL_NANOS) {
             return;
         }
-        lookedNanos = nowNanos;
-        Map<Long, Present> now = here.get();
-        if (now == seen) {
+        lastCheckNanos = nowNanos;
+        Map<Long, PresenceEntry> now = local.get();
+        if (now == lastSnapshot) {
             return;
         }
         now.forEach((id, present) -> {
-            if (!present.equals(seen.get(id))) {
-                note(new Change(id, present));
+            if (!present.equals(lastSnapshot.get(id))) {
+                addChange(new Change(id, present));
             }
         });
-        seen.keySet().stream().filter(id -> !now.containsKey(id)).forEach(id -> note(new Change(id, null)));
-        seen = now;
+        lastSnapshot.keySet().stream()
+                .filter(id -> !now.containsKey(id))
+                .forEach(id -> addChange(new Change(id, null)));
+        lastSnapshot = now;
     }
 
-    private void note(Change change) {
+    private void addChange(Change change) {
         changes.add(change);
         count++;
         if (changes.size() > CHANGES_MAX) {
@@ -109,28 +111,30 @@ public final class PresenceGossip implements PeerGossip {
     }
 
     @Override
-    public List<byte[]> since(int peer, long link) {
-        look();
-        Told before = told.get(peer);
+    public List<byte[]> pendingMessages(int peer, long link) {
+        detectChanges();
+        PeerCursor before = cursors.get(peer);
         if (before != null && before.link() == link && before.count() == count) {
-            return rest.since(peer, link); // The common case; this is called very often.
+            return delegate.pendingMessages(peer, link); // The common case; this is called very often.
         }
-        List<byte[]> pieces = new ArrayList<>(rest.since(peer, link));
-        told.put(peer, new Told(link, count));
+        List<byte[]> pieces = new ArrayList<>(delegate.pendingMessages(peer, link));
+        cursors.put(peer, new PeerCursor(link, count));
         if (before == null || before.link() != link || count - before.count() > changes.size()) {
-            pieces.add(new byte[] {kind.afresh});
-            tell(pieces, seen.entrySet().stream().map(one -> new Change(one.getKey(), one.getValue())));
+            pieces.add(new byte[] {kind.resetCode});
+            encodeUpdates(
+                    pieces, lastSnapshot.entrySet().stream().map(one -> new Change(one.getKey(), one.getValue())));
         } else {
-            tell(pieces, changes.stream().skip(changes.size() - (count - before.count())));
+            encodeUpdates(pieces, changes.stream().skip(changes.size() - (count - before.count())));
         }
-        long known = told.values().stream().mapToLong(Told::count).min().orElse(count);
+        long known =
+                cursors.values().stream().mapToLong(PeerCursor::count).min().orElse(count);
         while (changes.size() > count - known) {
             changes.remove();
         }
         return pieces;
     }
 
-    private void tell(List<byte[]> pieces, Stream<Change> some) {
+    private void encodeUpdates(List<byte[]> pieces, Stream<Change> some) {
         Buffer[] piece = {Buffer.buffer()};
         some.map(PresenceGossip::encoded).forEach(one -> {
             if (piece[0].length() + one.length() >= PeerStatus.BYTES_MAX) {
@@ -138,7 +142,7 @@ public final class PresenceGossip implements PeerGossip {
                 piece[0] = Buffer.buffer();
             }
             if (piece[0].length() == 0) {
-                piece[0].appendByte(kind.told);
+                piece[0].appendByte(kind.cursors);
             }
             piece[0].appendBuffer(one);
         });
@@ -148,7 +152,7 @@ public final class PresenceGossip implements PeerGossip {
     }
 
     private static Buffer encoded(Change change) {
-        Present present = change.present();
+        PresenceEntry present = change.present();
         Buffer out = Buffer.buffer().appendLong(change.id()).appendByte((byte) (present == null ? 0 : 1));
         for (String text : present == null ? List.of("", "") : List.of(present.where(), present.who())) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -158,13 +162,13 @@ public final class PresenceGossip implements PeerGossip {
     }
 
     @Override
-    public void heardNews(int peer, byte[] piece) {
-        if (piece.length > 0 && piece[0] == kind.afresh) {
-            elsewhere.forget(peer);
-        } else if (piece.length > 0 && piece[0] == kind.told) {
+    public void onMessage(int peer, byte[] piece) {
+        if (piece.length > 0 && piece[0] == kind.resetCode) {
+            remote.removeServer(peer);
+        } else if (piece.length > 0 && piece[0] == kind.cursors) {
             read(peer, Buffer.buffer(piece));
         } else {
-            rest.heardNews(peer, piece);
+            delegate.onMessage(peer, piece);
         }
     }
 
@@ -173,7 +177,7 @@ public final class PresenceGossip implements PeerGossip {
         int at = 1;
         while (at + Long.BYTES + 1 + Short.BYTES <= piece.length()) {
             long id = piece.getLong(at);
-            boolean here = piece.getByte(at + Long.BYTES) == 1;
+            boolean local = piece.getByte(at + Long.BYTES) == 1;
             at += Long.BYTES + 1;
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
@@ -184,18 +188,18 @@ public final class PresenceGossip implements PeerGossip {
                 texts.add(length == 0 ? "" : piece.getString(at + Short.BYTES, at + Short.BYTES + length));
                 at += Short.BYTES + length;
             }
-            if (here) {
-                elsewhere.put(peer, id, new Present(texts.get(0), texts.get(1)));
+            if (local) {
+                remote.put(peer, id, new PresenceEntry(texts.get(0), texts.get(1)));
             } else {
-                elsewhere.remove(peer, id);
+                remote.remove(peer, id);
             }
         }
     }
 
     @Override
-    public void lostPeer(int peer) {
-        rest.lostPeer(peer);
-        told.remove(peer);
-        elsewhere.forget(peer);
+    public void onPeerLost(int peer) {
+        delegate.onPeerLost(peer);
+        cursors.remove(peer);
+        remote.removeServer(peer);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The presence entries that other servers have reported. Thread-safe. */
 public final class RemotePresenceTable {
-    private final Map<Integer, Map<Long, Present>> byServer = new ConcurrentHashMap<>();
+    private final Map<Integer, Map<Long, PresenceEntry>> byServer = new ConcurrentHashMap<>();
 
     /**
      * A presence entry.
@@ -17,39 +17,39 @@ public final class RemotePresenceTable {
      * @param where a client's address and port, or the item being edited
      * @param who the authenticated identity, or empty
      */
-    public record Present(String where, String who) {}
+    public record PresenceEntry(String where, String who) {}
 
     /** A presence entry and its server. */
-    public record At(int server, Present present) {}
+    public record LocatedPresence(int server, PresenceEntry present) {}
 
-    void put(int server, long id, Present present) {
-        of(server).put(id, present);
+    void put(int server, long id, PresenceEntry present) {
+        find(server).put(id, present);
     }
 
     void remove(int server, long id) {
-        of(server).remove(id);
+        find(server).remove(id);
     }
 
-    void forget(int server) {
+    void removeServer(int server) {
         byServer.remove(server);
     }
 
-    private Map<Long, Present> of(int server) {
+    private Map<Long, PresenceEntry> find(int server) {
         return byServer.computeIfAbsent(server, id -> Collections.synchronizedMap(new LongObjectHashMap<>()));
     }
 
     /** Returns null if no server has reported the ID. */
-    public @Nullable At of(long id) {
-        for (Map.Entry<Integer, Map<Long, Present>> each : byServer.entrySet()) {
-            Present present = each.getValue().get(id);
+    public @Nullable LocatedPresence find(long id) {
+        for (Map.Entry<Integer, Map<Long, PresenceEntry>> each : byServer.entrySet()) {
+            PresenceEntry present = each.getValue().get(id);
             if (present != null) {
-                return new At(each.getKey(), present);
+                return new LocatedPresence(each.getKey(), present);
             }
         }
         return null;
     }
 
-    void forEach(BiConsumer<Long, Present> action) {
+    void forEach(BiConsumer<Long, PresenceEntry> action) {
         byServer.values().forEach(all -> all.forEach(action));
     }
 }

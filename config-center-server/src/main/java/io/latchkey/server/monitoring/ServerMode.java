@@ -17,7 +17,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
     }
 
     /** Returns whether the server has no peers. */
-    public boolean alone() {
+    public boolean isStandalone() {
         return members.members().size() == 1 && engine.learners().isEmpty();
     }
 
@@ -36,7 +36,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
             return "read-only";
         }
         if (leading()) {
-            return alone() ? "standalone" : "leader";
+            return isStandalone() ? "standalone" : "leader";
         }
         return observing() ? "observer" : "follower";
     }

@@ -31,7 +31,7 @@ public interface ServerReport {
     /** Returns the members in the format of ZooKeeper's dynamic configuration. */
     String membersText();
 
-    Figures figures();
+    PortStats stats();
 
     /** Returns the current connections. */
     List<ClientStats> clients();
@@ -48,10 +48,10 @@ public interface ServerReport {
     Future<WatchList> watches();
 
     /** Runs slow work on another thread, so that it does not delay clients. */
-    <T> Future<T> aside(Callable<T> work);
+    <T> Future<T> runInBackground(Callable<T> work);
 
     /** Resets the server's statistics. */
-    Future<Void> resetFigures();
+    Future<Void> resetStats();
 
     /** Resets the statistics of each connection. */
     Future<Void> resetClients();
@@ -62,16 +62,16 @@ public interface ServerReport {
      * @param uptimeMs the time since the port opened
      * @param leadingMs the time since this server became the leader, or 0
      * @param outstanding the outstanding requests
-     * @param refused the connections that were rejected
+     * @param rejected the connections that were rejected
      */
-    record Figures(
+    record PortStats(
             long uptimeMs,
             long leadingMs,
             int connections,
             long outstanding,
-            long refused,
-            Packets packets,
-            Watches watches) {}
+            long rejected,
+            PacketStats packets,
+            WatchStats watches) {}
 
     /**
      * The counts since the last reset.
@@ -80,38 +80,38 @@ public interface ServerReport {
      * @param sent the packets sent, including watch events
      * @param opened the session requests
      * @param closed the closed connections
-     * @param answers the sizes of responses
+     * @param responses the sizes of responses
      * @param eventBytes the total size of watch events
      * @param readMs the latency of reads
      * @param updateMs the latency of writes
      */
-    record Packets(
+    record PacketStats(
             MinAvgMax received,
             long sent,
             long opened,
             long closed,
-            MinAvgMax answers,
+            MinAvgMax responses,
             long eventBytes,
             MinAvgMax readMs,
             MinAvgMax updateMs) {
-        public static final Packets NONE =
-                new Packets(MinAvgMax.NONE, 0, 0, 0, MinAvgMax.NONE, 0, MinAvgMax.NONE, MinAvgMax.NONE);
+        public static final PacketStats NONE =
+                new PacketStats(MinAvgMax.NONE, 0, 0, 0, MinAvgMax.NONE, 0, MinAvgMax.NONE, MinAvgMax.NONE);
 
-        public Packets with(Packets other) {
-            return new Packets(
-                    received.with(other.received),
+        public PacketStats with(PacketStats other) {
+            return new PacketStats(
+                    received.merge(other.received),
                     sent + other.sent,
                     opened + other.opened,
                     closed + other.closed,
-                    answers.with(other.answers),
+                    responses.merge(other.responses),
                     eventBytes + other.eventBytes,
-                    readMs.with(other.readMs),
-                    updateMs.with(other.updateMs));
+                    readMs.merge(other.readMs),
+                    updateMs.merge(other.updateMs));
         }
 
         /** Returns the latency of all requests. */
         public MinAvgMax latencyMs() {
-            return readMs.with(updateMs);
+            return readMs.merge(updateMs);
         }
     }
 
@@ -120,31 +120,31 @@ public interface ServerReport {
      * @param ofNodes the same, excluding child watches
      * @param paths the watched paths, counted separately per event loop
      * @param watchers the connections with watches
-     * @param told the number of connections notified per event
+     * @param fanOut the number of connections notified per event
      */
-    record Watches(long all, long ofNodes, long paths, long watchers, Told told) {
-        public static final Watches NONE = new Watches(0, 0, 0, 0, Told.NONE);
+    record WatchStats(long all, long ofNodes, long paths, long watchers, WatchFanOut fanOut) {
+        public static final WatchStats NONE = new WatchStats(0, 0, 0, 0, WatchFanOut.NONE);
 
-        public Watches with(Watches other) {
-            return new Watches(
+        public WatchStats with(WatchStats other) {
+            return new WatchStats(
                     all + other.all,
                     ofNodes + other.ofNodes,
                     paths + other.paths,
                     watchers + other.watchers,
-                    told.with(other.told));
+                    fanOut.with(other.fanOut));
         }
     }
 
     /** The number of connections notified per event, by event type. */
-    record Told(MinAvgMax created, MinAvgMax deleted, MinAvgMax changed, MinAvgMax children) {
-        static final Told NONE = new Told(MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE);
+    record WatchFanOut(MinAvgMax created, MinAvgMax deleted, MinAvgMax changed, MinAvgMax children) {
+        static final WatchFanOut NONE = new WatchFanOut(MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE, MinAvgMax.NONE);
 
-        Told with(Told other) {
-            return new Told(
-                    created.with(other.created),
-                    deleted.with(other.deleted),
-                    changed.with(other.changed),
-                    children.with(other.children));
+        WatchFanOut with(WatchFanOut other) {
+            return new WatchFanOut(
+                    created.merge(other.created),
+                    deleted.merge(other.deleted),
+                    changed.merge(other.changed),
+                    children.merge(other.children));
         }
     }
 }

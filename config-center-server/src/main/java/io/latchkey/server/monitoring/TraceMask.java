@@ -20,9 +20,9 @@ public final class TraceMask {
     private static final Logger log = LoggerFactory.getLogger(LOGGER_NAME);
 
     /** ZooKeeper's default: requests, server packets, sessions and warnings. */
-    private static final long USUAL = REQUESTS | 1 << 4 | SESSIONS | 1 << 8;
+    private static final long DEFAULT = REQUESTS | 1 << 4 | SESSIONS | 1 << 8;
 
-    private final AtomicLong mask = new AtomicLong(USUAL);
+    private final AtomicLong mask = new AtomicLong(DEFAULT);
 
     public long get() {
         return mask.get();
@@ -34,7 +34,7 @@ public final class TraceMask {
     }
 
     /** Returns whether {@link #trace} would log a line of this kind. */
-    public boolean traces(long kind) {
+    public boolean isEnabled(long kind) {
         return log.isTraceEnabled() && (mask.get() & kind) != 0;
     }
 

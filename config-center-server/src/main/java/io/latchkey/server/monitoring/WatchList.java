@@ -10,31 +10,31 @@ import java.util.TreeSet;
 /**
  * A list of watches by session and path.
  *
- * @param left the number of watches omitted to limit the length
+ * @param omitted the number of watches omitted to limit the length
  */
-public record WatchList(List<Watching> watching, long left) {
+public record WatchList(List<WatchEntry> watching, long omitted) {
     /** The maximum number of watches listed, which is enough for diagnosis and quick to produce. */
     public static final int LISTED_MAX = 100_000;
 
-    public record Watching(long sessionId, List<String> paths) {}
+    public record WatchEntry(long sessionId, List<String> paths) {}
 
     /** Merges several lists, up to the maximum length. */
     public static WatchList of(List<WatchList> parts) {
-        List<Watching> all = new ArrayList<>();
-        long left = 0;
+        List<WatchEntry> all = new ArrayList<>();
+        long omitted = 0;
         int room = LISTED_MAX;
         for (WatchList part : parts) {
-            left += part.left;
-            for (Watching w : part.watching) {
+            omitted += part.omitted;
+            for (WatchEntry w : part.watching) {
                 int taken = Math.min(room, w.paths.size());
-                left += w.paths.size() - taken;
+                omitted += w.paths.size() - taken;
                 room -= taken;
                 if (taken > 0) {
-                    all.add(new Watching(w.sessionId, w.paths.subList(0, taken)));
+                    all.add(new WatchEntry(w.sessionId, w.paths.subList(0, taken)));
                 }
             }
         }
-        return new WatchList(all, left);
+        return new WatchList(all, omitted);
     }
 
     public SortedMap<Long, SortedSet<String>> bySession() {
@@ -66,8 +66,8 @@ public record WatchList(List<Watching> watching, long left) {
                 paths.forEach(path -> out.append('\t').append(path).append('\n'));
             });
         }
-        if (left > 0) {
-            out.append("and ").append(left).append(" more watches\n");
+        if (omitted > 0) {
+            out.append("and ").append(omitted).append(" more watches\n");
         }
         return out.append('\n').toString();
     }

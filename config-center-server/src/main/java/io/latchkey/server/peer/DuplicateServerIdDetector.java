@@ -12,28 +12,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects two servers with the same ID, from repeated connections under the ID of a linked, live server. One or two are
  * normal: both servers may dial, or one may have lost its end of the link before the other notices. Confined to the
- * event loop of the links, except for {@link #found}.
+ * event loop of the links, except for {@link #alerts}.
  */
 final class DuplicateServerIdDetector {
-    private static final int MEETINGS_MIN = 3;
+    private static final int CONFLICTS_MIN = 3;
     /** The number of consecutive rejections, which together outlast a half-open link. */
-    private static final int REFUSALS_MIN = 20;
+    private static final int REJECTIONS_MIN = 20;
 
     private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final int self;
     private final RateLimitedLogger log;
     private final LongSupplier nanoClock;
-    private final ActiveAlerts attention = new ActiveAlerts();
-    private final Map<Integer, Meetings> met = new HashMap<>();
-    private final Map<Integer, Integer> refusals = new HashMap<>();
+    private final ActiveAlerts activeAlerts = new ActiveAlerts();
+    private final Map<Integer, Conflicts> conflicts = new HashMap<>();
+    private final Map<Integer, Integer> rejections = new HashMap<>();
 
     /** The conflicts recorded for one ID. */
-    private static final class Meetings {
+    private static final class Conflicts {
         private int count;
         private long lastNanos;
         /** The last rejected address, pending evidence that the linked server is alive. */
-        private @Nullable String turnedAway;
+        private @Nullable String rejected;
     }
 
     DuplicateServerIdDetector(int self, RateLimitedLogger log, LongSupplier nanoClock) {
@@ -43,51 +43,51 @@ final class DuplicateServerIdDetector {
     }
 
     /** Returns the alerts. Thread-safe. */
-    List<String> found() {
-        return attention.now();
+    List<String> alerts() {
+        return activeAlerts.active();
     }
 
-    private Meetings of(int id) {
-        return met.computeIfAbsent(id, ignored -> new Meetings());
+    private Conflicts of(int id) {
+        return conflicts.computeIfAbsent(id, ignored -> new Conflicts());
     }
 
     /** Records a connection rejected because a link to that ID exists. */
-    void turnedAway(int id, String from) {
-        of(id).turnedAway = from;
+    void rejected(int id, String from) {
+        of(id).rejected = from;
     }
 
     /** Records a message from the linked server. */
     void alive(int id, String at) {
-        Meetings meetings = met.get(id);
-        if (meetings != null && meetings.turnedAway != null) {
-            String from = meetings.turnedAway;
-            meetings.turnedAway = null;
-            meet(id, from, at);
+        Conflicts meetings = conflicts.get(id);
+        if (meetings != null && meetings.rejected != null) {
+            String from = meetings.rejected;
+            meetings.rejected = null;
+            recordConflict(id, from, at);
         }
     }
 
     /** The link is down, so the rejected connection may have come from the same server. */
     void lost(int id) {
-        of(id).turnedAway = null;
+        of(id).rejected = null;
     }
 
     /** Records a connection under the ID of a linked server. */
-    void meet(int id, String from, String at) {
-        Meetings meetings = of(id);
+    void recordConflict(int id, String from, String at) {
+        Conflicts meetings = of(id);
         long now = nanoClock.getAsLong();
         meetings.count = now - meetings.lastNanos > FORGET_NANOS ? 1 : meetings.count + 1;
         meetings.lastNanos = now;
-        if (meetings.count >= MEETINGS_MIN) {
-            tell(
+        if (meetings.count >= CONFLICTS_MIN) {
+            report(
                     id,
                     "two servers use ID " + id + ", at " + at + " and " + from + "; each server must have a unique ID");
         }
     }
 
     /** Records that another server rejected this one because it already has a link to this ID. */
-    void refusedBy(int server) {
-        if (refusals.merge(server, 1, Integer::sum) >= REFUSALS_MIN) {
-            tell(
+    void rejectedBy(int server) {
+        if (rejections.merge(server, 1, Integer::sum) >= REJECTIONS_MIN) {
+            report(
                     self,
                     "server " + server + " rejects this server because it is connected to another server with ID "
                             + self + "; each server must have a unique ID");
@@ -95,11 +95,11 @@ final class DuplicateServerIdDetector {
     }
 
     void linkedTo(int server) {
-        refusals.remove(server);
+        rejections.remove(server);
     }
 
-    private void tell(int id, String what) {
-        attention.happens("id " + id, what);
+    private void report(int id, String what) {
+        activeAlerts.raiseTransient("id " + id, what);
         log.warn("id " + id, what);
     }
 }

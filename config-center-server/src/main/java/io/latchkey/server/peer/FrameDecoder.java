@@ -20,7 +20,7 @@ final class FrameDecoder {
     private int length;
     private int headerBytes;
     private FrameMac seal = FrameMac.none();
-    private byte[] checkValue = {};
+    private byte[] mac = {};
     private byte @Nullable [] frame;
     private int frameBytes; // Includes the MAC.
 
@@ -29,18 +29,18 @@ final class FrameDecoder {
     }
 
     /** Sets the limits and the MAC for subsequent frames. Status frames are rejected until this is called. */
-    void limit(int bytesMax, int statusBytesMax, FrameMac seal) {
+    void configure(int bytesMax, int statusBytesMax, FrameMac seal) {
         this.bytesMax = bytesMax;
         this.statusBytesMax = statusBytesMax;
         this.seal = seal;
-        checkValue = new byte[seal.bytes()];
+        mac = new byte[seal.bytes()];
     }
 
     /**
      * @throws ProtocolException if a MAC is invalid or a length exceeds the limit, which is checked before allocating
      */
     void feed(ByteBuf bytes, Sink sink) throws ProtocolException {
-        while (bytes.isReadable() && sink.open()) {
+        while (bytes.isReadable() && sink.isOpen()) {
             byte[] into = frame;
             if (into == null) {
                 length = (length << 8) | bytes.readUnsignedByte();
@@ -49,26 +49,26 @@ final class FrameDecoder {
                 }
             } else {
                 boolean isFrame = frameBytes < into.length;
-                byte[] target = isFrame ? into : checkValue;
+                byte[] target = isFrame ? into : mac;
                 int at = isFrame ? frameBytes : frameBytes - into.length;
                 int part = Math.min(target.length - at, bytes.readableBytes());
                 bytes.readBytes(target, at, part);
                 frameBytes += part;
             }
             byte[] full = frame;
-            if (full != null && frameBytes == full.length + checkValue.length) {
+            if (full != null && frameBytes == full.length + mac.length) {
                 boolean isStatus = (length & STATUS_BIT) != 0;
                 frame = null;
                 length = 0;
                 headerBytes = 0;
-                seal.check(full, isStatus, checkValue);
+                seal.verify(full, isStatus, mac);
                 sink.frame(full, isStatus);
             }
         }
     }
 
     private void begin() throws ProtocolException {
-        int bytes = (length & ~STATUS_BIT) - checkValue.length;
+        int bytes = (length & ~STATUS_BIT) - mac.length;
         int max = (length & STATUS_BIT) == 0 ? bytesMax : statusBytesMax;
         if (bytes > max) {
             throw new ProtocolException("a frame of " + bytes + " bytes exceeds the limit of " + max);
@@ -85,6 +85,6 @@ final class FrameDecoder {
         void frame(byte[] frame, boolean isStatus) throws ProtocolException;
 
         /** Returns false to discard the remaining bytes. */
-        boolean open();
+        boolean isOpen();
     }
 }

@@ -35,13 +35,13 @@ final class FrameMac {
     }
 
     /** Returns the MAC of the next frame. */
-    byte[] seal(byte[] frame, boolean isStatus) {
+    byte[] sign(byte[] frame, boolean isStatus) {
         return mac == null ? NOTHING : next(mac, isStatus, frame);
     }
 
     /** @throws ProtocolException if the value is not the MAC of the next frame */
-    void check(byte[] frame, boolean isStatus, byte[] value) throws ProtocolException {
-        if (mac != null && !PeerSecret.same(next(mac, isStatus, frame), value)) {
+    void verify(byte[] frame, boolean isStatus, byte[] value) throws ProtocolException {
+        if (mac != null && !PeerSecret.constantTimeEquals(next(mac, isStatus, frame), value)) {
             throw new ProtocolException("the frame failed its integrity check");
         }
     }

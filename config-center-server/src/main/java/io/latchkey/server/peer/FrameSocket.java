@@ -56,7 +56,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
     /** Replaces the listener, starting with the next frame, which may already be buffered. */
     void listen(Listener next, int frameBytesMax, int statusBytesMax, FrameMac seal) {
         listener = next;
-        decoder.limit(frameBytesMax, statusBytesMax, seal);
+        decoder.configure(frameBytesMax, statusBytesMax, seal);
     }
 
     @Override
@@ -65,7 +65,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         try {
             decoder.feed(bytes, this);
         } catch (ProtocolException e) {
-            lost(reason(e));
+            notifyLost(reason(e));
         } finally {
             bytes.release();
         }
@@ -73,20 +73,20 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        lost(CLOSED);
+        notifyLost(CLOSED);
         ctx.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        lost(reason(cause));
+        notifyLost(reason(cause));
     }
 
     /** Notifies the listener at most once. */
-    private void lost(String why) {
+    private void notifyLost(String reason) {
         if (open) {
             destroy();
-            listener.onLost(why);
+            listener.onLost(reason);
         }
     }
 
@@ -112,7 +112,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
     }
 
     /** Returns the written bytes that the OS has not accepted yet. Thread-safe. */
-    long unwritten() {
+    long pendingBytes() {
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         return waiting == null ? 0 : waiting.totalPendingWriteBytes();
     }
@@ -135,7 +135,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
     }
 
     @Override
-    public boolean open() {
+    public boolean isOpen() {
         return open;
     }
 
@@ -154,6 +154,6 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         void onFrame(byte[] frame, boolean isStatus) throws ProtocolException;
 
         /** Called when the connection is lost without this side closing it. No calls follow. */
-        void onLost(String why);
+        void onLost(String reason);
     }
 }

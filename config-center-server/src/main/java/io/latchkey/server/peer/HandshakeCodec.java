@@ -1,6 +1,6 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +34,8 @@ final class HandshakeCodec {
             out.put(WELCOME).putShort((short) welcome.version());
             out.putInt(welcome.from()).putInt(welcome.to()).put(welcome.nonce());
             putProof(out, welcome.proof());
-        } else if (message instanceof HandshakeMessage.Refused refused) {
-            putVersions(out.put(REFUSED).put((byte) refused.why().code), refused.versions());
+        } else if (message instanceof HandshakeMessage.Rejected refused) {
+            putVersions(out.put(REFUSED).put((byte) refused.reason().code), refused.versions());
         } else if (message instanceof HandshakeMessage.Ready ready) {
             putProof(out.put(READY), ready.proof());
         }
@@ -70,7 +70,7 @@ final class HandshakeCodec {
             case WELCOME:
                 return new HandshakeMessage.Welcome(in.getShort(), in.getInt(), in.getInt(), nonce(in), proof(in));
             case REFUSED:
-                return new HandshakeMessage.Refused(Refusal.of(in.get()), versions(in));
+                return new HandshakeMessage.Rejected(RejectReason.of(in.get()), versions(in));
             case READY:
                 return new HandshakeMessage.Ready(proof(in));
             default:
@@ -81,7 +81,7 @@ final class HandshakeCodec {
     /** If no offered version is supported, nothing after the version numbers is read, because its format is unknown. */
     private static HandshakeMessage hello(ByteBuffer in) throws ProtocolException {
         ProtocolVersions versions = versions(in);
-        if (versions.newestInCommonWith(ProtocolVersions.SPOKEN) == 0) {
+        if (versions.newestInCommonWith(ProtocolVersions.SUPPORTED) == 0) {
             in.position(in.limit());
             return new HandshakeMessage.Hello(versions, 0, 0, false, new byte[0], "");
         }

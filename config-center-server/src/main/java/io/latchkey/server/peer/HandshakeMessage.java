@@ -2,7 +2,7 @@ package io.latchkey.server.peer;
 
 /**
  * The messages that establish a link. The dialer sends {@link Hello}, the acceptor responds with {@link Welcome} or
- * {@link Refused}, and the dialer finishes with {@link Ready}.
+ * {@link Rejected}, and the dialer finishes with {@link Ready}.
  */
 sealed interface HandshakeMessage {
     int NONCE_BYTES = 32;
@@ -26,13 +26,13 @@ sealed interface HandshakeMessage {
     }
 
     /** @param versions the versions that the rejecting server supports */
-    record Refused(Refusal why, ProtocolVersions versions) implements HandshakeMessage {}
+    record Rejected(RejectReason reason, ProtocolVersions versions) implements HandshakeMessage {}
 
     /** @param proof proves that the dialer knows the secret; empty if there is none */
     record Ready(byte[] proof) implements HandshakeMessage {}
 
     /** The reason for rejecting a link. Only the code is sent; the rejecting server logs the details. */
-    enum Refusal {
+    enum RejectReason {
         VERSION(1, "no common peer protocol version; run the same Latchkey version on both servers"),
         CLUSTER(2, "cluster name mismatch; check the address and peers.cluster on both servers"),
         IDS(3, "server ID mismatch or unknown server; compare peers.servers on both servers"),
@@ -47,15 +47,15 @@ sealed interface HandshakeMessage {
         /** Advice for the operator of the rejected server. */
         final String advice;
 
-        Refusal(int code, String advice) {
+        RejectReason(int code, String advice) {
             this.code = code;
             this.advice = advice;
         }
 
-        static Refusal of(int code) throws ProtocolException {
-            for (Refusal refusal : values()) {
-                if (refusal.code == code) {
-                    return refusal;
+        static RejectReason of(int code) throws ProtocolException {
+            for (RejectReason rejection : values()) {
+                if (rejection.code == code) {
+                    return rejection;
                 }
             }
             throw new ProtocolException("unknown rejection code " + code);

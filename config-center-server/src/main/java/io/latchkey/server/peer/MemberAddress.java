@@ -14,7 +14,7 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
     private static final String FORM = "must be host:port, or host:peerPort:electionPort;[clientHost:]clientPort";
     private static final int PORT_MAX = 65_535;
     /** The offset from the peer port to the election port in ZooKeeper's documented examples. */
-    private static final int USUAL_STEP = 1_000;
+    private static final int ELECTION_PORT_OFFSET = 1_000;
 
     public MemberAddress {
         checkPort(electionPort);
@@ -41,7 +41,10 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
     /** Creates an address with a placeholder election port. */
     public static MemberAddress of(PeerAddress peers, String clients) {
         int port = peers.port();
-        return new MemberAddress(peers, port + USUAL_STEP <= PORT_MAX ? port + USUAL_STEP : port - USUAL_STEP, clients);
+        return new MemberAddress(
+                peers,
+                port + ELECTION_PORT_OFFSET <= PORT_MAX ? port + ELECTION_PORT_OFFSET : port - ELECTION_PORT_OFFSET,
+                clients);
     }
 
     /**

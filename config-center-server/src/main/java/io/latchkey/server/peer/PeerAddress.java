@@ -29,12 +29,12 @@ public record PeerAddress(String host, int port) {
     }
 
     /** Returns whether this is a wildcard address, which can be bound but not dialed. */
-    public boolean wildcard() {
+    public boolean isWildcard() {
         return WILDCARDS.contains(host);
     }
 
     /** Returns whether {@code host} is reachable only from this machine. */
-    public static boolean loopback(String host) {
+    public static boolean isLoopback(String host) {
         return LOOPBACKS.contains(host.toLowerCase(Locale.ROOT)) || host.matches("127(\\.\\d{1,3}){3}");
     }
 
@@ -61,8 +61,8 @@ public record PeerAddress(String host, int port) {
      * Returns whether both may denote the same endpoint. A server may use a wildcard for itself while others use its
      * name.
      */
-    boolean agreesWith(PeerAddress other) {
-        return port == other.port && (wildcard() || other.wildcard() || place().equals(other.place()));
+    boolean isCompatibleWith(PeerAddress other) {
+        return port == other.port && (isWildcard() || other.isWildcard() || place().equals(other.place()));
     }
 
     private String place() {
@@ -71,12 +71,12 @@ public record PeerAddress(String host, int port) {
     }
 
     /** Formats a host and an optional port, with IPv6 in brackets. */
-    public static String text(String host, @Nullable Integer port) {
+    public static String format(String host, @Nullable Integer port) {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
     }
 
     @Override
     public String toString() {
-        return text(host, port);
+        return format(host, port);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Objects;
  * @param self this server's ID, which must be in {@code ensemble}
  * @param bindAddress the bind address; the port comes from {@code ensemble}
  * @param ensemble the servers to dial until the committed membership is known
- * @param trust how peers authenticate
+ * @param credentials how peers authenticate
  * @param frameBytesMax the maximum frame size; a larger frame closes the link
  * @param unsentBytesMax the maximum unread backlog before the link is closed
  */
@@ -16,7 +16,7 @@ public record PeerConfig(
         int self,
         EnsembleConfig ensemble,
         String bindAddress,
-        PeerCredentials trust,
+        PeerCredentials credentials,
         int frameBytesMax,
         long unsentBytesMax,
         Timing timing) {
@@ -33,7 +33,7 @@ public record PeerConfig(
     /** Returns a copy with this limit, raised to fit at least one frame. */
     public PeerConfig withUnsentBytesMax(long bytes) {
         return new PeerConfig(
-                self, ensemble, bindAddress, trust, frameBytesMax, Math.max(bytes, frameBytesMax), timing);
+                self, ensemble, bindAddress, credentials, frameBytesMax, Math.max(bytes, frameBytesMax), timing);
     }
 
     PeerAddress address() {
@@ -42,7 +42,7 @@ public record PeerConfig(
 
     @Override
     public String toString() {
-        return "server " + self + " of " + ensemble + ", " + trust;
+        return "server " + self + " of " + ensemble + ", " + credentials;
     }
 
     /**
@@ -52,9 +52,9 @@ public record PeerConfig(
      * @param connect the TCP connect timeout
      * @param handshake the handshake timeout
      * @param status the status interval
-     * @param farewell how long the link to a removed member stays open, so that it learns of its removal
+     * @param linger how long the link to a removed member stays open, so that it learns of its removal
      */
-    public record Timing(int retryMin, int retryMax, int connect, int handshake, int farewell, int status) {
+    public record Timing(int retryMin, int retryMax, int connect, int handshake, int linger, int status) {
         /** The initial delay is short, so that a cluster elects a leader as soon as its servers start. */
         public static final Timing DEFAULT = new Timing(20, 500, 2_000, 5_000, 5_000, 1_000);
     }

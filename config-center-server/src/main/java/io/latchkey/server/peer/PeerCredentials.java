@@ -38,7 +38,7 @@ public record PeerCredentials(
 
     /** Returns whether a link to this host is allowed. */
     public boolean allows(String host) {
-        return PeerAddress.loopback(host) || insecure || (!cluster.isEmpty() && authenticates());
+        return PeerAddress.isLoopback(host) || insecure || (!cluster.isEmpty() && authenticates());
     }
 
     /** Omits the secret, which must not be logged. */

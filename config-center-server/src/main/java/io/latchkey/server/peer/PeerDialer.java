@@ -1,7 +1,7 @@
 package io.latchkey.server.peer;
 
 import io.latchkey.server.common.RateLimitedLogger;
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import io.latchkey.server.security.tls.ServerTls;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * links.
  */
 final class PeerDialer {
-    private final Context context;
+    private final DialerContext context;
     private final PeerConfig config;
     private final int peer;
     final List<PeerAddress> addresses;
@@ -28,7 +28,7 @@ final class PeerDialer {
     private int waitMs;
     private Stage stage = Stage.WAITING;
     private long timer = -1;
-    private @Nullable Attempt attempt;
+    private @Nullable DialAttempt attempt;
 
     private enum Stage {
         WAITING,
@@ -39,7 +39,7 @@ final class PeerDialer {
     }
 
     /** @param addresses the peer's candidate addresses, tried in rotation; not empty */
-    PeerDialer(Context context, PeerConfig config, int peer, List<PeerAddress> addresses) {
+    PeerDialer(DialerContext context, PeerConfig config, int peer, List<PeerAddress> addresses) {
         this.context = context;
         this.config = config;
         this.peer = peer;
@@ -52,17 +52,17 @@ final class PeerDialer {
      *
      * @param tls null for plaintext
      */
-    record Context(
+    record DialerContext(
             Vertx vertx,
             NetClient client,
             PeerHandshake handshake,
             PeerLinkRegistry links,
             RateLimitedLogger log,
-            DuplicateServerIdDetector namesakes,
+            DuplicateServerIdDetector duplicateIds,
             RandomGenerator random,
             @Nullable ServerTls tls) {
-        String explain(String why) {
-            return tls == null ? why : tls.explain(why);
+        String explain(String reason) {
+            return tls == null ? reason : tls.explain(reason);
         }
     }
 
@@ -86,7 +86,7 @@ final class PeerDialer {
 
     /** Abandons any attempt in progress, because a link now exists. */
     void linkUp() {
-        context.log().forget(kind());
+        context.log().reset(warningKey());
         leave(Stage.LINKED);
     }
 
@@ -114,7 +114,7 @@ final class PeerDialer {
     private void leave(Stage next) {
         stage = next;
         context.vertx().cancelTimer(timer);
-        Attempt unfinished = attempt;
+        DialAttempt unfinished = attempt;
         attempt = null;
         if (unfinished != null) {
             unfinished.abandon();
@@ -136,18 +136,20 @@ final class PeerDialer {
     private void onConnected(NetSocket socket, PeerAddress address) {
         if (stage == Stage.CONNECTING) {
             stage = Stage.HANDSHAKE;
-            attempt = new Attempt(socket, address);
+            attempt = new DialAttempt(socket, address);
         } else {
             socket.close();
         }
     }
 
     private void notConnected(PeerAddress address, Throwable failure) {
-        String absent = whyUnreachable(failure);
+        String absent = unreachableReason(failure);
         if (absent == null) {
             failed(address, FrameSocket.reason(failure));
         } else {
-            context.log().warnIfItLasts(kind(), "cannot connect to server " + peer + " at " + address + ": " + absent);
+            context.log()
+                    .warnIfPersistent(
+                            warningKey(), "cannot connect to server " + peer + " at " + address + ": " + absent);
             dialLater();
         }
     }
@@ -156,7 +158,7 @@ final class PeerDialer {
      * Explains why an address was unreachable and what to do, because exception messages only name system calls.
      * Returns null if the connection succeeded and the failure has another cause.
      */
-    private static @Nullable String whyUnreachable(Throwable failure) {
+    private static @Nullable String unreachableReason(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) {
                 return "unknown host. Check peers.servers, DNS and /etc/hosts";
@@ -169,23 +171,25 @@ final class PeerDialer {
         return null;
     }
 
-    private void turnedAway(PeerAddress address) {
+    private void onRejected(PeerAddress address) {
         context.log()
-                .warnIfItLasts(
-                        kind(),
+                .warnIfPersistent(
+                        warningKey(),
                         "server " + peer + " at " + address
                                 + " keeps closing connections from this server. If it is not still starting, check its log");
         dialLater();
     }
 
-    private void failed(PeerAddress address, String why) {
+    private void failed(PeerAddress address, String reason) {
         context.log()
-                .warn(kind(), "handshake with server " + peer + " at " + address + " failed: " + context.explain(why));
+                .warn(
+                        warningKey(),
+                        "handshake with server " + peer + " at " + address + " failed: " + context.explain(reason));
         dialLater();
     }
 
     /** Returns the key for rate-limiting warnings. */
-    private String kind() {
+    private String warningKey() {
         return "dial " + peer;
     }
 
@@ -198,13 +202,13 @@ final class PeerDialer {
     }
 
     /** One connection attempt, from hello to ready. */
-    private final class Attempt implements FrameSocket.Listener {
+    private final class DialAttempt implements FrameSocket.Listener {
         private final FrameSocket socket;
         private final PeerAddress address;
         private final HandshakeMessage.Hello hello = context.handshake().hello(peer);
         private final long timeoutTimer;
 
-        Attempt(NetSocket connected, PeerAddress address) {
+        DialAttempt(NetSocket connected, PeerAddress address) {
             this.address = address;
             socket = new FrameSocket(connected, HandshakeCodec.MESSAGE_BYTES_MAX, this);
             int timeoutMs = config.timing().handshake();
@@ -217,17 +221,17 @@ final class PeerDialer {
 
         @Override
         public void onFrame(byte[] frame, boolean isStatus) throws ProtocolException {
-            HandshakeMessage answer = HandshakeCodec.decode(frame);
-            if (answer instanceof HandshakeMessage.Refused refused && refused.why() == Refusal.LINKED) {
+            HandshakeMessage response = HandshakeCodec.decode(frame);
+            if (response instanceof HandshakeMessage.Rejected refused && refused.reason() == RejectReason.LINKED) {
                 // Normal when both sides dial at once. The other connection will become the link.
                 context.vertx().cancelTimer(timeoutTimer);
                 socket.destroy();
-                context.namesakes().refusedBy(peer);
+                context.duplicateIds().rejectedBy(peer);
                 waitMs = config.timing().retryMax();
                 dialLater();
                 return;
             }
-            HandshakeMessage.Welcome welcome = context.handshake().accepted(hello, answer);
+            HandshakeMessage.Welcome welcome = context.handshake().verifyWelcome(hello, response);
             PeerSecret secret = context.handshake().secret(hello, welcome);
             context.vertx().cancelTimer(timeoutTimer);
             socket.send(HandshakeCodec.encode(new HandshakeMessage.Ready(secret.dialerProof())));
@@ -236,17 +240,18 @@ final class PeerDialer {
                     .add(
                             peer,
                             socket,
-                            new PeerHandshake.Terms(welcome.version(), secret.fromAcceptor(), secret.fromDialer()));
+                            new PeerHandshake.LinkParameters(
+                                    welcome.version(), secret.fromAcceptor(), secret.fromDialer()));
         }
 
         @Override
-        public void onLost(String why) {
+        public void onLost(String reason) {
             context.vertx().cancelTimer(timeoutTimer);
             attempt = null;
-            if (why.equals(FrameSocket.CLOSED)) {
-                turnedAway(address);
+            if (reason.equals(FrameSocket.CLOSED)) {
+                onRejected(address);
             } else {
-                failed(address, why);
+                failed(address, reason);
             }
         }
 

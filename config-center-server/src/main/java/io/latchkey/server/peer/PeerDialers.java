@@ -26,7 +26,7 @@ final class PeerDialers {
     private final Map<Integer, PeerAddress> introduced = new TreeMap<>();
 
     private SortedMap<Integer, List<PeerAddress>> known;
-    private PeerDialer.@Nullable Context context;
+    private PeerDialer.@Nullable DialerContext context;
 
     PeerDialers(PeerConfig config) {
         this.config = config;
@@ -34,9 +34,9 @@ final class PeerDialers {
         this.known = known();
     }
 
-    void start(PeerDialer.Context context) {
+    void start(PeerDialer.DialerContext context) {
         this.context = context;
-        adapt(peer -> false);
+        reconcile(peer -> false);
     }
 
     /**
@@ -47,17 +47,17 @@ final class PeerDialers {
      * @param linked tests whether a link to a server exists
      * @return the servers that have moved or are no longer members
      */
-    Set<Integer> changed(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
+    Set<Integer> onMembershipChanged(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
         SortedMap<Integer, List<PeerAddress>> before = known;
         this.members = members;
         this.addresses = addresses;
         introduced.keySet().retainAll(members);
         known = known();
-        adapt(linked);
+        reconcile(linked);
         Set<Integer> gone = new TreeSet<>();
         before.forEach((peer, then) -> {
             List<PeerAddress> now = known.get(peer);
-            if (now == null || !now.get(0).agreesWith(then.get(0))) {
+            if (now == null || !now.get(0).isCompatibleWith(then.get(0))) {
                 gone.add(peer);
             }
         });
@@ -67,7 +67,7 @@ final class PeerDialers {
     /**
      * Returns the members to introduce to a peer: the other members, if this server is a member and the peer is not.
      */
-    Map<Integer, PeerAddress> membersFor(int peer) {
+    Map<Integer, PeerAddress> membersToIntroduce(int peer) {
         Map<Integer, PeerAddress> others = new TreeMap<>();
         if (members.contains(config.self()) && !members.contains(peer)) {
             known.forEach((id, places) -> others.put(id, places.get(0)));
@@ -81,11 +81,11 @@ final class PeerDialers {
      *
      * @param linked tests whether a link to a server exists
      */
-    void meet(int member, PeerAddress address, IntPredicate linked) {
+    void onIntroduction(int member, PeerAddress address, IntPredicate linked) {
         boolean valid = member >= 1 && member <= EnsembleConfig.SERVERS_MAX;
-        if (valid && config.trust().allows(address.host()) && !address.equals(introduced.put(member, address))) {
+        if (valid && config.credentials().allows(address.host()) && !address.equals(introduced.put(member, address))) {
             known = known();
-            adapt(linked);
+            reconcile(linked);
         }
     }
 
@@ -133,13 +133,13 @@ final class PeerDialers {
 
     private static void add(Map<Integer, List<PeerAddress>> known, int id, PeerAddress address) {
         List<PeerAddress> addresses = known.computeIfAbsent(id, key -> new ArrayList<>());
-        if (addresses.stream().noneMatch(address::agreesWith)) {
+        if (addresses.stream().noneMatch(address::isCompatibleWith)) {
             addresses.add(address);
         }
     }
 
-    private void adapt(IntPredicate linked) {
-        PeerDialer.Context context = this.context;
+    private void reconcile(IntPredicate linked) {
+        PeerDialer.DialerContext context = this.context;
         if (context == null) {
             return;
         }

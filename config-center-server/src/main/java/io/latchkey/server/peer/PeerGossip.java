@@ -10,17 +10,17 @@ public interface PeerGossip {
     /** Sends nothing and ignores all messages. */
     PeerGossip NONE = new PeerGossip() {
         @Override
-        public List<byte[]> since(int peer, long link) {
+        public List<byte[]> pendingMessages(int peer, long link) {
             return List.of();
         }
 
         @Override
-        public void heardNews(int peer, byte[] piece) {
+        public void onMessage(int peer, byte[] piece) {
             // Ignored.
         }
 
         @Override
-        public void lostPeer(int peer) {
+        public void onPeerLost(int peer) {
             // Ignored.
         }
     };
@@ -31,11 +31,11 @@ public interface PeerGossip {
      *
      * @param link the current link's number; on a new link, the peer has no state
      */
-    List<byte[]> since(int peer, long link);
+    List<byte[]> pendingMessages(int peer, long link);
 
     /** @param piece the message as received, possibly malformed */
-    void heardNews(int peer, byte[] piece);
+    void onMessage(int peer, byte[] piece);
 
     /** Called when the link to the peer goes down. */
-    void lostPeer(int peer);
+    void onPeerLost(int peer);
 }

@@ -1,6 +1,6 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 record PeerHandshake(PeerConfig config, SecureRandom random) {
     HandshakeMessage.Hello hello(int to) {
         return new HandshakeMessage.Hello(
-                ProtocolVersions.SPOKEN,
+                ProtocolVersions.SUPPORTED,
                 config.self(),
                 to,
-                config.trust().secret() != null,
+                config.credentials().secret() != null,
                 nonce(),
-                config.trust().cluster());
+                config.credentials().cluster());
     }
 
     /**
@@ -25,25 +25,27 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
      */
     @Nullable
     Rejection check(HandshakeMessage.Hello hello, boolean known) {
-        if (hello.versions().newestInCommonWith(ProtocolVersions.SPOKEN) == 0) {
+        if (hello.versions().newestInCommonWith(ProtocolVersions.SUPPORTED) == 0) {
             return new Rejection(
-                    Refusal.VERSION,
+                    RejectReason.VERSION,
                     "the peer supports " + hello.versions() + " of the peer protocol, but this server supports "
-                            + ProtocolVersions.SPOKEN);
+                            + ProtocolVersions.SUPPORTED);
         }
-        String cluster = config.trust().cluster();
+        String cluster = config.credentials().cluster();
         if (!hello.cluster().equals(cluster)) {
             return new Rejection(
-                    Refusal.CLUSTER,
+                    RejectReason.CLUSTER,
                     "cluster name mismatch: peers.cluster is \"" + hello.cluster() + "\" on the peer and \"" + cluster
                             + "\" on this server");
         }
-        return hello.secret() == (config.trust().secret() != null) ? checkIds(hello, known) : secretOfOneOnly(hello);
+        return hello.secret() == (config.credentials().secret() != null)
+                ? checkIds(hello, known)
+                : secretMismatch(hello);
     }
 
-    private static Rejection secretOfOneOnly(HandshakeMessage.Hello hello) {
+    private static Rejection secretMismatch(HandshakeMessage.Hello hello) {
         return new Rejection(
-                Refusal.SECRET,
+                RejectReason.SECRET,
                 hello.secret()
                         ? "the peer has a shared secret, but peers.secret is not set on this server"
                         : "the peer has no shared secret, but peers.secret is set on this server");
@@ -52,28 +54,30 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     private @Nullable Rejection checkIds(HandshakeMessage.Hello hello, boolean known) {
         if (hello.to() != config.self()) {
             return new Rejection(
-                    Refusal.IDS, "the peer expects server " + hello.to() + ", but this is server " + config.self());
+                    RejectReason.IDS,
+                    "the peer expects server " + hello.to() + ", but this is server " + config.self());
         }
         if (hello.from() < 1 || hello.from() > EnsembleConfig.SERVERS_MAX || hello.from() == config.self()) {
             return new Rejection(
-                    Refusal.IDS, "the peer claims to be server " + hello.from() + "; this is server " + config.self());
+                    RejectReason.IDS,
+                    "the peer claims to be server " + hello.from() + "; this is server " + config.self());
         }
-        if (!known && !config.trust().authenticates()) {
+        if (!known && !config.credentials().authenticates()) {
             return new Rejection(
-                    Refusal.IDS,
+                    RejectReason.IDS,
                     "the peer claims to be server " + hello.from()
                             + ", which is not a member; new servers can join only with peers.secret or TLS");
         }
         return null;
     }
 
-    HandshakeMessage.Refused refused(Rejection rejection) {
-        return new HandshakeMessage.Refused(rejection.refusal(), ProtocolVersions.SPOKEN);
+    HandshakeMessage.Rejected rejectionError(Rejection rejection) {
+        return new HandshakeMessage.Rejected(rejection.reason(), ProtocolVersions.SUPPORTED);
     }
 
     /** @param hello a hello that passed {@link #check} */
     HandshakeMessage.Welcome welcome(HandshakeMessage.Hello hello) {
-        int version = hello.versions().newestInCommonWith(ProtocolVersions.SPOKEN);
+        int version = hello.versions().newestInCommonWith(ProtocolVersions.SUPPORTED);
         HandshakeMessage.Welcome bare =
                 new HandshakeMessage.Welcome(version, config.self(), hello.from(), nonce(), PeerSecret.NO_PROOF);
         return bare.withProof(secret(hello, bare).acceptorProof());
@@ -82,14 +86,15 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     /**
      * @throws ProtocolException if the response does not allow the handshake to continue; the message gives the reason
      */
-    HandshakeMessage.Welcome accepted(HandshakeMessage.Hello hello, HandshakeMessage answer) throws ProtocolException {
-        if (answer instanceof HandshakeMessage.Refused refused) {
-            String versions = refused.why() == Refusal.VERSION
-                    ? " (the peer supports " + refused.versions() + ", this server " + ProtocolVersions.SPOKEN + ")"
+    HandshakeMessage.Welcome verifyWelcome(HandshakeMessage.Hello hello, HandshakeMessage response)
+            throws ProtocolException {
+        if (response instanceof HandshakeMessage.Rejected refused) {
+            String versions = refused.reason() == RejectReason.VERSION
+                    ? " (the peer supports " + refused.versions() + ", this server " + ProtocolVersions.SUPPORTED + ")"
                     : "";
-            throw new ProtocolException("the peer rejected this server: " + refused.why().advice + versions);
+            throw new ProtocolException("the peer rejected this server: " + refused.reason().advice + versions);
         }
-        if (!(answer instanceof HandshakeMessage.Welcome welcome)) {
+        if (!(response instanceof HandshakeMessage.Welcome welcome)) {
             throw new ProtocolException("unexpected handshake response");
         }
         if (!hello.versions().contains(welcome.version())) {
@@ -107,11 +112,11 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     }
 
     PeerSecret secret(HandshakeMessage.Hello hello, HandshakeMessage.Welcome welcome) {
-        return new PeerSecret(config.trust().secret(), hello, welcome);
+        return new PeerSecret(config.credentials().secret(), hello, welcome);
     }
 
     static boolean proves(PeerSecret secret, HandshakeMessage.Welcome welcome) {
-        return PeerSecret.same(secret.acceptorProof(), welcome.proof());
+        return PeerSecret.constantTimeEquals(secret.acceptorProof(), welcome.proof());
     }
 
     private byte[] nonce() {
@@ -121,12 +126,12 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     }
 
     /** @param detail the message for the local log */
-    record Rejection(Refusal refusal, String detail) {}
+    record Rejection(RejectReason reason, String detail) {}
 
     /**
      * The negotiated link parameters, from one side's perspective.
      *
      * @param version the peer protocol version
      */
-    record Terms(int version, FrameMac in, FrameMac out) {}
+    record LinkParameters(int version, FrameMac in, FrameMac out) {}
 }

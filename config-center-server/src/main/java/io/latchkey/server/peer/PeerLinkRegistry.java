@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The established links, at most one per peer. The listener and all methods except {@link #send} and {@link #up} run on
+ * The established links, at most one per peer. The listener and all methods except {@link #send} and {@link #isUp} run on
  * the event loop of the links.
  */
 final class PeerLinkRegistry {
@@ -33,7 +33,7 @@ final class PeerLinkRegistry {
     private final Context loop;
     private final RateLimitedLogger quietLog;
     private final PeerDialers dialers;
-    private final DuplicateServerIdDetector namesakes;
+    private final DuplicateServerIdDetector duplicateIds;
     private final AtomicReferenceArray<@Nullable PeerLink> links =
             new AtomicReferenceArray<>(EnsembleConfig.SERVERS_MAX + 1);
     private PeerStatus status = PeerStatus.NONE;
@@ -46,25 +46,25 @@ final class PeerLinkRegistry {
             Context loop,
             RateLimitedLogger quietLog,
             PeerDialers dialers,
-            DuplicateServerIdDetector namesakes) {
+            DuplicateServerIdDetector duplicateIds) {
         this.config = config;
         this.loop = loop;
         this.quietLog = quietLog;
         this.dialers = dialers;
-        this.namesakes = namesakes;
+        this.duplicateIds = duplicateIds;
     }
 
-    void exchange(PeerStatus status) {
+    void startStatusExchange(PeerStatus status) {
         this.status = status;
     }
 
     /** Sends this server's status to all peers. */
-    void tell() {
-        byte[] own = status.own();
+    void sendStatus() {
+        byte[] own = status.localStatus();
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);
             if (link != null) {
-                link.tell(own);
+                link.sendStatus(own);
                 introduceMembersTo(link);
             }
         }
@@ -72,9 +72,9 @@ final class PeerLinkRegistry {
 
     /** A joining server may know only some members, and not the leader. */
     private void introduceMembersTo(PeerLink link) {
-        if (status.serves() && link.version >= ProtocolVersions.INTRODUCTION_VERSION) {
-            dialers.membersFor(link.peer)
-                    .forEach((id, address) -> link.tell(Buffer.buffer()
+        if (status.isServing() && link.version >= ProtocolVersions.INTRODUCTION_VERSION) {
+            dialers.membersToIntroduce(link.peer)
+                    .forEach((id, address) -> link.sendStatus(Buffer.buffer()
                             .appendByte(INTRODUCTION)
                             .appendByte((byte) (int) id)
                             .appendString(address.toString())
@@ -82,25 +82,28 @@ final class PeerLinkRegistry {
         }
     }
 
-    private void meet(byte[] introduction) throws ProtocolException {
+    private void onIntroduction(byte[] introduction) throws ProtocolException {
         try {
-            Buffer told = Buffer.buffer(introduction);
-            dialers.meet(told.getUnsignedByte(1), PeerAddress.parse(told.getString(2, told.length())), this::up);
+            Buffer notified = Buffer.buffer(introduction);
+            dialers.onIntroduction(
+                    notified.getUnsignedByte(1),
+                    PeerAddress.parse(notified.getString(2, notified.length())),
+                    this::isUp);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new ProtocolException("the peer announced a member without an address: " + e.getMessage());
         }
     }
 
-    void share(PeerGossip news) {
+    void startGossip(PeerGossip news) {
         this.news = news;
     }
 
     /** Sends each peer its pending gossip. */
-    void tellNews() {
+    void sendGossip() {
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);
-            if (link != null && link.hasRoom()) {
-                news.since(peer, link.number).forEach(link::tellSurely);
+            if (link != null && link.hasCapacity()) {
+                news.pendingMessages(peer, link.number).forEach(link::sendReliably);
             }
         }
     }
@@ -110,7 +113,7 @@ final class PeerLinkRegistry {
     }
 
     /** Thread-safe. */
-    boolean up(int peer) {
+    boolean isUp(int peer) {
         return links.get(peer) != null;
     }
 
@@ -127,7 +130,7 @@ final class PeerLinkRegistry {
      * dialed by the higher ID wins. If the peer has the higher ID, the new connection replaces the old one. Otherwise
      * the old one stays: either this server dialed it, or it will soon be detected as dead.
      */
-    void add(int peer, FrameSocket socket, PeerHandshake.Terms terms) {
+    void add(int peer, FrameSocket socket, PeerHandshake.LinkParameters terms) {
         Listener listener = this.listener;
         if (listener == null) {
             socket.destroy();
@@ -144,14 +147,14 @@ final class PeerLinkRegistry {
                     "server " + peer + " connected from " + socket.remote + " while its connection from "
                             + before.socket.remote
                             + " was open; closing the old connection. If this repeats, two servers have ID " + peer);
-            namesakes.meet(peer, socket.remote, before.socket.remote);
-            down(before, "replaced by a new connection");
+            duplicateIds.recordConflict(peer, socket.remote, before.socket.remote);
+            remove(before, "replaced by a new connection");
         }
         long number = ++lastNumber;
         PeerLink link = new PeerLink(peer, number, terms.version(), socket, terms.out());
         links.set(peer, link);
         dialers.linkUp(peer);
-        namesakes.linkedTo(peer);
+        duplicateIds.linkedTo(peer);
         socket.listen(
                 new FrameSocket.Listener() {
                     @Override
@@ -160,19 +163,19 @@ final class PeerLinkRegistry {
                             listener.onFrame(peer, number, frame);
                             return;
                         }
-                        namesakes.alive(peer, link.socket.remote);
+                        duplicateIds.alive(peer, link.socket.remote);
                         if (frame.length > 0 && frame[0] == INTRODUCTION) {
-                            meet(frame);
+                            onIntroduction(frame);
                         } else if (frame.length > 0 && frame[0] != '{') {
-                            news.heardNews(peer, frame);
+                            news.onMessage(peer, frame);
                         } else {
-                            status.heard(peer, frame);
+                            status.onStatus(peer, frame);
                         }
                     }
 
                     @Override
-                    public void onLost(String why) {
-                        down(link, why);
+                    public void onLost(String reason) {
+                        remove(link, reason);
                     }
                 },
                 config.frameBytesMax(),
@@ -180,14 +183,14 @@ final class PeerLinkRegistry {
                 terms.in());
         log.info("connected to server {} ({})", peer, socket.remote);
         listener.onLinkUp(peer, number, terms.version());
-        link.tell(status.own());
+        link.sendStatus(status.localStatus());
         introduceMembersTo(link);
     }
 
-    void reset(int peer, long number, String why) {
+    void reset(int peer, long number, String reason) {
         PeerLink current = links.get(peer);
         if (current != null && current.number == number) {
-            down(current, why);
+            remove(current, reason);
         }
     }
 
@@ -198,16 +201,16 @@ final class PeerLinkRegistry {
     }
 
     /** Removes a link unless it has been replaced. */
-    private void down(PeerLink link, String why) {
+    private void remove(PeerLink link, String reason) {
         int peer = link.peer;
         if (!links.compareAndSet(peer, link, null)) {
             return;
         }
         link.destroy();
-        status.lost(peer);
-        news.lostPeer(peer);
-        namesakes.lost(peer);
-        log.info("disconnected from server {}: {}", peer, why);
+        status.onLinkDown(peer);
+        news.onPeerLost(peer);
+        duplicateIds.lost(peer);
+        log.info("disconnected from server {}: {}", peer, reason);
         if (listener != null) {
             listener.onLinkDown(peer, link.number);
         }
@@ -267,38 +270,38 @@ final class PeerLinkRegistry {
             for (int i = 0; i < frames.size(); i++) { // Avoid an iterator, because this runs for every engine turn.
                 byte[] frame = frames.get(i);
                 if (frame.length > config.frameBytesMax()) {
-                    breakOff("a frame of " + frame.length + " bytes exceeds peers.frameBytesMax ("
-                            + config.frameBytesMax() + ")");
+                    abort("a frame of " + frame.length + " bytes exceeds peers.frameBytesMax (" + config.frameBytesMax()
+                            + ")");
                     return;
                 }
                 bytes += FrameDecoder.HEADER_BYTES + frame.length + seal.bytes();
             }
-            if (waitingBytes.addAndGet(bytes) + socket.unwritten() > config.unsentBytesMax()) {
-                breakOff("the peer is not reading: more than " + config.unsentBytesMax() + " bytes are unsent");
+            if (waitingBytes.addAndGet(bytes) + socket.pendingBytes() > config.unsentBytesMax()) {
+                abort("the peer is not reading: more than " + config.unsentBytesMax() + " bytes are unsent");
                 return;
             }
             for (int i = 0; i < frames.size(); i++) {
                 waiting.add(frames.get(i));
             }
             if (((ContextInternal) loop).inThread()) {
-                writeWaiting();
+                flushQueued();
             } else if (woken.compareAndSet(false, true)) {
                 loop.runOnContext(ignored -> {
                     woken.set(false);
-                    writeWaiting();
+                    flushQueued();
                 });
             }
         }
 
         /** Returns whether a status or gossip would be sent now. Confined to the event loop. */
-        boolean hasRoom() {
-            return !broken && socket.open() && waitingBytes.get() + socket.unwritten() < config.frameBytesMax();
+        boolean hasCapacity() {
+            return !broken && socket.isOpen() && waitingBytes.get() + socket.pendingBytes() < config.frameBytesMax();
         }
 
         /** Sends a status, unless the link is congested. Confined to the event loop. */
-        void tell(byte[] status) {
-            if (status.length > 0 && hasRoom()) {
-                tellSurely(status);
+        void sendStatus(byte[] status) {
+            if (status.length > 0 && hasCapacity()) {
+                sendReliably(status);
             }
         }
 
@@ -306,30 +309,30 @@ final class PeerLinkRegistry {
          * Sends gossip even if the link is congested, because it would not be resent on this link. Confined to the
          * event loop.
          */
-        void tellSurely(byte[] news) {
+        void sendReliably(byte[] news) {
             ByteBuf bytes = socket.buffer(FrameDecoder.HEADER_BYTES + news.length + seal.bytes())
                     .writeInt(news.length + seal.bytes() | FrameDecoder.STATUS_BIT)
                     .writeBytes(news)
-                    .writeBytes(seal.seal(news, true));
+                    .writeBytes(seal.sign(news, true));
             socket.write(bytes);
         }
 
         /** Discards all later frames too, because the peer would miss the ones in between. */
-        private void breakOff(String why) {
+        private void abort(String reason) {
             broken = true;
-            loop.runOnContext(ignored -> reset(peer, number, why));
+            loop.runOnContext(ignored -> reset(peer, number, reason));
         }
 
         /** Writes the queued frames in batches, in order regardless of the sending thread. */
-        private void writeWaiting() {
+        private void flushQueued() {
             byte[] frame = waiting.poll();
-            while (frame != null && !broken && socket.open()) {
+            while (frame != null && !broken && socket.isOpen()) {
                 int first = FrameDecoder.HEADER_BYTES + frame.length + seal.bytes();
                 ByteBuf bytes = socket.buffer(Math.max(first, (int) Math.min(waitingBytes.get(), WRITE_BYTES)));
                 while (frame != null && bytes.readableBytes() < WRITE_BYTES) {
                     bytes.writeInt(frame.length + seal.bytes())
                             .writeBytes(frame)
-                            .writeBytes(seal.seal(frame, false));
+                            .writeBytes(seal.sign(frame, false));
                     frame = waiting.poll();
                 }
                 waitingBytes.addAndGet(-bytes.readableBytes());

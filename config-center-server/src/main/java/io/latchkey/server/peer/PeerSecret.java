@@ -48,7 +48,7 @@ final class PeerSecret {
     }
 
     /** Compares in constant time. */
-    static boolean same(byte[] expected, byte[] given) {
+    static boolean constantTimeEquals(byte[] expected, byte[] given) {
         return MessageDigest.isEqual(expected, given);
     }
 

@@ -11,32 +11,32 @@ public interface PeerStatus {
     /** Sends nothing and ignores all statuses. */
     PeerStatus NONE = new PeerStatus() {
         @Override
-        public byte[] own() {
+        public byte[] localStatus() {
             return new byte[0];
         }
 
         @Override
-        public void heard(int peer, byte[] status) {
+        public void onStatus(int peer, byte[] status) {
             // Ignored.
         }
 
         @Override
-        public void lost(int peer) {
+        public void onLinkDown(int peer) {
             // Ignored.
         }
     };
 
     /** Returns whether this server has a leader, which guarantees that its view of the membership is current. */
-    default boolean serves() {
+    default boolean isServing() {
         return false;
     }
 
     /** Returns this server's current status, of at most {@link #BYTES_MAX} bytes. */
-    byte[] own();
+    byte[] localStatus();
 
     /** @param status the status as received, possibly malformed */
-    void heard(int peer, byte[] status);
+    void onStatus(int peer, byte[] status);
 
     /** Called when the link to the peer goes down, which makes its last status stale. */
-    void lost(int peer);
+    void onLinkDown(int peer);
 }

@@ -18,7 +18,7 @@ record ProtocolVersions(int min, int max) {
      *   <li>7 introduces the members to joining servers.
      * </ul>
      */
-    static final ProtocolVersions SPOKEN = new ProtocolVersions(2, 7);
+    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 7);
 
     /** The first version that supports member introductions. */
     static final int INTRODUCTION_VERSION = 7;

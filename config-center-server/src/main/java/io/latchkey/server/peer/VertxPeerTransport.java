@@ -2,7 +2,7 @@ package io.latchkey.server.peer;
 
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class VertxPeerTransport implements PeerTransport {
     private static final Logger log = LoggerFactory.getLogger(VertxPeerTransport.class);
     private static final long CLOSE_SECONDS = 3;
-    private static final long NEWS_MS = 50;
+    private static final long GOSSIP_INTERVAL_MS = 50;
 
     private final Vertx vertx;
     private final PeerConfig config;
@@ -55,10 +55,10 @@ public final class VertxPeerTransport implements PeerTransport {
     private final PeerHandshake handshake;
     private final PeerDialers dialers;
     private final PeerLinkRegistry links;
-    private final DuplicateServerIdDetector namesakes;
+    private final DuplicateServerIdDetector duplicateIds;
     private @Nullable PeerAcceptor acceptor;
     private long statusTimer = -1;
-    private long newsTimer = -1;
+    private long gossipTimer = -1;
 
     private VertxPeerTransport(Vertx vertx, PeerConfig config, Context loop, @Nullable ServerTls tls) {
         this.vertx = vertx;
@@ -67,10 +67,10 @@ public final class VertxPeerTransport implements PeerTransport {
         this.tls = tls;
         handshake = new PeerHandshake(config, new SecureRandom());
         dialers = new PeerDialers(config);
-        namesakes = new DuplicateServerIdDetector(config.self(), quietLog, System::nanoTime);
-        links = new PeerLinkRegistry(config, loop, quietLog, dialers, namesakes);
-        server = vertx.createNetServer(accepting());
-        client = vertx.createNetClient(dialing());
+        duplicateIds = new DuplicateServerIdDetector(config.self(), quietLog, System::nanoTime);
+        links = new PeerLinkRegistry(config, loop, quietLog, dialers, duplicateIds);
+        server = vertx.createNetServer(serverOptions());
+        client = vertx.createNetClient(clientOptions());
     }
 
     /**
@@ -90,13 +90,13 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     private static @Nullable ServerTls readCertificates(PeerConfig config) throws IOException {
-        PeerCredentials.Tls files = config.trust().tls();
+        PeerCredentials.Tls files = config.credentials().tls();
         return files == null ? null : ServerTls.load(files.port());
     }
 
     private String explain(Throwable failure) {
-        String why = FrameSocket.reason(failure);
-        return tls == null ? why : tls.explain(why);
+        String reason = FrameSocket.reason(failure);
+        return tls == null ? reason : tls.explain(reason);
     }
 
     private void watchCertificates() {
@@ -111,14 +111,14 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** Returns the alerts about the links. Thread-safe. */
-    public List<String> attention() {
-        return namesakes.found();
+    public List<String> alerts() {
+        return duplicateIds.alerts();
     }
 
     private Future<VertxPeerTransport> listen() {
         int port = config.address().port();
         return server.connectHandler(this::accept)
-                .exceptionHandler(this::refused)
+                .exceptionHandler(this::onAcceptFailure)
                 .listen(port, config.bindAddress())
                 .<VertxPeerTransport>map(this)
                 .recover(e -> Future.failedFuture(new IOException(
@@ -128,10 +128,10 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** Does not log port probes. */
-    private void refused(Throwable failure) {
-        String why = explain(failure);
-        if (!why.equals(FrameSocket.CLOSED)) {
-            quietLog.warn("stranger", "rejected a connection to the peer port: TLS: " + why);
+    private void onAcceptFailure(Throwable failure) {
+        String reason = explain(failure);
+        if (!reason.equals(FrameSocket.CLOSED)) {
+            quietLog.warn("stranger", "rejected a connection to the peer port: TLS: " + reason);
         }
     }
 
@@ -140,26 +140,26 @@ public final class VertxPeerTransport implements PeerTransport {
         loop.runOnContext(ignored -> {
             links.listen(listener);
             acceptor = new PeerAcceptor();
-            dialers.start(new PeerDialer.Context(
-                    vertx, client, handshake, links, quietLog, namesakes, new SecureRandom(), tls));
+            dialers.start(new PeerDialer.DialerContext(
+                    vertx, client, handshake, links, quietLog, duplicateIds, new SecureRandom(), tls));
         });
     }
 
     /** Starts the periodic exchange of statuses with the peers. Thread-safe. */
-    public void exchange(PeerStatus status) {
+    public void startStatusExchange(PeerStatus status) {
         loop.runOnContext(ignored -> {
             vertx.cancelTimer(statusTimer);
-            links.exchange(status);
-            statusTimer = vertx.setPeriodic(config.timing().status(), fired -> links.tell());
+            links.startStatusExchange(status);
+            statusTimer = vertx.setPeriodic(config.timing().status(), fired -> links.sendStatus());
         });
     }
 
     /** Starts exchanging gossip with the peers, several times per second. Thread-safe. */
-    public void share(PeerGossip news) {
+    public void startGossip(PeerGossip news) {
         loop.runOnContext(ignored -> {
-            vertx.cancelTimer(newsTimer);
-            links.share(news);
-            newsTimer = vertx.setPeriodic(NEWS_MS, fired -> links.tellNews());
+            vertx.cancelTimer(gossipTimer);
+            links.startGossip(news);
+            gossipTimer = vertx.setPeriodic(GOSSIP_INTERVAL_MS, fired -> links.sendGossip());
         });
     }
 
@@ -186,10 +186,10 @@ public final class VertxPeerTransport implements PeerTransport {
         });
         Set<Integer> members = Set.copyOf(addressById.keySet());
         loop.runOnContext(ignored -> {
-            for (int peer : dialers.changed(members, addresses, links::up)) {
+            for (int peer : dialers.onMembershipChanged(members, addresses, links::isUp)) {
                 long number = links.numberOf(peer);
                 vertx.setTimer(
-                        config.timing().farewell(),
+                        config.timing().linger(),
                         fired -> links.reset(
                                 peer, number, "the server was removed from the cluster or changed its address"));
             }
@@ -199,7 +199,7 @@ public final class VertxPeerTransport implements PeerTransport {
     private @Nullable PeerAddress address(int id, String text) {
         try {
             PeerAddress address = MemberAddress.parse(text).peers();
-            if (config.trust().allows(address.host())) {
+            if (config.credentials().allows(address.host())) {
                 return address;
             }
             log.error(
@@ -248,7 +248,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
     private Future<Void> closeAll() {
         vertx.cancelTimer(statusTimer);
-        vertx.cancelTimer(newsTimer);
+        vertx.cancelTimer(gossipTimer);
         dialers.stop();
         if (acceptor != null) {
             acceptor.close();
@@ -259,11 +259,11 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** With TLS, the dialer must present a certificate signed by the CA. */
-    private NetServerOptions accepting() {
+    private NetServerOptions serverOptions() {
         NetServerOptions options = new NetServerOptions();
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
         if (tls != null) {
-            tls.on(options)
+            tls.configureServer(options)
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }
@@ -271,13 +271,13 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** With TLS, the dialed server must present a certificate that is signed by the CA and names the dialed host. */
-    private NetClientOptions dialing() {
+    private NetClientOptions clientOptions() {
         NetClientOptions options = new NetClientOptions();
         options.setTcpNoDelay(true)
                 .setTcpKeepAlive(true)
                 .setConnectTimeout(config.timing().connect());
         if (tls != null) {
-            tls.dialing(options)
+            tls.configureClient(options)
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }
@@ -308,8 +308,8 @@ public final class VertxPeerTransport implements PeerTransport {
          * Returns whether to reject the peer's connection because a link or handshake with it already exists. Only the
          * server with the higher ID does this.
          */
-        private boolean isTaken(int peer) {
-            return peer < config.self() && (links.up(peer) || dialers.isInHandshake(peer));
+        private boolean isDuplicate(int peer) {
+            return peer < config.self() && (links.isUp(peer) || dialers.isInHandshake(peer));
         }
 
         void close() {
@@ -327,7 +327,7 @@ public final class VertxPeerTransport implements PeerTransport {
                 socket = new FrameSocket(accepted, HandshakeCodec.MESSAGE_BYTES_MAX, this);
                 timer = vertx.setTimer(config.timing().handshake(), t -> {
                     dismiss();
-                    complain("the handshake timed out after " + config.timing().handshake() + " ms");
+                    warn("the handshake timed out after " + config.timing().handshake() + " ms");
                 });
             }
 
@@ -349,11 +349,11 @@ public final class VertxPeerTransport implements PeerTransport {
                     refuse(rejection);
                     return;
                 }
-                if (isTaken(first.from())) {
-                    if (links.up(first.from())) {
-                        namesakes.turnedAway(first.from(), socket.remote);
+                if (isDuplicate(first.from())) {
+                    if (links.isUp(first.from())) {
+                        duplicateIds.rejected(first.from(), socket.remote);
                     }
-                    turnAway();
+                    rejectDuplicate();
                     return;
                 }
                 HandshakeMessage.Welcome answer = handshake.welcome(first);
@@ -365,36 +365,37 @@ public final class VertxPeerTransport implements PeerTransport {
             private void finish(
                     HandshakeMessage.Hello first, HandshakeMessage.Welcome answer, HandshakeMessage.Ready ready) {
                 PeerSecret secret = handshake.secret(first, answer);
-                if (!PeerSecret.same(secret.dialerProof(), ready.proof())) {
-                    refuse(new PeerHandshake.Rejection(Refusal.PROOF, "authentication failed: peers.secret differs"));
+                if (!PeerSecret.constantTimeEquals(secret.dialerProof(), ready.proof())) {
+                    refuse(new PeerHandshake.Rejection(
+                            RejectReason.PROOF, "authentication failed: peers.secret differs"));
                     return;
                 }
                 leave();
                 links.add(
                         first.from(),
                         socket,
-                        new PeerHandshake.Terms(answer.version(), secret.fromDialer(), secret.fromAcceptor()));
+                        new PeerHandshake.LinkParameters(answer.version(), secret.fromDialer(), secret.fromAcceptor()));
             }
 
             /** Rejects without a warning, because both servers dialed and the other connection wins. */
-            private void turnAway() {
+            private void rejectDuplicate() {
                 leave();
-                PeerHandshake.Rejection linked = new PeerHandshake.Rejection(Refusal.LINKED, "already connected");
-                socket.sendAndClose(HandshakeCodec.encode(handshake.refused(linked)));
+                PeerHandshake.Rejection linked = new PeerHandshake.Rejection(RejectReason.LINKED, "already connected");
+                socket.sendAndClose(HandshakeCodec.encode(handshake.rejectionError(linked)));
             }
 
             private void refuse(PeerHandshake.Rejection rejection) {
                 leave();
-                socket.sendAndClose(HandshakeCodec.encode(handshake.refused(rejection)));
-                complain(rejection.detail());
+                socket.sendAndClose(HandshakeCodec.encode(handshake.rejectionError(rejection)));
+                warn(rejection.detail());
             }
 
             @Override
-            public void onLost(String why) {
+            public void onLost(String reason) {
                 leave();
                 // A peer that already has a link just closes the connection, as does a port probe.
-                if (hello != null || !why.equals(FrameSocket.CLOSED)) {
-                    complain(why);
+                if (hello != null || !reason.equals(FrameSocket.CLOSED)) {
+                    warn(reason);
                 }
             }
 
@@ -408,9 +409,10 @@ public final class VertxPeerTransport implements PeerTransport {
                 vertx.cancelTimer(timer);
             }
 
-            private void complain(String why) {
+            private void warn(String reason) {
                 quietLog.warn(
-                        "stranger", "rejected a connection to the peer port from " + socket.remoteHost() + ": " + why);
+                        "stranger",
+                        "rejected a connection to the peer port from " + socket.remoteHost() + ": " + reason);
             }
         }
     }

@@ -135,7 +135,7 @@ public final class LocalTreeView implements Subscriber {
         if (!state.serving()) {
             return Future.failedFuture(new NotServingException(false));
         }
-        if (refuses(submission.request())) {
+        if (rejectsForLowDisk(submission.request())) {
             return Future.failedFuture(new ReadOnlyException());
         }
         Promise<Committed> promise = Promise.promise();
@@ -157,7 +157,7 @@ public final class LocalTreeView implements Subscriber {
      * Requests that close a session, delete data or only order a read are accepted for as long as possible, so that
      * locks can be released.
      */
-    public boolean refuses(Request request) {
+    public boolean rejectsForLowDisk(Request request) {
         return engine.status().disk().low() && addsData(request);
     }
 
@@ -288,7 +288,7 @@ public final class LocalTreeView implements Subscriber {
         int now = waitingTxns.addAndGet(txns);
         long bytes = waitingBytes.addAndGet(batch.bytes());
         waiting.add(batch);
-        if (eager || txns == 0 || now > LAZY_MAX || bytes > LAZY_BYTES_MAX || concerns(batch)) {
+        if (eager || txns == 0 || now > LAZY_MAX || bytes > LAZY_BYTES_MAX || isRelevant(batch)) {
             wake();
         }
     }
@@ -297,7 +297,7 @@ public final class LocalTreeView implements Subscriber {
      * Returns whether anything on this event loop may be waiting for the batch: a submitter, a sync, or a connection
      * whose session has moved.
      */
-    private boolean concerns(Batch batch) {
+    private boolean isRelevant(Batch batch) {
         // Avoid iterators, because this runs for every write on every event loop.
         List<ReplyTo> synced = batch.synced();
         for (int i = 0; i < synced.size(); i++) {
@@ -345,7 +345,7 @@ public final class LocalTreeView implements Subscriber {
             while ((batch = waiting.poll()) != null) {
                 waitingTxns.addAndGet(-batch.committed().size());
                 waitingBytes.addAndGet(-batch.bytes());
-                playOrSkip(batch);
+                applyOrSkip(batch);
             }
             Batch newest = overrun.getAndSet(null);
             if (newest != null) {
@@ -360,16 +360,16 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /** If a bug makes a batch fail, this event loop's clients are disconnected rather than served wrong data. */
-    private void playOrSkip(Batch batch) {
+    private void applyOrSkip(Batch batch) {
         try {
-            play(batch);
+            applyBatch(batch);
         } catch (RuntimeException e) {
             log.error("cannot deliver a transaction to the clients of this event loop; they must reconnect", e);
             skipTo(batch);
         }
     }
 
-    private void play(Batch batch) {
+    private void applyBatch(Batch batch) {
         for (Committed committed : batch.committed()) {
             for (int i = 0; i < observers.size(); i++) {
                 observers.get(i).beforeReply(committed);

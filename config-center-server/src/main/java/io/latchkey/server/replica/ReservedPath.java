@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param path the root of the reserved subtree
  */
-public record ReservedPath(String path, By judgedBy) {
+public record ReservedPath(String path, PermissionScope scope) {
     public static final String DELETED_KEYS = "/latchkey/deleted";
     public static final String NAMESPACE_SETTINGS = "/latchkey/namespaces";
     public static final String DRAFTS = "/latchkey/drafts";
@@ -23,21 +23,21 @@ public record ReservedPath(String path, By judgedBy) {
 
     /** Every path under {@code /latchkey} at which the server stores data. */
     public static final List<ReservedPath> ALL = List.of(
-            new ReservedPath(HistoryKeyEncoder.ROOT, By.KEY),
-            new ReservedPath(DELETED_KEYS, By.NAMESPACE),
-            new ReservedPath(NAMESPACE_SETTINGS, By.NAMESPACE),
-            new ReservedPath(DRAFTS, By.KEY),
-            new ReservedPath(RELEASES, By.NAMESPACE),
-            new ReservedPath(GRAY_RELEASES, By.NAMESPACE),
-            new ReservedPath(REMOVED_NAMESPACES, By.NAMESPACE),
-            new ReservedPath(FORCED_RELEASES, By.LOCKS),
-            new ReservedPath(DEADLOCKS, By.LOCKS),
-            new ReservedPath(BACKUP, By.SERVER),
-            new ReservedPath(ACCESS, By.SERVER),
-            new ReservedPath(Request.StoreMembers.PATH, By.SERVER));
+            new ReservedPath(HistoryKeyEncoder.ROOT, PermissionScope.KEY),
+            new ReservedPath(DELETED_KEYS, PermissionScope.NAMESPACE),
+            new ReservedPath(NAMESPACE_SETTINGS, PermissionScope.NAMESPACE),
+            new ReservedPath(DRAFTS, PermissionScope.KEY),
+            new ReservedPath(RELEASES, PermissionScope.NAMESPACE),
+            new ReservedPath(GRAY_RELEASES, PermissionScope.NAMESPACE),
+            new ReservedPath(REMOVED_NAMESPACES, PermissionScope.NAMESPACE),
+            new ReservedPath(FORCED_RELEASES, PermissionScope.LOCKS),
+            new ReservedPath(DEADLOCKS, PermissionScope.LOCKS),
+            new ReservedPath(BACKUP, PermissionScope.SERVER),
+            new ReservedPath(ACCESS, PermissionScope.SERVER),
+            new ReservedPath(Request.StoreMembers.PATH, PermissionScope.SERVER));
 
     /** The permissions that govern a path. */
-    public enum By {
+    public enum PermissionScope {
         /** Those of the key named by the second level, as in its history. The first level is the namespace. */
         KEY,
         /** Those of the namespace named by the first level. Deeper levels require them for all of its keys. */

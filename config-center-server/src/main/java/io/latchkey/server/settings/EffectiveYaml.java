@@ -70,7 +70,7 @@ public final class EffectiveYaml {
         return "  # "
                 + switch (given.source()) {
                     case DEFAULT -> "default";
-                    default -> given.source().name().toLowerCase(Locale.ROOT) + ": " + given.place();
+                    default -> given.source().name().toLowerCase(Locale.ROOT) + ": " + given.location();
                 };
     }
 }

@@ -10,7 +10,7 @@ public final class IoErrorMessages {
     private IoErrorMessages() {}
 
     /** Returns the reason, to follow the file name and a colon. */
-    public static String why(IOException e) {
+    public static String describe(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "file not found";
         }

@@ -8,12 +8,12 @@ public final class NameSuggester {
     private NameSuggester() {}
 
     /** Returns text such as {@code ; did you mean "x"?}, or an empty string if no name is close. */
-    public static String among(Collection<String> names, String given) {
-        return among(names, given, Math.max(2, given.length() / 3));
+    public static String suggest(Collection<String> names, String given) {
+        return suggest(names, given, Math.max(2, given.length() / 3));
     }
 
     /** Suggests only names within an edit distance of {@code lettersMax}. */
-    static String among(Collection<String> names, String given, int lettersMax) {
+    static String suggest(Collection<String> names, String given, int lettersMax) {
         String nearest = "";
         int best = lettersMax + 1;
         for (String name : names) {

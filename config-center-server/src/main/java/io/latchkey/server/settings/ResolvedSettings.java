@@ -47,9 +47,9 @@ public final class ResolvedSettings {
     }
 
     /** Returns the source of a value, as the prefix of a message. */
-    public String placeOf(Setting<?> setting) {
+    public String sourceOf(Setting<?> setting) {
         SourcedValue given = values.get(setting);
-        return given == null ? setting.name() : given.place();
+        return given == null ? setting.name() : given.location();
     }
 
     public boolean isDefault(Setting<?> setting) {
@@ -75,9 +75,9 @@ public final class ResolvedSettings {
     /**
      * A raw value and its source.
      *
-     * @param place a human-readable location
+     * @param location a human-readable location
      */
-    record SourcedValue(String text, Source source, String place) {
+    record SourcedValue(String text, Source source, String location) {
         /** Later sources take precedence over earlier ones. */
         enum Source {
             DEFAULT,

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * {@code LATCHKEY_CLIENT_MAX_PER_ADDRESS} in the environment.
  *
  * @param name the sections and key as written in a file
- * @param fallback the default value, or null if there is none, in which case {@code help} describes the behavior
+ * @param defaultValue the default value, or null if there is none, in which case {@code help} describes the behavior
  * @param secret whether the value must never be displayed
  */
 public record Setting<T>(
-        String name, SettingType<T> kind, @Nullable String fallback, String help, boolean secret) {
+        String name, SettingType<T> kind, @Nullable String defaultValue, String help, boolean secret) {
     public String flag() {
         return "--" + words("-");
     }

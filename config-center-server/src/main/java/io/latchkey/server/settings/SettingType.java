@@ -28,21 +28,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expected describes valid values, following the words "must be"
  * @param parser throws IllegalArgumentException for invalid text
- * @param maybeNone whether the word {@link #NONE} is also valid
+ * @param allowsNone whether the word {@link #NONE} is also valid
  * @param range the range of an integer setting, otherwise null
  */
 record SettingType<T>(
         String expected,
         Form form,
         Function<String, T> parser,
-        boolean maybeNone,
+        boolean allowsNone,
         @Nullable Range range) {
     /** Disables a setting that has a default. */
     static final String NONE = "none";
 
     /** The default limits, in the syntax of {@link #auditLimits}. */
-    static final String AUDIT_LIMITS = AuditRetentionClass.usualLimits().entrySet().stream()
-            .map(limit -> limit.getKey().word() + "=" + limit.getValue())
+    static final String AUDIT_LIMITS = AuditRetentionClass.defaultLimits().entrySet().stream()
+            .map(limit -> limit.getKey().externalName() + "=" + limit.getValue())
             .collect(Collectors.joining(","));
 
     private static final int AUDIT_LIMIT_MAX = 1_000_000;
@@ -87,10 +87,10 @@ record SettingType<T>(
     }
 
     boolean isNone(String text) {
-        return maybeNone && text.strip().equals(NONE);
+        return allowsNone && text.strip().equals(NONE);
     }
 
-    static SettingType<Long> whole(long min, long max) {
+    static SettingType<Long> longRange(long min, long max) {
         Function<String, Long> parser = text -> {
             long value = Long.parseLong(text);
             if (value < min || value > max) {
@@ -102,14 +102,14 @@ record SettingType<T>(
                 "a whole number from " + min + " to " + max, Form.PLAIN, parser, false, new Range(min, max));
     }
 
-    static SettingType<Integer> small(int min, int max) {
-        SettingType<Long> whole = whole(min, max);
+    static SettingType<Integer> intRange(int min, int max) {
+        SettingType<Long> whole = longRange(min, max);
         return new SettingType<>(
                 whole.expected, Form.PLAIN, text -> Math.toIntExact(whole.parse(text)), false, whole.range);
     }
 
     static SettingType<Integer> port() {
-        return small(0, 65_535);
+        return intRange(0, 65_535);
     }
 
     static SettingType<Boolean> flag() {
@@ -124,14 +124,14 @@ record SettingType<T>(
         return new SettingType<>(
                 "a host name or address, without a port",
                 Form.QUOTED,
-                text -> reachable(new PeerAddress(PeerAddress.withoutBrackets(text), 1).host()));
+                text -> validateHost(new PeerAddress(PeerAddress.withoutBrackets(text), 1).host()));
     }
 
     /**
      * Rejects only obvious mistakes in a host name: quotes, a port, a URL or a second server. A hosts file or DNS
      * server may define names with any other character.
      */
-    private static String reachable(String host) {
+    private static String validateHost(String host) {
         boolean name = host.indexOf(':') < 0;
         if (!host.matches(name ? "[^\"'`/=;\\[\\]]+" : "[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,}(%\\S+)?")) {
             throw new IllegalArgumentException();
@@ -218,7 +218,7 @@ record SettingType<T>(
     }
 
     static SettingType<Set<OtherCenter>> centers() {
-        return new SettingType<>("a list of " + OtherCenter.allWords(), Form.LIST, text -> {
+        return new SettingType<>("a list of " + OtherCenter.allNames(), Form.LIST, text -> {
             Set<OtherCenter> centers = EnumSet.noneOf(OtherCenter.class);
             if (!text.isBlank()) {
                 parts(text).forEach(word -> centers.add(center(word)));
@@ -229,19 +229,19 @@ record SettingType<T>(
 
     private static OtherCenter center(String word) {
         return Arrays.stream(OtherCenter.values())
-                .filter(center -> center.word().equals(word))
+                .filter(center -> center.externalName().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new WrongPart("\"" + word + "\" is not one of them"));
+                .orElseThrow(() -> new InvalidPartException("\"" + word + "\" is not one of them"));
     }
 
     /** Overrides of the audit log limits in {@link #AUDIT_LIMITS}. */
     static SettingType<Map<AuditRetentionClass, Integer>> auditLimits() {
         return new SettingType<>(
                 "a list of KIND=COUNT pairs such as administration=50000, with counts up to " + AUDIT_LIMIT_MAX
-                        + " and these kinds: " + AuditRetentionClass.allWords(),
+                        + " and these kinds: " + AuditRetentionClass.allNames(),
                 Form.MAP,
                 text -> {
-                    Map<AuditRetentionClass, Integer> limits = AuditRetentionClass.usualLimits();
+                    Map<AuditRetentionClass, Integer> limits = AuditRetentionClass.defaultLimits();
                     parts(text).forEach(part -> addLimit(part, limits));
                     return limits;
                 });
@@ -251,9 +251,9 @@ record SettingType<T>(
         String[] sides = part.split("\\s*=\\s*", 2);
         AuditRetentionClass kind = AuditRetentionClass.of(sides[0]);
         if (kind == null) {
-            throw new WrongPart("\"" + sides[0] + "\" is not one of them");
+            throw new InvalidPartException("\"" + sides[0] + "\" is not one of them");
         } else if (sides.length < 2 || !sides[1].matches("\\d{1,7}") || Integer.parseInt(sides[1]) > AUDIT_LIMIT_MAX) {
-            throw new WrongPart("\"" + part + "\" has no valid count");
+            throw new InvalidPartException("\"" + part + "\" has no valid count");
         }
         limits.put(kind, Integer.parseInt(sides[1]));
     }
@@ -270,11 +270,11 @@ record SettingType<T>(
     private static void addAddress(String part, SortedMap<String, URI> addresses) {
         String[] sides = part.split("\\s*=\\s*", 2);
         if (sides.length < 2 || !sides[0].matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
-            throw new WrongPart(
+            throw new InvalidPartException(
                     "\"" + part
                             + "\" must start with a name of 1 to 40 letters, digits, dots, hyphens or underscores, followed by =");
         } else if (addresses.put(sides[0], address(sides[1])) != null) {
-            throw new WrongPart("duplicate cluster name " + sides[0]);
+            throw new InvalidPartException("duplicate cluster name " + sides[0]);
         }
     }
 
@@ -286,9 +286,9 @@ record SettingType<T>(
                 return address;
             }
         } catch (IllegalArgumentException e) {
-            throw new WrongPart("\"" + text + "\" is not a valid URL: " + e.getMessage());
+            throw new InvalidPartException("\"" + text + "\" is not a valid URL: " + e.getMessage());
         }
-        throw new WrongPart("\"" + text
+        throw new InvalidPartException("\"" + text
                 + "\" must be an http:// or https:// URL with a host and without user info, query or fragment");
     }
 
@@ -310,11 +310,11 @@ record SettingType<T>(
             MemberSpec other = servers.put(id, server);
             // Identical duplicates are harmless, so a server can append itself to a list unconditionally.
             if (other != null && !other.equals(server)) {
-                throw new WrongPart("duplicate server ID " + id);
+                throw new InvalidPartException("duplicate server ID " + id);
             }
         }
         if (servers.values().stream().allMatch(MemberSpec::observer)) {
-            throw new WrongPart("all servers are observers; at least one must be a voter");
+            throw new InvalidPartException("all servers are observers; at least one must be a voter");
         }
         return servers;
     }
@@ -323,24 +323,24 @@ record SettingType<T>(
         try {
             int id = Integer.parseInt(entry.substring(0, Math.max(0, equals)).strip());
             if (id < 1 || id > 254) {
-                throw new WrongPart("ID " + id + " is not between 1 and 254");
+                throw new InvalidPartException("ID " + id + " is not between 1 and 254");
             }
             return id;
         } catch (NumberFormatException e) {
-            throw new WrongPart("\"" + entry.strip() + "\" must start with a server ID and =");
+            throw new InvalidPartException("\"" + entry.strip() + "\" must start with a server ID and =");
         }
     }
 
     private static MemberSpec server(int id, String text) {
         try {
             MemberSpec server = MemberSpec.parse(text);
-            reachable(server.peers().host());
+            validateHost(server.peers().host());
             if (!server.address().clientHost().isEmpty()) {
-                reachable(server.address().clientHost());
+                validateHost(server.address().clientHost());
             }
             return server;
         } catch (IllegalArgumentException e) {
-            throw new WrongPart("server " + id + " has the invalid address \"" + text.strip() + "\"");
+            throw new InvalidPartException("server " + id + " has the invalid address \"" + text.strip() + "\"");
         }
     }
 
@@ -350,10 +350,10 @@ record SettingType<T>(
     }
 
     /** Thrown with a message that identifies the invalid part of a long value. */
-    static final class WrongPart extends IllegalArgumentException {
+    static final class InvalidPartException extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
-        WrongPart(String message) {
+        InvalidPartException(String message) {
             super(message);
         }
     }

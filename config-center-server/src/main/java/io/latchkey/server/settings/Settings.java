@@ -30,7 +30,7 @@ public final class Settings {
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
 
     public static final Setting<Integer> ID =
-            setting("id", SettingType.small(1, 254), "1", "ID of this server in peers.servers");
+            setting("id", SettingType.intRange(1, 254), "1", "ID of this server in peers.servers");
 
     public static final Setting<Path> DATA_DIR = setting(
             "data.dir", SettingType.path(), "data", "directory for the journal and snapshots; created if missing");
@@ -38,7 +38,7 @@ public final class Settings {
             path("data.logDir", "separate directory for the journal, for example on a dedicated disk");
     public static final Setting<Long> FREE_BYTES_MIN = setting(
             "data.freeBytesMin",
-            SettingType.whole(0, 1L << 50),
+            SettingType.longRange(0, 1L << 50),
             "minimum free disk space in bytes, below which the server is read-only; 0 disables the check."
                     + " Defaults to a tenth of the disk, at most 256 MiB");
     public static final Setting<Boolean> IGNORE_ZOOKEEPER = flag(
@@ -58,26 +58,26 @@ public final class Settings {
             "plaintext client port; 0 picks a free port, none disables it");
     public static final Setting<Integer> CLIENT_MAX_PER_ADDRESS = setting(
             "client.maxPerAddress",
-            SettingType.small(0, 1_000_000),
+            SettingType.intRange(0, 1_000_000),
             "60",
             "maximum connections per IP address; 0 for unlimited");
     public static final Setting<Integer> CLIENT_FRAME_BYTES_MAX = setting(
             "client.frameBytesMax",
-            SettingType.small(4_096, MIB),
+            SettingType.intRange(4_096, MIB),
             "1048575",
             "maximum size of a client request, in bytes");
     public static final Setting<Integer> CLIENT_TICK_TIME_MS = setting(
             "client.tickTimeMs",
-            SettingType.small(10, DAY_MS),
+            SettingType.intRange(10, DAY_MS),
             "2000",
             "base unit for the default session timeout range, in milliseconds");
     public static final Setting<Integer> CLIENT_MIN_SESSION_TIMEOUT_MS = setting(
             "client.minSessionTimeoutMs",
-            SettingType.small(1, DAY_MS),
+            SettingType.intRange(1, DAY_MS),
             "minimum session timeout, in milliseconds; defaults to 2 x tickTimeMs");
     public static final Setting<Integer> CLIENT_MAX_SESSION_TIMEOUT_MS = setting(
             "client.maxSessionTimeoutMs",
-            SettingType.small(1, DAY_MS),
+            SettingType.intRange(1, DAY_MS),
             "maximum session timeout, in milliseconds; defaults to 20 x tickTimeMs");
     public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS = setting(
             "client.fourLetterWords", SettingType.words(), "srvr", "enabled four-letter commands; * enables all");
@@ -99,7 +99,7 @@ public final class Settings {
             flag("client.skipAcl", false, "skip all ACL checks, so that every client can read and write everything");
     public static final Setting<Integer> CLIENT_NEW_PER_SECOND_MAX = setting(
             "client.newPerSecondMax",
-            SettingType.small(0, 1_000_000),
+            SettingType.intRange(0, 1_000_000),
             "0",
             "maximum average rate of new connections per second; 0 for unlimited");
     public static final Setting<Boolean> CLIENT_SIGN_IN_REQUIRED = flag(
@@ -154,11 +154,11 @@ public final class Settings {
             "unauthenticated plaintext port that serves only /livez and /readyz; disabled if unset");
     public static final Setting<Integer> HTTP_CONNECTIONS_MAX = setting(
             "http.connectionsMax",
-            SettingType.small(1, 10_000_000),
+            SettingType.intRange(1, 10_000_000),
             "maximum number of HTTP connections, and of requests in progress; by default derived from the heap size");
     public static final Setting<Integer> HTTP_WAITING_MAX = setting(
             "http.waitingMax",
-            SettingType.small(1, 10_000_000),
+            SettingType.intRange(1, 10_000_000),
             "maximum number of event streams and long polls, and of lock requests; by default 15/16 of"
                     + " http.connectionsMax");
     public static final Setting<Path> HTTP_ADMIN_KEY_FILE = path(
@@ -202,7 +202,7 @@ public final class Settings {
             "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
                     + " trusted");
     /** All valid values of {@link #HTTP_CLIENTS_OF}. */
-    public static final String ALL_CENTERS = OtherCenter.allWords();
+    public static final String ALL_CENTERS = OtherCenter.allNames();
 
     public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF = setting(
             "http.clientsOf", SettingType.centers(), "", "other configuration centers whose clients are also served");
@@ -225,29 +225,29 @@ public final class Settings {
             "CA certificates for verifying the other clusters (PEM or JKS); defaults to the JVM truststore");
     public static final Setting<Integer> HTTP_STRICT_SECONDS = setting(
             "http.strictTransportSeconds",
-            SettingType.small(0, Integer.MAX_VALUE),
+            SettingType.intRange(0, Integer.MAX_VALUE),
             "31536000",
             "HSTS max-age in seconds, which applies to every port of the host; 0 clears the policy in browsers");
     public static final Setting<Integer> HTTP_SIGN_IN_IDLE_MS = setting(
             "http.signInIdleMs",
-            SettingType.small(0, DAY_MS),
+            SettingType.intRange(0, DAY_MS),
             "3600000",
             "idle timeout of a browser login, in milliseconds; 0 applies only the 12-hour maximum lifetime; must"
                     + " be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS = setting(
             "http.tokenDays",
-            SettingType.small(1, TokenLifetimePolicy.DAYS_MAX),
+            SettingType.intRange(1, TokenLifetimePolicy.DAYS_MAX),
             "365",
             "default lifetime of new access tokens, in days; must be the same on all servers");
     public static final Setting<Integer> HTTP_TOKEN_DAYS_MAX = setting(
             "http.tokenDaysMax",
-            SettingType.small(0, TokenLifetimePolicy.DAYS_MAX),
+            SettingType.intRange(0, TokenLifetimePolicy.DAYS_MAX),
             "0",
             "maximum lifetime of new access tokens, in days; 0 allows non-expiring tokens; must be the same on"
                     + " all servers");
     public static final Setting<Integer> HTTP_PASSWORD_ROUNDS = setting(
             "http.passwordRounds",
-            SettingType.small(10_000, 100_000_000),
+            SettingType.intRange(10_000, 100_000_000),
             "600000",
             "PBKDF2 iterations for new passwords; higher values slow down both guessing and sign-in");
     public static final Setting<String> HTTP_URL = setting(
@@ -288,7 +288,7 @@ public final class Settings {
                     + " that the provider supports");
     public static final Setting<Integer> HTTP_OIDC_TOKEN_DAYS = setting(
             "http.oidcTokenDays",
-            SettingType.small(0, TokenLifetimePolicy.DAYS_MAX),
+            SettingType.intRange(0, TokenLifetimePolicy.DAYS_MAX),
             "7",
             "days after a user's last single sign-on until their personal tokens expire; 0 for never; must be"
                     + " the same on all servers");
@@ -321,63 +321,63 @@ public final class Settings {
             flag("peers.insecure", false, "allow unauthenticated peers on other machines");
     public static final Setting<Integer> PEERS_FRAME_BYTES_MAX = setting(
             "peers.frameBytesMax",
-            SettingType.small(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
+            SettingType.intRange(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
             "16777216",
             "maximum size of a peer frame, in bytes");
     public static final Setting<Long> PEERS_UNSENT_BYTES_MAX = setting(
             "peers.unsentBytesMax",
-            SettingType.whole(MIB, 64L << 30),
+            SettingType.longRange(MIB, 64L << 30),
             "268435456",
             "maximum unsent bytes per peer before the link is reset");
 
     public static final Setting<Integer> ENGINE_TICK_MS = setting(
             "engine.tickMs",
-            SettingType.small(1, 1_000),
+            SettingType.intRange(1, 1_000),
             "20",
             "engine tick interval, in milliseconds; must be the same on all servers");
     public static final Setting<Integer> ENGINE_INIT_LIMIT_MS = setting(
             "engine.initLimitMs",
-            SettingType.small(100, DAY_MS),
+            SettingType.intRange(100, DAY_MS),
             "10000",
             "inactivity timeout while a follower synchronizes, in milliseconds");
     public static final Setting<Integer> ENGINE_SYNC_LIMIT_MS = setting(
-            "engine.syncLimitMs", SettingType.small(100, DAY_MS), "1500", "peer heartbeat timeout, in milliseconds");
+            "engine.syncLimitMs", SettingType.intRange(100, DAY_MS), "1500", "peer heartbeat timeout, in milliseconds");
     public static final Setting<Integer> ENGINE_EVENT_LOOPS = setting(
             "engine.eventLoops",
-            SettingType.small(1, 64),
+            SettingType.intRange(1, 64),
             "number of event loop threads for clients, HTTP and peers; defaults to half the processors, at most 8");
     public static final Setting<Integer> ENGINE_PENDING_MAX = setting(
-            "engine.pendingMax", SettingType.small(1, 10_000_000), "20000", "maximum number of uncommitted writes");
+            "engine.pendingMax", SettingType.intRange(1, 10_000_000), "20000", "maximum number of uncommitted writes");
     public static final Setting<Long> ENGINE_PENDING_BYTES_MAX = setting(
             "engine.pendingBytesMax",
-            SettingType.whole(MIB, 64L << 30),
+            SettingType.longRange(MIB, 64L << 30),
             "67108864",
             "maximum total size of uncommitted writes, in bytes");
     public static final Setting<Integer> ENGINE_SNAPSHOT_TXNS = setting(
             "engine.snapshotTxns",
-            SettingType.small(1, Integer.MAX_VALUE),
+            SettingType.intRange(1, Integer.MAX_VALUE),
             "100000",
             "take a snapshot after this many transactions");
     public static final Setting<Long> ENGINE_SNAPSHOT_BYTES = setting(
             "engine.snapshotBytes",
-            SettingType.whole(1, 1L << 40),
+            SettingType.longRange(1, 1L << 40),
             "134217728",
             "take a snapshot after this many bytes of transactions");
     public static final Setting<Integer> ENGINE_SNAPSHOTS_KEPT =
-            setting("engine.snapshotsKept", SettingType.small(1, 1_000), "3", "number of snapshots to retain");
+            setting("engine.snapshotsKept", SettingType.intRange(1, 1_000), "3", "number of snapshots to retain");
     public static final Setting<Long> ENGINE_SNAPSHOT_WRITE_BYTES_PER_SECOND = setting(
             "engine.snapshotWriteBytesPerSecond",
-            SettingType.whole(MIB, 1L << 40),
+            SettingType.longRange(MIB, 1L << 40),
             "16777216",
             "rate limit for writing snapshots, in bytes per second, which leaves disk bandwidth for the journal");
     public static final Setting<Long> ENGINE_SNAPSHOT_SEND_BYTES_PER_SECOND = setting(
             "engine.snapshotSendBytesPerSecond",
-            SettingType.whole(MIB, 1L << 40),
+            SettingType.longRange(MIB, 1L << 40),
             "134217728",
             "rate limit for sending a snapshot to a lagging server, in bytes per second");
     public static final Setting<Integer> ENGINE_CONTAINER_CHECK_MS = setting(
             "engine.containerCheckMs",
-            SettingType.small(1, DAY_MS),
+            SettingType.intRange(1, DAY_MS),
             "60000",
             "interval between scans for empty containers and expired TTL znodes, in milliseconds");
     public static final Setting<Boolean> ENGINE_SHORT_EPOCHS = flag(

@@ -3,7 +3,7 @@ package io.latchkey.server.settings;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
-import io.latchkey.server.settings.SettingType.WrongPart;
+import io.latchkey.server.settings.SettingType.InvalidPartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -79,8 +79,8 @@ public final class SettingsLoader {
 
         Map<Setting<?>, SourcedValue> values = new LinkedHashMap<>();
         for (Setting<?> setting : Settings.ALL) {
-            if (setting.fallback() != null) {
-                values.put(setting, new SourcedValue(setting.fallback(), Source.DEFAULT, setting.name()));
+            if (setting.defaultValue() != null) {
+                values.put(setting, new SourcedValue(setting.defaultValue(), Source.DEFAULT, setting.name()));
             }
         }
         String text = file == null ? "" : read(file);
@@ -126,7 +126,7 @@ public final class SettingsLoader {
             if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !names.contains(name)) {
                 // Require some overlap, so that the CLI's LATCHKEY_CA is not reported as a mistyped LATCHKEY_ID.
                 int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
-                String suggestion = NameSuggester.among(names, name, Math.min(2, alike));
+                String suggestion = NameSuggester.suggest(names, name, Math.min(2, alike));
                 if (!suggestion.isEmpty()) {
                     notices.add("ignoring the unknown environment variable " + name + suggestion);
                 }
@@ -144,7 +144,7 @@ public final class SettingsLoader {
         } catch (NoSuchFileException e) {
             throw new ConfigException("file not found: " + file.toAbsolutePath());
         } catch (IOException e) {
-            throw new ConfigException("cannot read " + file.toAbsolutePath() + ": " + IoErrorMessages.why(e));
+            throw new ConfigException("cannot read " + file.toAbsolutePath() + ": " + IoErrorMessages.describe(e));
         }
     }
 
@@ -165,7 +165,7 @@ public final class SettingsLoader {
     private Map<Setting<?>, SourcedValue> zooKeeper(Path file, String text, Map<Setting<?>, SourcedValue> overrides) {
         String name = file.getFileName().toString();
         Path folder = file.toAbsolutePath().resolveSibling("");
-        ZooCfg cfg = ZooCfg.parse(name, text, ZooKeeperFlags.around(folder, environment), problems);
+        ZooCfg cfg = ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), problems);
         if (!overrides.containsKey(Settings.ID)) {
             SourcedValue id = myId(cfg, overrides, name);
             if (id != null) {
@@ -176,13 +176,13 @@ public final class SettingsLoader {
         if (id != null && id.text().strip().matches("\\d{1,3}")) {
             cfg.addPortsOf(Integer.parseInt(id.text().strip()));
         }
-        cfg.closeWithoutTls();
+        cfg.disablePlaintextIfTlsOnly();
         if (!overrides.containsKey(Settings.CLIENT_TLS_REVOKED)) {
-            ZooCfgAccess.letRevokedIn(cfg);
+            ZooCfgAccess.skipRevocationWithoutCrls(cfg);
         }
         notices.addAll(cfg.notices);
-        if (!cfg.withoutMeaning.isEmpty()) {
-            notices.add(name + ": ignoring unsupported keys: " + String.join(", ", cfg.withoutMeaning)
+        if (!cfg.ignoredKeys.isEmpty()) {
+            notices.add(name + ": ignoring unsupported keys: " + String.join(", ", cfg.ignoredKeys)
                     + encryptionNotice(cfg));
         }
         return cfg.found;
@@ -190,7 +190,7 @@ public final class SettingsLoader {
 
     private static String encryptionNotice(ZooCfg cfg) {
         TreeSet<String> security = new TreeSet<>();
-        for (String key : cfg.withoutMeaning) {
+        for (String key : cfg.ignoredKeys) {
             if (key.toLowerCase(Locale.ROOT).matches(".*(ssl|sasl|secure|auth|kerberos|jaas).*")) {
                 security.add(key);
             }
@@ -232,10 +232,10 @@ public final class SettingsLoader {
         }
         try {
             setting.kind().parse(given.text());
-        } catch (WrongPart e) {
-            problems.wrong(setting, given, "; " + e.getMessage());
+        } catch (InvalidPartException e) {
+            problems.addInvalidValue(setting, given, "; " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            problems.wrong(setting, given, "");
+            problems.addInvalidValue(setting, given, "");
         }
     }
 
@@ -246,7 +246,7 @@ public final class SettingsLoader {
     private void noticeUnexpanded(Setting<?> setting, SourcedValue given) {
         if (given.text().strip().matches("~.*|[\"'].*|.*\\$\\{?[A-Za-z_].*")
                 && setting.kind().parse(given.text()) instanceof Path path) {
-            notices.add(given.place() + ": " + given.text() + " is used literally, as " + path
+            notices.add(given.location() + ": " + given.text() + " is used literally, as " + path
                     + "; write the full path without quotes or variables");
         }
     }
@@ -260,7 +260,7 @@ public final class SettingsLoader {
         Settings.PEERS_SERVERS.kind().parse(list.text()).forEach((id, server) -> {
             Integer other = taken.putIfAbsent(server.peers(), id);
             if (other != null) {
-                notices.add(list.place() + ": servers " + other + " and " + id + " have the same address, "
+                notices.add(list.location() + ": servers " + other + " and " + id + " have the same address, "
                         + server.peers());
             }
         });
@@ -338,7 +338,7 @@ public final class SettingsLoader {
                 } else {
                     // Omit whatever follows a colon or equals sign that lacks its space, because it may be a secret.
                     problems.add(at(entry.getKeyNode()) + ": \"" + name.replaceFirst("[:=].*", "")
-                            + "\" is not a setting" + NameSuggester.among(names(), name));
+                            + "\" is not a setting" + NameSuggester.suggest(names(), name));
                 }
             }
         }

@@ -20,19 +20,19 @@ final class ValidationErrors {
     /**
      * Adds an error for a malformed value. Secrets are not echoed.
      *
-     * @param why text to append after the expected syntax, possibly empty
+     * @param reason text to append after the expected syntax, possibly empty
      */
-    void wrong(Setting<?> setting, SourcedValue given, String why) {
+    void addInvalidValue(Setting<?> setting, SourcedValue given, String reason) {
         if (given.source() == Source.ENVIRONMENT && given.text().isBlank()) {
             // Empty is not treated as unset, because a variable meant to supply servers or a certificate may have
             // failed to expand.
-            add(given.place() + " is empty; unset it, or set it to " + setting.expected());
+            add(given.location() + " is empty; unset it, or set it to " + setting.expected());
             return;
         }
         String shown = setting.secret() ? "the value" : "\"" + given.text() + "\"";
         boolean unit = !setting.secret() && given.text().matches("\\s*\\d+\\s*[A-Za-z]+\\s*");
         String without = unit && setting.expected().startsWith("a whole number") ? ", without a unit" : "";
-        add(given.place() + ": " + shown + " must be " + setting.expected() + without + why);
+        add(given.location() + ": " + shown + " must be " + setting.expected() + without + reason);
     }
 
     void throwIfAny() throws ConfigException {

@@ -77,14 +77,14 @@ final class ZooCfg {
     private static final int TICK_TIME_MS = 3_000;
 
     /** This word is allowed even if it is not whitelisted, because {@code zkServer.sh status} needs it. */
-    private static final String ALWAYS_ANSWERED = "srvr";
+    private static final String ALWAYS_ALLOWED = "srvr";
 
     private final String file;
     private final ValidationErrors problems;
     final Map<Setting<?>, SourcedValue> found = new LinkedHashMap<>();
     final SortedMap<Integer, MemberSpec> servers = new TreeMap<>();
     /** The ignored keys. */
-    final SortedSet<String> withoutMeaning = new TreeSet<>();
+    final SortedSet<String> ignoredKeys = new TreeSet<>();
     /** Notices about other deviations from the file. */
     final List<String> notices = new ArrayList<>();
 
@@ -111,9 +111,9 @@ final class ZooCfg {
         if (dynamic != null) {
             cfg.readDynamic(Path.of(dynamic.strip()));
         }
-        cfg.listenAsZooKeeperDoes(properties);
+        cfg.applyDefaultBindAddress(properties);
         new ZooCfgAccess(properties, cfg).read(flags);
-        cfg.keepWithinRanges();
+        cfg.clampToRanges();
         cfg.gatherServers();
         return cfg;
     }
@@ -147,7 +147,7 @@ final class ZooCfg {
             } else if (IN_TICKS.containsKey(key)) {
                 long ms = (long) tickTime * number(properties, key, 5);
                 put(IN_TICKS.get(key), Long.toString(ms), key + " times tickTime");
-            } else if (!ZooCfgAccess.concerns(key)) {
+            } else if (!ZooCfgAccess.isAccessKey(key)) {
                 readOther(key, value);
             }
         }
@@ -163,27 +163,27 @@ final class ZooCfg {
     }
 
     private void readOther(String key, String value) {
-        if (ZooCfgServerParser.concerns(key)) {
+        if (ZooCfgServerParser.isServerKey(key)) {
             readServer(key, value);
         } else if (key.equals("4lw.commands.whitelist")) {
             put(Settings.CLIENT_FOUR_LETTER_WORDS, whitelist(value), key);
         } else if (key.equals("admin.serverAddress")) {
             readHttpAddress(key, value);
         } else if (key.equals("peerType") && !value.matches("(?i)participant|observer")) {
-            problems.add(place(key) + ": must be participant or observer, but is \"" + value + "\"");
+            problems.add(location(key) + ": must be participant or observer, but is \"" + value + "\"");
         } else if (key.equals("quorumListenOnAllIPs") && Boolean.parseBoolean(value)) {
             put(Settings.PEERS_ADDRESS, "0.0.0.0", key);
         } else if (!key.startsWith(THROTTLE)
                 && !key.equals("dynamicConfigFile")
                 && !key.equals("peerType")
                 && !key.equals("version")) {
-            withoutMeaning.add(key);
+            ignoredKeys.add(key);
         }
     }
 
     /** Parses the list leniently, because many lists contain unknown words. */
     private static String whitelist(String value) {
-        Set<String> words = new LinkedHashSet<>(Set.of(ALWAYS_ANSWERED));
+        Set<String> words = new LinkedHashSet<>(Set.of(ALWAYS_ALLOWED));
         for (String each : value.split(",", -1)) {
             String word =
                     each.replace('\u00A0', ' ').strip(); // Lists copied from web pages may contain non-breaking spaces.
@@ -199,10 +199,10 @@ final class ZooCfg {
      * starting.
      */
     private void readHttpAddress(String key, String value) {
-        boolean served = PeerAddress.loopback(PeerAddress.withoutBrackets(value));
+        boolean served = PeerAddress.isLoopback(PeerAddress.withoutBrackets(value));
         put(Settings.HTTP_ADDRESS, served ? value : LOOPBACK, key);
         if (!served) {
-            notices.add(place(key) + ": the HTTP API and admin UI listen on " + LOOPBACK + " instead of " + value
+            notices.add(location(key) + ": the HTTP API and admin UI listen on " + LOOPBACK + " instead of " + value
                     + "; to allow remote access, create a user, enable TLS and set LATCHKEY_HTTP_ADDRESS=" + value);
         }
     }
@@ -217,7 +217,7 @@ final class ZooCfg {
         try {
             lines.read(key, secure ? parts[0] + (parts[1].isBlank() ? "" : ";" + parts[1]) : value);
         } catch (IllegalArgumentException e) {
-            problems.add(place(key) + ": \"" + value + "\": " + e.getMessage());
+            problems.add(location(key) + ": \"" + value + "\": " + e.getMessage());
         }
     }
 
@@ -230,24 +230,24 @@ final class ZooCfg {
             }
             lines.add(other.lines);
             securePorts.putAll(other.securePorts);
-            withoutMeaning.addAll(other.withoutMeaning);
+            ignoredKeys.addAll(other.ignoredKeys);
         } catch (IOException | ConfigException e) {
-            problems.add(place("dynamicConfigFile") + ": cannot read " + dynamic.toAbsolutePath() + ": "
-                    + (e instanceof IOException io ? IoErrorMessages.why(io) : e.getMessage()));
+            problems.add(location("dynamicConfigFile") + ": cannot read " + dynamic.toAbsolutePath() + ": "
+                    + (e instanceof IOException io ? IoErrorMessages.describe(io) : e.getMessage()));
         }
     }
 
     /** Binds all addresses if none is configured, as ZooKeeper does. */
-    private void listenAsZooKeeperDoes(Properties properties) {
+    private void applyDefaultBindAddress(Properties properties) {
         if (!properties.containsKey("clientPortAddress")) {
             found.put(
                     Settings.CLIENT_ADDRESS,
-                    new SourcedValue("0.0.0.0", Source.FILE, place("clientPortAddress") + " (not set)"));
+                    new SourcedValue("0.0.0.0", Source.FILE, location("clientPortAddress") + " (not set)"));
         }
     }
 
     /** Clamps limits and intervals. ZooKeeper accepts any number, and such values must not prevent startup. */
-    private void keepWithinRanges() {
+    private void clampToRanges() {
         found.replaceAll((setting, given) -> {
             SettingType.Range range = setting.kind().range();
             if (range == null || PORTS.contains(setting)) {
@@ -257,9 +257,9 @@ final class ZooCfg {
             if (nearest == null) {
                 return given;
             }
-            notices.add(given.place() + ": " + given.text() + " is outside the range of " + setting + ", " + range.min()
-                    + " to " + range.max() + "; using " + nearest);
-            return new SourcedValue(nearest, given.source(), given.place());
+            notices.add(given.location() + ": " + given.text() + " is outside the range of " + setting + ", "
+                    + range.min() + " to " + range.max() + "; using " + nearest);
+            return new SourcedValue(nearest, given.source(), given.location());
         });
     }
 
@@ -294,12 +294,12 @@ final class ZooCfg {
             if (colon > 0) {
                 put(Settings.CLIENT_TLS_ADDRESS, secure.substring(0, colon), line);
             }
-            found.putIfAbsent(Settings.CLIENT_TLS_CLIENT_AUTH, new SourcedValue("need", Source.FILE, place(line)));
+            found.putIfAbsent(Settings.CLIENT_TLS_CLIENT_AUTH, new SourcedValue("need", Source.FILE, location(line)));
         }
     }
 
     /** As in ZooKeeper, configuring only a TLS port disables the plaintext port. */
-    void closeWithoutTls() {
+    void disablePlaintextIfTlsOnly() {
         if (found.containsKey(Settings.CLIENT_TLS_PORT) && !found.containsKey(Settings.CLIENT_PORT)) {
             put(Settings.CLIENT_PORT, SettingType.NONE, "clientPort (not set)");
         }
@@ -307,7 +307,7 @@ final class ZooCfg {
 
     void put(@Nullable Setting<?> setting, String value, String key) {
         if (setting != null) {
-            found.put(setting, new SourcedValue(value, Source.FILE, place(key)));
+            found.put(setting, new SourcedValue(value, Source.FILE, location(key)));
         }
     }
 
@@ -319,12 +319,12 @@ final class ZooCfg {
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
-            problems.add(place(key) + ": \"" + text + "\" must be a whole number");
+            problems.add(location(key) + ": \"" + text + "\" must be a whole number");
             return fallback;
         }
     }
 
-    String place(String key) {
+    String location(String key) {
         return key + " in " + file;
     }
 }

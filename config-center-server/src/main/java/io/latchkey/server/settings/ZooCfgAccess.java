@@ -28,7 +28,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             "org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)\\w*Provider";
 
     /** Unsupported keys that restrict access when {@code true}, each with the clients that gain access here. */
-    private static final Map<String, String> NOT_SHUT = Map.of(
+    private static final Map<String, String> UNSUPPORTED_RESTRICTIONS = Map.of(
             "admin.forceHttps",
             "the HTTP API and admin UI use plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE is set",
             "admin.needClientAuth",
@@ -41,8 +41,8 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private static final Set<String> REVOCATION = Set.of("ssl.crl", "ssl.ocsp", "ssl.quorum.crl", "ssl.quorum.ocsp");
 
     /** Returns whether only this class reads the key. */
-    static boolean concerns(String key) {
-        return NOT_SHUT.containsKey(key)
+    static boolean isAccessKey(String key) {
+        return UNSUPPORTED_RESTRICTIONS.containsKey(key)
                 || REVOCATION.contains(key)
                 || key.startsWith(PROVIDER)
                 || Set.of(
@@ -64,12 +64,12 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             // Any other value, including true, leaves ACLs enabled.
             cfg.put(Settings.CLIENT_SKIP_ACL, Boolean.toString(value("skipACL").equals("yes")), "skipACL");
         }
-        readSignIn();
+        readAuthRequirement();
         readCertificates();
         boolean http = !properties.containsKey("admin.enableServer") || isTrue("admin.enableServer");
-        NOT_SHUT.forEach((key, who) -> {
+        UNSUPPORTED_RESTRICTIONS.forEach((key, who) -> {
             if (isTrue(key) && (http || !key.startsWith("admin."))) {
-                cfg.notices.add(cfg.place(key) + " is not supported: " + who);
+                cfg.notices.add(cfg.location(key) + " is not supported: " + who);
             }
         });
         new TreeSet<>(REVOCATION).stream().filter(this::isTrue).forEach(this::readRevocation);
@@ -78,7 +78,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     }
 
     /** Either key suffices, regardless of the other. */
-    private void readSignIn() {
+    private void readAuthRequirement() {
         for (String key : List.of(SIGN_IN, SIGN_IN_BY_SASL)) {
             if (properties.containsKey(key)
                     && (isTrue(key) || !cfg.found.containsKey(Settings.CLIENT_SIGN_IN_REQUIRED))) {
@@ -86,7 +86,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
             }
         }
         if (isTrue(SIGN_IN) && !isTrue(SIGN_IN_BY_SASL) && !value(SCHEMES).matches("\\s*sasl\\s*")) {
-            cfg.notices.add(cfg.place(SIGN_IN)
+            cfg.notices.add(cfg.location(SIGN_IN)
                     + ": clients must authenticate as a Latchkey user, as the super user or with SASL; an unknown digest,"
                     + " an IP address or a certificate without a user is not sufficient");
         }
@@ -101,7 +101,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
                     auth.isEmpty() ? CLIENT_AUTH + " (not set)" : CLIENT_AUTH);
         }
         if (isTrue("client.portUnification")) {
-            cfg.notices.add(cfg.place("client.portUnification")
+            cfg.notices.add(cfg.location("client.portUnification")
                     + ": port unification is not supported; TLS clients must connect to secureClientPort");
         }
     }
@@ -112,7 +112,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
      */
     private void readRevocation(String key) {
         if (key.startsWith("ssl.quorum.")) {
-            cfg.notices.add(cfg.place(key)
+            cfg.notices.add(cfg.location(key)
                     + ": only peer certificates revoked by the CRLs in LATCHKEY_PEERS_TLS_REVOKED=FILE (or"
                     + " --peers-tls-revoked) are rejected");
         } else {
@@ -121,10 +121,10 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     }
 
     /** A ZooKeeper file cannot name the CRLs. Without them, the server starts with revocation checks disabled. */
-    static void letRevokedIn(ZooCfg cfg) {
+    static void skipRevocationWithoutCrls(ZooCfg cfg) {
         SourcedValue strict = cfg.found.remove(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict != null) {
-            cfg.notices.add(strict.place()
+            cfg.notices.add(strict.location()
                     + ": revoked client certificates are accepted, because the server does not download CRLs. Download"
                     + " your CA's CRLs and set LATCHKEY_CLIENT_TLS_REVOKED=FILE (or --client-tls-revoked)");
         }
@@ -134,21 +134,20 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         if (properties.containsKey("DigestAuthenticationProvider.enabled")
                 && !isTrue("DigestAuthenticationProvider.enabled")) {
             cfg.found.remove(
-                    Settings
-                            .CLIENT_SUPER_DIGEST); // Without the digest scheme, no client can authenticate as the super
-                                                   // user.
-            cfg.notices.add(cfg.place("DigestAuthenticationProvider.enabled")
+                    Settings.CLIENT_SUPER_DIGEST); // Without the digest scheme, no client can authenticate as the super
+            // user.
+            cfg.notices.add(cfg.location("DigestAuthenticationProvider.enabled")
                     + " is not supported: the digest ACL scheme stays enabled");
         }
         String algorithm = value("DigestAuthenticationProvider.digestAlg");
         if (!algorithm.matches("(?i)|SHA-?1")) {
-            cfg.notices.add(cfg.place("DigestAuthenticationProvider.digestAlg")
+            cfg.notices.add(cfg.location("DigestAuthenticationProvider.digestAlg")
                     + ": only SHA-1 digests are supported; ACLs with other digests match no client");
         }
         for (String key : new TreeSet<>(properties.stringPropertyNames())) {
             if (key.startsWith(PROVIDER) && !value(key).matches(BUILT_IN)) {
                 cfg.notices.add(
-                        cfg.place(key) + ": " + value(key)
+                        cfg.location(key) + ": " + value(key)
                                 + " is not supported; clients that it would reject are accepted, and ACLs of its scheme match no client");
             }
         }
@@ -158,9 +157,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private void readFlags(ZooKeeperFlags flags) {
         readJaas(flags);
         SortedMap<String, String> elsewhere = new TreeMap<>();
-        flags.ofZooKeeper().forEach((key, flag) -> {
+        flags.serverFlags().forEach((key, flag) -> {
             if (!properties.containsKey(key) && !key.equals("sasl.serverconfig")) {
-                elsewhere.merge(flag.place(), key, (one, other) -> one + ", " + other);
+                elsewhere.merge(flag.location(), key, (one, other) -> one + ", " + other);
             }
         });
         elsewhere.forEach((where, keys) -> cfg.notices.add(
@@ -176,10 +175,11 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         ZooKeeperFlags.Flag named = flags.find(ZooKeeperFlags.PREFIX + "sasl.serverconfig");
         String section = value("sasl.serverconfig");
         if (section.isEmpty()) {
-            section = named == null ? String.valueOf(Settings.CLIENT_JAAS_SECTION.fallback()) : named.value();
+            section = named == null ? String.valueOf(Settings.CLIENT_JAAS_SECTION.defaultValue()) : named.value();
         }
-        String from =
-                here || flag == null ? cfg.place(ZooKeeperFlags.JAAS) : ZooKeeperFlags.JAAS + " in " + flag.place();
+        String from = here || flag == null
+                ? cfg.location(ZooKeeperFlags.JAAS)
+                : ZooKeeperFlags.JAAS + " in " + flag.location();
         String file = here || flag == null ? value(ZooKeeperFlags.JAAS) : flag.value();
         String problem = JaasFile.problem(file, section);
         if (problem == null) {

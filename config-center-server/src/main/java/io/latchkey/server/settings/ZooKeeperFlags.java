@@ -28,13 +28,13 @@ final class ZooKeeperFlags {
 
     private final SortedMap<String, Flag> flags = new TreeMap<>();
 
-    /** @param place the location, following the word "in" */
-    record Flag(String value, String place) {}
+    /** @param location the location, following the word "in" */
+    record Flag(String value, String location) {}
 
     private ZooKeeperFlags() {}
 
     /** @param folder the directory of {@code zoo.cfg} */
-    static ZooKeeperFlags around(Path folder, Map<String, String> environment) {
+    static ZooKeeperFlags discover(Path folder, Map<String, String> environment) {
         ZooKeeperFlags found = new ZooKeeperFlags();
         for (String name : SCRIPTS) {
             Path script = folder.resolve(name);
@@ -57,11 +57,11 @@ final class ZooKeeperFlags {
         }
     }
 
-    private void read(String text, String place) {
+    private void read(String text, String location) {
         text.lines().filter(line -> !line.strip().startsWith("#")).forEach(line -> {
             Matcher flag = FLAG.matcher(line);
             while (flag.find()) {
-                flags.put(flag.group(1), new Flag(flag.group(2), place));
+                flags.put(flag.group(1), new Flag(flag.group(2), location));
             }
         });
     }
@@ -72,7 +72,7 @@ final class ZooKeeperFlags {
     }
 
     /** Returns the flags that configure the ZooKeeper server, without their prefix. */
-    SortedMap<String, Flag> ofZooKeeper() {
+    SortedMap<String, Flag> serverFlags() {
         SortedMap<String, Flag> own = new TreeMap<>();
         flags.forEach((name, flag) -> {
             if (name.startsWith(PREFIX)) {

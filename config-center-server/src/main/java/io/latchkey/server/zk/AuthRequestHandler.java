@@ -34,7 +34,7 @@ final class AuthRequestHandler {
     private final @Nullable ClientCertificate certificate;
     private volatile Caller caller; // Other threads read it for statistics.
     /** The last authentication, or null if the client is unauthenticated. */
-    private @Nullable Authentication proof;
+    private @Nullable Authentication authentication;
     /** The challenge sent to a client that has started SASL authentication. */
     private @Nullable SaslDigest challenge;
 
@@ -52,15 +52,15 @@ final class AuthRequestHandler {
         this.replies = replies;
         this.order = order;
         this.certificate = certificate;
-        this.caller = Authenticator.stranger(
+        this.caller = SchemeAuthenticator.unauthenticatedCaller(
                 connection.address, certificate == null ? null : certificate.subject(), loop.server.config);
     }
 
     /** Applies the client certificate once the session is established. */
     void begin() {
-        User user = certificate == null ? null : loop.rights().named(certificate.users());
+        User user = certificate == null ? null : loop.policy().firstLocalUser(certificate.users());
         if (user != null) {
-            caller = signedIn(caller, Authentication.certificate(user));
+            caller = authenticatedCaller(caller, Authentication.certificate(user));
         }
     }
 
@@ -71,68 +71,74 @@ final class AuthRequestHandler {
 
     /** Returns the client's authentication, or null. */
     @Nullable
-    Authentication proof() {
-        return proof;
+    Authentication authentication() {
+        return authentication;
     }
 
     /**
      * Returns why the client's credential is no longer valid, or null if it is valid or the client is unauthenticated.
      */
     @Nullable
-    String whyInvalid(AccessPolicy rights) {
-        return proof == null ? null : proof.whyInvalid(loop.view().tree(), rights);
+    String invalidReason(AccessPolicy policy) {
+        return authentication == null
+                ? null
+                : authentication.invalidReason(loop.view().tree(), policy);
     }
 
     /** Returns whether the client must authenticate before sending this request. */
-    boolean mustComeBefore(ClientRequest request) {
+    boolean requiresAuthentication(ClientRequest request) {
         return loop.server.signIn.required()
                 && !(request instanceof ClientRequest.Ping || request instanceof ClientRequest.CloseSession)
-                && !ClientAuthenticator.hasSignedIn(caller);
+                && !ClientAuthenticator.isAuthenticated(caller);
     }
 
-    private ClientAuthenticator signingIn() {
+    private ClientAuthenticator authenticator() {
         return new ClientAuthenticator(loop, connection.address);
     }
 
     /** A new authentication replaces the previous one. */
-    private Caller signedIn(Caller named, Authentication by) {
-        proof = by;
-        loop.used(by);
-        return ClientPortAuthorizer.signedIn(named, by.who());
+    private Caller authenticatedCaller(Caller named, Authentication by) {
+        authentication = by;
+        loop.recordUse(by);
+        return ClientPortAuthorizer.withIdentity(named, by.who());
     }
 
     // Auth requests.
 
-    void take(int xid, ClientRequest.Auth auth) {
-        ClientAuthenticator signingIn = signingIn();
-        boolean counts = signingIn.concerns(auth);
-        String superUser =
-                counts || loop.server.signIn.required() ? Authenticator.superUser(auth, loop.server.config) : null;
+    void handle(int xid, ClientRequest.Auth auth) {
+        ClientAuthenticator signingIn = authenticator();
+        boolean counts = signingIn.handles(auth);
+        String superUser = counts || loop.server.signIn.required()
+                ? SchemeAuthenticator.superUser(auth, loop.server.config)
+                : null;
         if (superUser != null) { // The password is in the server's settings, so no user with that name needs to exist.
             Caller proved = proved(auth);
-            answer(xid, auth, proved == null ? null : ClientPortAuthorizer.signedIn(proved, Identity.user(superUser)));
+            respond(
+                    xid,
+                    auth,
+                    proved == null ? null : ClientPortAuthorizer.withIdentity(proved, Identity.user(superUser)));
         } else if (counts) {
-            order.check(WHAT, signingIn.identify(auth), who -> answer(xid, auth, signedIn(auth, who)));
+            order.check(WHAT, signingIn.authenticate(auth), who -> respond(xid, auth, authenticatedCaller(auth, who)));
         } else {
-            answer(xid, auth, proved(auth));
+            respond(xid, auth, proved(auth));
         }
     }
 
     private @Nullable Caller proved(ClientRequest.Auth auth) {
-        return Authenticator.prove(caller, auth, connection.address, loop.server.config);
+        return SchemeAuthenticator.authenticate(caller, auth, connection.address, loop.server.config);
     }
 
     /**
      * Returns the authenticated caller, or null if the client must be rejected. As in ZooKeeper, a wrong digest is not
      * reported; the client only notices denied requests.
      */
-    private @Nullable Caller signedIn(ClientRequest.Auth auth, @Nullable Authentication who) {
+    private @Nullable Caller authenticatedCaller(ClientRequest.Auth auth, @Nullable Authentication who) {
         boolean own = auth.scheme().equals(ClientAuthenticator.SCHEME);
-        if (who == null && (own ? !loop.rights().isOpen() : loop.server.signIn.required())) {
+        if (who == null && (own ? !loop.policy().isOpen() : loop.server.signIn.required())) {
             return null;
         }
         Caller named = own ? caller : proved(auth);
-        return named == null || who == null ? named : signedIn(named, who);
+        return named == null || who == null ? named : authenticatedCaller(named, who);
     }
 
     /** Charges the IDs that a client adds beyond the usual few. Returns false if they do not fit. */
@@ -153,65 +159,65 @@ final class AuthRequestHandler {
         chargedBytes = 0;
     }
 
-    private void answer(int xid, ClientRequest.Auth auth, @Nullable Caller proved) {
+    private void respond(int xid, ClientRequest.Auth auth, @Nullable Caller proved) {
         Caller now = proved != null && tryCharge(proved) ? proved : null;
         ErrorCode err = now == null ? ErrorCode.AUTH_FAILED : ErrorCode.OK;
-        replies.answer(xid, 0, err);
+        replies.respond(xid, 0, err);
         if (now == null) {
             connection.closeAfterReplies("authentication with scheme " + auth.scheme() + " failed");
         } else {
             caller = now;
-            loop.signedIn();
+            loop.onAuthenticated();
         }
     }
 
     // SASL.
 
     /** Responds to the first step with a challenge, and verifies the response in the second. */
-    void take(int xid, ClientRequest.Sasl request) {
-        ClientAuthenticator signingIn = signingIn();
+    void handle(int xid, ClientRequest.Sasl request) {
+        ClientAuthenticator signingIn = authenticator();
         byte[] token = request.token();
         SaslDigest before = challenge;
         if (!signingIn.hasSasl()) {
-            refuse(
+            reject(
                     xid,
                     "SASL authentication failed: no SASL users are configured; set client.jaasFile or create a user with"
                             + " \"sasl\": true");
         } else if (before == null || token == null || token.length == 0) {
             SaslDigest fresh = new SaslDigest(signingIn.nonce());
             challenge = fresh;
-            replies.answer(0, out -> out.sasl(xid, ErrorCode.OK, fresh.challenge()));
+            replies.respond(0, out -> out.sasl(xid, ErrorCode.OK, fresh.challenge()));
         } else {
             challenge = null;
-            Future<ClientAuthenticator.@Nullable BySasl> checked = signingIn.identify(before, token);
-            order.check(WHAT, checked, who -> answer(xid, who));
+            Future<ClientAuthenticator.@Nullable SaslResult> checked = signingIn.authenticate(before, token);
+            order.check(WHAT, checked, who -> respond(xid, who));
         }
     }
 
-    private void answer(int xid, ClientAuthenticator.@Nullable BySasl who) {
+    private void respond(int xid, ClientAuthenticator.@Nullable SaslResult who) {
         if (who == null) {
-            refuse(xid, "SASL authentication failed");
+            reject(xid, "SASL authentication failed");
             return;
         }
-        Caller named = ClientAuthenticator.named(caller, who.signed().user());
-        caller = who.proof() == null
+        Caller named = ClientAuthenticator.withSaslName(caller, who.signed().user());
+        caller = who.authentication() == null
                 ? named
-                : signedIn(named, who.proof()); // A SASL account that is not a user has no roles.
-        loop.signedIn();
-        replies.answer(0, out -> out.sasl(xid, ErrorCode.OK, who.signed().proof()));
+                : authenticatedCaller(named, who.authentication()); // A SASL account that is not a user has no roles.
+        loop.onAuthenticated();
+        replies.respond(0, out -> out.sasl(xid, ErrorCode.OK, who.signed().proof()));
     }
 
     /**
      * Sends an error without a token. The Java client checks only the token and gives up without one; other clients
      * check only the error and would otherwise retry indefinitely.
      */
-    private void refuse(int xid, String why) {
-        replies.answer(0, out -> out.sasl(xid, ErrorCode.AUTH_FAILED, null));
-        connection.closeAfterReplies(why);
+    private void reject(int xid, String reason) {
+        replies.respond(0, out -> out.sasl(xid, ErrorCode.AUTH_FAILED, null));
+        connection.closeAfterReplies(reason);
     }
 
     /** Authenticates auth requests of the {@code digest} and {@code ip} schemes. */
-    private static final class Authenticator {
+    private static final class SchemeAuthenticator {
         /** Longer than any reasonable name and password, and short enough to hash on the event loop. */
         private static final int CREDENTIAL_BYTES_MAX = 16 << 10;
 
@@ -221,10 +227,10 @@ final class AuthRequestHandler {
         /** The ID that marks a caller as the super user. */
         private static final Id SUPER = new Id("super", "");
 
-        private Authenticator() {}
+        private SchemeAuthenticator() {}
 
         /** Returns a caller identified only by its address and, if it presented a certificate, its subject. */
-        static Caller stranger(String address, @Nullable String subject, ZkConfig config) {
+        static Caller unauthenticatedCaller(String address, @Nullable String subject, ZkConfig config) {
             Id place = new Id(IP, address);
             return new Caller(
                     subject == null ? List.of(place) : List.of(place, new Id(X509, subject)),
@@ -236,7 +242,7 @@ final class AuthRequestHandler {
          * @param config supplies the maximum number of IDs and the super user
          * @return the caller with an additional ID, or null if authentication failed
          */
-        static @Nullable Caller prove(Caller caller, ClientRequest.Auth auth, String address, ZkConfig config) {
+        static @Nullable Caller authenticate(Caller caller, ClientRequest.Auth auth, String address, ZkConfig config) {
             Id id = switch (auth.scheme()) {
                 case IP -> new Id(IP, address);
                 case DIGEST -> digest(auth.credentials());

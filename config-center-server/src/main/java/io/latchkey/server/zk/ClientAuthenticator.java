@@ -42,16 +42,16 @@ final class ClientAuthenticator {
     }
 
     /** Returns whether the credentials may belong to a user or token. Otherwise they are only an unverified name. */
-    boolean concerns(ClientRequest.Auth auth) {
+    boolean handles(ClientRequest.Auth auth) {
         return auth.scheme().equals(SCHEME)
-                || (auth.scheme().equals(DIGEST) && !loop.rights().isOpen() && loop.server.signIn.passwords() != null);
+                || (auth.scheme().equals(DIGEST) && !loop.policy().isOpen() && loop.server.signIn.passwords() != null);
     }
 
     /**
      * Completes with null if no user or token has these credentials. Fails if this cannot be determined now, in which
      * case the client must retry.
      */
-    Future<@Nullable Authentication> identify(ClientRequest.Auth auth) {
+    Future<@Nullable Authentication> authenticate(ClientRequest.Auth auth) {
         String text = new String(auth.credentials(), StandardCharsets.UTF_8);
         int colon = text.indexOf(':');
         return colon < 0 ? token(text) : password(text.substring(0, colon), text.substring(colon + 1));
@@ -60,7 +60,7 @@ final class ClientAuthenticator {
     /** Returns a random nonce for one authentication. */
     String nonce() {
         PasswordChecker checker = loop.server.signIn.passwords();
-        return TokenFormat.secret(checker == null ? new SecureRandom() : checker.random());
+        return TokenFormat.generateSecret(checker == null ? new SecureRandom() : checker.random());
     }
 
     /** Returns the user or token, {@code sasl:NAME} for a SASL account that is not a user, or an empty string. */
@@ -71,12 +71,12 @@ final class ClientAuthenticator {
     }
 
     /** Returns whether {@link #nameOf} is non-empty, cheaply enough for every request. */
-    static boolean hasSignedIn(Caller caller) {
+    static boolean isAuthenticated(Caller caller) {
         return !ClientPortAuthorizer.identity(caller).equals(Identity.NOBODY) || bySasl(caller) != null;
     }
 
     /** Returns the caller authenticated over SASL with this name. */
-    static Caller named(Caller caller, String name) {
+    static Caller withSaslName(Caller caller, String name) {
         List<Id> ids = new ArrayList<>(caller.ids());
         ids.add(new Id(SASL, name));
         return new Caller(ids, caller.trusted());
@@ -93,15 +93,15 @@ final class ClientAuthenticator {
 
     /** Returns whether any SASL account exists. */
     boolean hasSasl() {
-        return !loop.rights().isOpen() || !loop.server.signIn.sasl().isEmpty();
+        return !loop.policy().isOpen() || !loop.server.signIn.sasl().isEmpty();
     }
 
     /**
      * Returns null if the name has no SASL secret. A disabled user cannot authenticate through another account list
      * either.
      */
-    private @Nullable String saslSecret(AccessPolicy rights, String name) {
-        User user = rights.user(name);
+    private @Nullable String saslSecret(AccessPolicy policy, String name) {
+        User user = policy.user(name);
         if (user != null && user.disabled()) {
             return null;
         }
@@ -115,23 +115,23 @@ final class ClientAuthenticator {
      * @return a future with null if the response is invalid. Fails if this cannot be determined now, in which case the
      *     client must retry.
      */
-    Future<@Nullable BySasl> identify(SaslDigest begun, byte[] response) {
+    Future<@Nullable SaslResult> authenticate(SaslDigest begun, byte[] response) {
         String name = SaslDigest.user(response);
-        AtomicReference<SaslDigest.@Nullable Signed> signed = new AtomicReference<>();
-        PasswordChecker.Comparison comparison = rights -> {
-            signed.set(begun.check(response, user -> saslSecret(rights, user)));
+        AtomicReference<SaslDigest.@Nullable VerifiedResponse> signed = new AtomicReference<>();
+        PasswordChecker.Comparison comparison = policy -> {
+            signed.set(begun.check(response, user -> saslSecret(policy, user)));
             return Future.succeededFuture(signed.get() != null);
         };
         PasswordChecker checker = loop.server.signIn.passwords();
         return checker == null
                 ? Future.succeededFuture()
-                : checker.judge(attempt(name), loop.rights(), this::newest, comparison)
+                : checker.verifyThrottled(attempt(name), loop.policy(), this::latestPolicy, comparison)
                         .map(result -> {
                             User user = user(result);
-                            SaslDigest.Signed proved = signed.get();
+                            SaslDigest.VerifiedResponse proved = signed.get();
                             return proved == null
                                     ? null
-                                    : new BySasl(
+                                    : new SaslResult(
                                             proved,
                                             user == null || user.saslSecret() == null
                                                     ? null
@@ -139,38 +139,39 @@ final class ClientAuthenticator {
                         });
     }
 
-    /** @param proof the user's authentication, or null for an account that is not a user and has no roles */
-    record BySasl(SaslDigest.Signed signed, @Nullable Authentication proof) {}
+    /** @param authentication the user's authentication, or null for an account that is not a user and has no roles */
+    record SaslResult(
+            SaslDigest.VerifiedResponse signed, @Nullable Authentication authentication) {}
 
     private Future<@Nullable Authentication> token(String text) {
         TokenFormat token = TokenFormat.parse(text.strip());
         if (token == null) {
             return Future.succeededFuture();
         }
-        Authentication here = loop.rights().proof(token, WallClock.nowMs());
+        Authentication here = loop.policy().authenticate(token, WallClock.nowMs());
         // This server may lag behind the one that created the token.
         return here != null
                 ? Future.succeededFuture(here)
-                : loop.view().sync().map(tree -> loop.rights().proof(token, WallClock.nowMs()));
+                : loop.view().sync().map(tree -> loop.policy().authenticate(token, WallClock.nowMs()));
     }
 
     private Future<@Nullable Authentication> password(String name, String password) {
         PasswordChecker checker = loop.server.signIn.passwords();
         return checker == null
                 ? Future.succeededFuture()
-                : checker.check(attempt(name), password, loop.rights(), this::newest)
+                : checker.check(attempt(name), password, loop.policy(), this::latestPolicy)
                         .map(result -> {
                             User user = user(result);
                             return user == null ? null : Authentication.password(user);
                         });
     }
 
-    private PasswordChecker.Attempt attempt(String name) {
-        return new PasswordChecker.Attempt(name, address, RequestAttribution.CLIENT_PORT, WallClock.nowMs());
+    private PasswordChecker.SignInAttempt attempt(String name) {
+        return new PasswordChecker.SignInAttempt(name, address, RequestAttribution.CLIENT_PORT, WallClock.nowMs());
     }
 
-    private Future<AccessPolicy> newest() {
-        return loop.view().sync().map(tree -> loop.rights());
+    private Future<AccessPolicy> latestPolicy() {
+        return loop.view().sync().map(tree -> loop.policy());
     }
 
     /** Returns null if the password is wrong or the user is unknown. */

@@ -3,7 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * What one client may see of the tree at the time of a request. Both its roles and the ACLs must allow a read. A client
  * that may not see a znode does not learn whether it exists.
  *
- * @param ownClient whether the client uses the Latchkey protocol extension
+ * @param latchkeyClient whether the client uses the Latchkey protocol extension
  */
-record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
+record ClientReadFilter(ReadScope scope, Caller caller, boolean latchkeyClient) {
     /**
      * Returns the error for reading the path, or null if the read is allowed or the client may know that the znode is
      * absent.
      */
     @Nullable
-    ErrorCode problem(String path, @Nullable ZNode node, int perms) {
-        return scope.of(path) != Sight.NOTHING && allows(node, perms) ? null : ErrorCode.NO_AUTH;
+    ErrorCode readError(String path, @Nullable ZNode node, int perms) {
+        return scope.of(path) != Visibility.NOTHING && allows(node, perms) ? null : ErrorCode.NO_AUTH;
     }
 
     boolean allows(@Nullable ZNode node, int perms) {
@@ -34,19 +34,22 @@ record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
     }
 
     /**
-     * Like {@link #problem}, for the data. A mere ancestor of readable znodes appears to have no data. If it does have
+     * Like {@link #readError}, for the data. A mere ancestor of readable znodes appears to have no data. If it does have
      * a value, only the Latchkey client is shown an empty one, because it would not otherwise look at the descendants.
      */
     @Nullable
-    ErrorCode dataProblem(String path, @Nullable ZNode node) {
-        ErrorCode problem = problem(path, node, Acl.READ);
-        boolean hidden =
-                problem == null && !ownClient && node != null && node.stat().dataLength() > 0 && !seesAll(path);
+    ErrorCode dataReadError(String path, @Nullable ZNode node) {
+        ErrorCode problem = readError(path, node, Acl.READ);
+        boolean hidden = problem == null
+                && !latchkeyClient
+                && node != null
+                && node.stat().dataLength() > 0
+                && !seesAll(path);
         return hidden ? ErrorCode.NO_AUTH : problem;
     }
 
     boolean seesAll(String path) {
-        return scope.of(path) == Sight.ALL;
+        return scope.of(path) == Visibility.ALL;
     }
 
     byte @Nullable [] data(String path, ZNode node) {
@@ -60,12 +63,12 @@ record ClientReadFilter(ReadScope scope, Caller caller, boolean ownClient) {
     }
 
     /** Returns the Stat of a znode that the client may write. A write would reveal as much, except about children. */
-    Stat statToWrite(String path, ZNode node) {
+    Stat statForWriter(String path, ZNode node) {
         Stat stat = node.stat();
         return stat.withChildren(stat.cversion(), childNames(path, node).size());
     }
 
     Collection<String> childNames(String path, ZNode node) {
-        return NodeVisibilityFilter.seen(scope, path, HiddenDefaultNodes.childNames(path, node));
+        return NodeVisibilityFilter.filterVisible(scope, path, HiddenDefaultNodes.childNames(path, node));
     }
 }

@@ -148,7 +148,7 @@ sealed interface ClientRequest {
      * @param held the zxid up to which the client is current, or -1
      * @param client an ID shared by all of the client's connections
      */
-    record Follow(
+    record Subscribe(
             int id,
             String path,
             long held,
@@ -159,22 +159,22 @@ sealed interface ClientRequest {
             implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
-            handler.follows().follow(xid, this);
+            handler.subscriptions().subscribe(xid, this);
         }
     }
 
     /** Acknowledges that all values up to the zxid were applied, except the rejected ones. */
-    record Taken(int id, long zxid, List<DeliveryAck.Refusal> refused) implements Local {
+    record AckDelivery(int id, long zxid, List<DeliveryAck.RejectedValue> refused) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
-            handler.follows().taken(xid, this);
+            handler.subscriptions().acknowledge(xid, this);
         }
     }
 
-    record Unfollow(int id) implements Local {
+    record Unsubscribe(int id) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
-            handler.follows().unfollow(xid, this);
+            handler.subscriptions().unsubscribe(xid, this);
         }
     }
 
@@ -294,10 +294,10 @@ sealed interface ClientRequest {
     }
 
     /** The error response to an unsupported or malformed request, which never reaches the engine. */
-    record Refusal(ErrorCode why, boolean closes) implements Local {
+    record RejectedRequest(ErrorCode error, boolean closes) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
-            handler.refuse(xid, this);
+            handler.reject(xid, this);
         }
     }
 }

@@ -9,21 +9,21 @@ import io.latchkey.zab.tree.Session;
  *
  * @param sessionId 0 for a new session
  * @param timeoutMs the requested timeout
- * @param knowsReadOnly whether the client sent the trailing read-only byte, which very old clients omit; the response
+ * @param hasReadOnlyFlag whether the client sent the trailing read-only byte, which very old clients omit; the response
  *     includes it only then
- * @param takesReadOnly whether the client accepts a read-only server
+ * @param acceptsReadOnly whether the client accepts a read-only server
  * @param extension the requested version of the Latchkey protocol extension, or 0 for none
- * @param seeksLeader whether the client knows several servers and prefers the leader
+ * @param prefersLeader whether the client knows several servers and prefers the leader
  */
 record ConnectFrame(
         long lastZxidSeen,
         int timeoutMs,
         long sessionId,
         byte[] password,
-        boolean knowsReadOnly,
-        boolean takesReadOnly,
+        boolean hasReadOnlyFlag,
+        boolean acceptsReadOnly,
         int extension,
-        boolean seeksLeader) {
+        boolean prefersLeader) {
     static final int PASSWORD_BYTES = SessionIds.PASSWORD_BYTES;
 
     private static final int FLAGS_VERSION = 2;
@@ -38,19 +38,19 @@ record ConnectFrame(
         int timeoutMs = in.int32();
         long sessionId = in.int64();
         byte[] password = in.buffer();
-        boolean knowsReadOnly = in.remaining() > 0;
-        boolean takesReadOnly = knowsReadOnly && in.bool();
+        boolean hasReadOnlyFlag = in.remaining() > 0;
+        boolean acceptsReadOnly = hasReadOnlyFlag && in.bool();
         int extension = extension(in);
-        boolean seeksLeader = extension >= FLAGS_VERSION && (in.int32() & ProtocolExtension.SEEKS_LEADER) != 0;
+        boolean prefersLeader = extension >= FLAGS_VERSION && (in.int32() & ProtocolExtension.SEEKS_LEADER) != 0;
         return new ConnectFrame(
                 lastZxidSeen,
                 timeoutMs,
                 sessionId,
                 password == null ? new byte[0] : password,
-                knowsReadOnly,
-                takesReadOnly,
+                hasReadOnlyFlag,
+                acceptsReadOnly,
                 extension,
-                seeksLeader);
+                prefersLeader);
     }
 
     /** Reads the extension version. Trailing bytes are ignored, because later versions may add fields. */
@@ -67,21 +67,22 @@ record ConnectFrame(
 
     /** Writes the response that binds the session to this connection. */
     void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
-        answer(out, id, itsPassword, itsTimeoutMs, false, 0);
+        writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
     /** Accepts the session on a read-only server. */
     void acceptReadOnly(JuteWriter out, Session session) {
-        answer(out, session.id(), session.password(), session.timeoutMs(), true, 0);
+        writeResponse(out, session.id(), session.password(), session.timeoutMs(), true, 0);
     }
 
-    private void answer(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int flags) {
+    private void writeResponse(
+            JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int flags) {
         int start = out.begin();
         out.int32(PROTOCOL_VERSION);
         out.int32(itsTimeoutMs);
         out.int64(id);
         out.buffer(itsPassword);
-        if (knowsReadOnly) {
+        if (hasReadOnlyFlag) {
             out.bool(readOnly);
         }
         if (extension > 0) {
@@ -95,7 +96,7 @@ record ConnectFrame(
     }
 
     /** Responds that the session has ended or never belonged to this client, which must create a new one. */
-    void refuse(JuteWriter out) {
+    void writeSessionExpired(JuteWriter out) {
         accept(out, 0, NO_PASSWORD, 0);
     }
 
@@ -103,18 +104,18 @@ record ConnectFrame(
      * Responds that the client has seen transactions that this server lacks. Returns false if the client would not
      * understand this, in which case it gets no response, as with ZooKeeper.
      */
-    boolean tellBehind(JuteWriter out) {
+    boolean writeServerBehind(JuteWriter out) {
         if (extension >= BEHIND_VERSION) {
-            answer(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.BEHIND);
+            writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.BEHIND);
         }
         return extension >= BEHIND_VERSION;
     }
 
     /**
      * Responds that another server is the leader, leaving any session unchanged. Only for a client that {@link
-     * #seeksLeader}.
+     * #prefersLeader}.
      */
-    void sendAway(JuteWriter out) {
-        answer(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.LEADER_ELSEWHERE);
+    void writeNotLeader(JuteWriter out) {
+        writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.LEADER_ELSEWHERE);
     }
 }

@@ -22,15 +22,15 @@ final class ConnectionStats {
     private static final int LAST_LATENCY_NANOS = RECEIVED + 7;
 
     /** A single object, because there may be very many connections. */
-    private final AtomicLongArray figures = new AtomicLongArray(LAST_LATENCY_NANOS + 1);
+    private final AtomicLongArray stats = new AtomicLongArray(LAST_LATENCY_NANOS + 1);
 
-    private final MinAvgMaxRecorder latencyNanos = new MinAvgMaxRecorder(figures);
+    private final MinAvgMaxRecorder latencyNanos = new MinAvgMaxRecorder(stats);
     private volatile long sessionId;
     private volatile int timeoutMs;
     private volatile long establishedMs;
 
     ConnectionStats() {
-        figures.setPlain(LAST_XID, -1);
+        stats.setPlain(LAST_XID, -1);
     }
 
     void opened(long sessionId, int timeoutMs) {
@@ -41,42 +41,42 @@ final class ConnectionStats {
 
     /** @param xid the request's xid; those of pings and similar requests are ignored */
     void received(int xid, int type) {
-        figures.lazySet(RECEIVED, figures.getPlain(RECEIVED) + 1);
-        figures.lazySet(LAST_TYPE, type);
+        stats.lazySet(RECEIVED, stats.getPlain(RECEIVED) + 1);
+        stats.lazySet(LAST_TYPE, type);
         if (xid >= 0) {
-            figures.lazySet(LAST_XID, xid);
+            stats.lazySet(LAST_XID, xid);
         }
     }
 
-    void answered(long nanos) {
+    void responded(long nanos) {
         latencyNanos.add(nanos);
-        figures.lazySet(LAST_LATENCY_NANOS, nanos);
+        stats.lazySet(LAST_LATENCY_NANOS, nanos);
     }
 
     void sent(long zxid) {
-        figures.lazySet(SENT, figures.getPlain(SENT) + 1);
+        stats.lazySet(SENT, stats.getPlain(SENT) + 1);
         if (zxid > 0) {
-            figures.lazySet(LAST_ZXID, zxid);
+            stats.lazySet(LAST_ZXID, zxid);
         }
     }
 
     /** Records the time of the last send. */
     void flushed() {
-        figures.lazySet(LAST_FLUSH_NANOS, System.nanoTime());
+        stats.lazySet(LAST_FLUSH_NANOS, System.nanoTime());
     }
 
     void queued(int requests) {
-        figures.lazySet(QUEUED, requests);
+        stats.lazySet(QUEUED, requests);
     }
 
     void reset() {
-        figures.lazySet(RECEIVED, 0);
-        figures.lazySet(SENT, 0);
-        figures.lazySet(LAST_TYPE, 0);
-        figures.lazySet(LAST_XID, -1);
-        figures.lazySet(LAST_ZXID, 0);
-        figures.lazySet(LAST_FLUSH_NANOS, 0);
-        figures.lazySet(LAST_LATENCY_NANOS, 0);
+        stats.lazySet(RECEIVED, 0);
+        stats.lazySet(SENT, 0);
+        stats.lazySet(LAST_TYPE, 0);
+        stats.lazySet(LAST_XID, -1);
+        stats.lazySet(LAST_ZXID, 0);
+        stats.lazySet(LAST_FLUSH_NANOS, 0);
+        stats.lazySet(LAST_LATENCY_NANOS, 0);
         latencyNanos.reset();
     }
 
@@ -85,33 +85,33 @@ final class ConnectionStats {
                 sessionId,
                 address,
                 timeoutMs,
-                (int) figures.get(QUEUED),
-                figures.get(RECEIVED),
-                figures.get(SENT),
+                (int) stats.get(QUEUED),
+                stats.get(RECEIVED),
+                stats.get(SENT),
                 establishedMs,
-                (int) figures.get(LAST_XID),
-                figures.get(LAST_ZXID),
+                (int) stats.get(LAST_XID),
+                stats.get(LAST_ZXID),
                 user);
     }
 
     /** Returns the statistics that ZooKeeper's tools show. */
-    ClientStats figures(String address, boolean reads) {
-        ClientStats.SessionFigures session = new ClientStats.SessionFigures(
+    ClientStats stats(String address, boolean reads) {
+        ClientStats.SessionStats session = new ClientStats.SessionStats(
                 sessionId,
-                OpCode.shortName((int) figures.get(LAST_TYPE)),
+                OpCode.shortName((int) stats.get(LAST_TYPE)),
                 establishedMs,
                 timeoutMs,
-                (int) figures.get(LAST_XID),
-                figures.get(LAST_ZXID),
-                figures.get(LAST_FLUSH_NANOS) / MS,
-                figures.get(LAST_LATENCY_NANOS) / MS,
-                latencyNanos.spread(MS));
+                (int) stats.get(LAST_XID),
+                stats.get(LAST_ZXID),
+                stats.get(LAST_FLUSH_NANOS) / MS,
+                stats.get(LAST_LATENCY_NANOS) / MS,
+                latencyNanos.summary(MS));
         return new ClientStats(
                 address,
                 reads ? SelectionKey.OP_READ : 0,
-                (int) figures.get(QUEUED),
-                figures.get(RECEIVED),
-                figures.get(SENT),
+                (int) stats.get(QUEUED),
+                stats.get(RECEIVED),
+                stats.get(SENT),
                 sessionId == 0 ? null : session);
     }
 }

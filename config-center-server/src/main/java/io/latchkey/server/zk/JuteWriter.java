@@ -23,7 +23,7 @@ final class JuteWriter {
         return this;
     }
 
-    /** Returns the position of the next byte, for {@link #since}. */
+    /** Returns the position of the next byte, for {@link #bytesSince}. */
     int position() {
         return out.writerIndex();
     }
@@ -40,7 +40,7 @@ final class JuteWriter {
     }
 
     /** Returns the bytes written since {@link #begin} or {@link #position}. */
-    int since(int start) {
+    int bytesSince(int start) {
         return out.writerIndex() - start;
     }
 

@@ -39,10 +39,10 @@ final class LockEntries {
         /** In queue order, which may differ from creation order. */
         final TreeMap<QueuePosition, Registration> waiting = new TreeMap<>();
         /** Whether kazoo has been seen in the queue while this event loop has had entries in it. */
-        boolean kazoos;
+        boolean kazooSeen;
 
-        LocalQueue(boolean kazoos) {
-            this.kazoos = kazoos;
+        LocalQueue(boolean kazooSeen) {
+            this.kazooSeen = kazooSeen;
         }
 
         void stopWaiting(Registration registration) {
@@ -62,38 +62,40 @@ final class LockEntries {
     /**
      * Starts notifying the connection about the entry, immediately if it has changed since the last response.
      *
-     * @param told the entry as the client knows it
+     * @param notified the entry as the client knows it
      * @param now this event loop's current tree
      */
-    void add(LockEntry told, Listener listener, DataTree now) {
-        LockEntry entry = told.in(now);
-        if (entry.state() != told.state()) {
+    void add(LockEntry notified, Listener listener, DataTree now) {
+        LockEntry entry = notified.refresh(now);
+        if (entry.state() != notified.state()) {
             listener.onEntry(entry, now.zxid());
         }
-        if (entry.state() == LockEntry.State.GONE) {
+        if (entry.state() == LockEntry.EntryState.GONE) {
             return;
         }
         QueuePosition position = now.queue(entry.queue()).position(ZPath.name(entry.path()));
         Registration registration = new Registration(entry, position, listener);
         LocalQueue local = queues.computeIfAbsent(
-                entry.queue(), queue -> new LocalQueue(KazooConflictDetector.hasKazoos(now.queue(queue))));
+                entry.queue(), queue -> new LocalQueue(KazooConflictDetector.hasKazooEntry(now.queue(queue))));
         Registration before = local.all.put(entry.path(), registration);
         if (before != null) {
             local.stopWaiting(before);
             forget(before);
         }
         byListener.computeIfAbsent(listener, c -> new HashSet<>()).add(entry.path());
-        if (entry.state() == LockEntry.State.QUEUED && position != null) {
+        if (entry.state() == LockEntry.EntryState.QUEUED && position != null) {
             local.waiting.put(position, registration);
         }
-        if (local.kazoos) {
+        if (local.kazooSeen) {
             warn(registration, now.zxid());
         }
     }
 
     private static void warn(Registration registration, long zxid) {
         LockEntry entry = registration.entry();
-        registration.listener().onEntry(new LockEntry(entry.path(), entry.czxid(), LockEntry.State.BESIDE_KAZOO), zxid);
+        registration
+                .listener()
+                .onEntry(new LockEntry(entry.path(), entry.czxid(), LockEntry.EntryState.BESIDE_KAZOO), zxid);
     }
 
     void removeAll(Listener listener) {
@@ -136,7 +138,7 @@ final class LockEntries {
                     advance(local, queue, committed);
                 }
             } else if (changes.get(i) instanceof Change.Created created
-                    && KazooConflictDetector.isKazoos(created.path())) {
+                    && KazooConflictDetector.isKazooEntry(created.path())) {
                 onKazoo(queues.get(ZPath.parent(created.path())), committed.zxid());
             }
         }
@@ -144,8 +146,8 @@ final class LockEntries {
 
     /** Kazoo does not wait for existing entries, so their owners are warned, even if they hold the lock. */
     private static void onKazoo(@Nullable LocalQueue local, long zxid) {
-        if (local != null && !local.kazoos) {
-            local.kazoos = true;
+        if (local != null && !local.kazooSeen) {
+            local.kazooSeen = true;
             List.copyOf(local.all.values()).forEach(registration -> warn(registration, zxid));
         }
     }
@@ -160,7 +162,7 @@ final class LockEntries {
         forget(registration);
         long session = registration.listener().sessionId();
         if (committed.txn().sessionId() != session && committed.tree().session(session) != null) {
-            LockEntry gone = new LockEntry(path, registration.entry().czxid(), LockEntry.State.GONE);
+            LockEntry gone = new LockEntry(path, registration.entry().czxid(), LockEntry.EntryState.GONE);
             registration.listener().onEntry(gone, committed.zxid());
         }
     }
@@ -179,7 +181,7 @@ final class LockEntries {
         for (Registration registration : granted) {
             local.stopWaiting(registration);
             LockEntry now = new LockEntry(
-                    registration.entry().path(), registration.entry().czxid(), LockEntry.State.GRANTED);
+                    registration.entry().path(), registration.entry().czxid(), LockEntry.EntryState.GRANTED);
             registration.listener().onEntry(now, committed.zxid());
         }
     }

@@ -10,9 +10,9 @@ import io.latchkey.zab.tree.ZNode;
  * @param path the entry's path
  * @param czxid the entry's czxid, which is the fencing token, or 0 if there is none
  */
-record LockEntry(String path, long czxid, State state) {
+record LockEntry(String path, long czxid, EntryState state) {
     /** The state of a queue entry. */
-    enum State {
+    enum EntryState {
         /** Other entries are ahead of it. */
         QUEUED(0),
         /** It holds the lock. */
@@ -28,12 +28,12 @@ record LockEntry(String path, long czxid, State state) {
         private static final int KAZOO_VERSION = 4;
         final int code;
 
-        State(int code) {
+        EntryState(int code) {
             this.code = code;
         }
 
         /** Returns whether clients with this extension version support the state. */
-        boolean isKnownTo(int extension) {
+        boolean isSupportedBy(int extension) {
             return this != BESIDE_KAZOO || extension >= KAZOO_VERSION;
         }
     }
@@ -42,20 +42,20 @@ record LockEntry(String path, long czxid, State state) {
     static LockEntry of(String path, long sessionId, DataTree tree) {
         ZNode node = tree.node(path);
         return node == null || sessionId == 0 || node.owner() != sessionId
-                ? new LockEntry(path, 0, State.GONE)
+                ? new LockEntry(path, 0, EntryState.GONE)
                 : new LockEntry(path, node.czxid(), state(path, tree));
     }
 
     /** Returns this entry's state in a newer tree. */
-    LockEntry in(DataTree tree) {
+    LockEntry refresh(DataTree tree) {
         ZNode node = tree.node(path);
         boolean there = node != null && node.czxid() == czxid;
-        return new LockEntry(path, czxid, there ? state(path, tree) : State.GONE);
+        return new LockEntry(path, czxid, there ? state(path, tree) : EntryState.GONE);
     }
 
-    private static State state(String path, DataTree tree) {
+    private static EntryState state(String path, DataTree tree) {
         boolean granted = tree.queue(ZPath.parent(path)).isGranted(ZPath.name(path));
-        return granted ? State.GRANTED : State.QUEUED;
+        return granted ? EntryState.GRANTED : EntryState.QUEUED;
     }
 
     String queue() {

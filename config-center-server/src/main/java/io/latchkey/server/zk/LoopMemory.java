@@ -51,7 +51,7 @@ final class LoopMemory {
      * requests cannot block each other.
      */
     boolean tryAdmit(ZkConnection connection, long bytes) {
-        boolean fits = admitted.isEmpty() || ledger.requests.hasRoom(bytes);
+        boolean fits = admitted.isEmpty() || ledger.requests.hasCapacity(bytes);
         if (fits) {
             admitted.add(connection);
         }

@@ -15,53 +15,53 @@ final class MinAvgMaxRecorder {
     /** The number of array slots used. */
     static final int SIZE = MAX + 1;
 
-    private final AtomicLongArray figures;
+    private final AtomicLongArray slots;
 
     MinAvgMaxRecorder() {
         this(new AtomicLongArray(SIZE));
     }
 
-    /** @param figures the backing array, of which only the first slots are used */
-    MinAvgMaxRecorder(AtomicLongArray figures) {
-        this.figures = figures;
+    /** @param slots the backing array, of which only the first slots are used */
+    MinAvgMaxRecorder(AtomicLongArray slots) {
+        this.slots = slots;
         reset();
     }
 
     /** @param value must not be negative */
     void add(long value) {
         if (value != 0) {
-            figures.lazySet(SUM, figures.getPlain(SUM) + value);
+            slots.lazySet(SUM, slots.getPlain(SUM) + value);
         }
-        if (value < figures.getPlain(MIN)) {
-            figures.lazySet(MIN, value);
+        if (value < slots.getPlain(MIN)) {
+            slots.lazySet(MIN, value);
         }
-        if (value > figures.getPlain(MAX)) {
-            figures.lazySet(MAX, value);
+        if (value > slots.getPlain(MAX)) {
+            slots.lazySet(MAX, value);
         }
-        figures.lazySet(COUNT, figures.getPlain(COUNT) + 1);
+        slots.lazySet(COUNT, slots.getPlain(COUNT) + 1);
     }
 
     void reset() {
-        figures.lazySet(COUNT, 0);
-        figures.lazySet(SUM, 0);
-        figures.lazySet(MIN, Long.MAX_VALUE);
-        figures.lazySet(MAX, 0);
+        slots.lazySet(COUNT, 0);
+        slots.lazySet(SUM, 0);
+        slots.lazySet(MIN, Long.MAX_VALUE);
+        slots.lazySet(MAX, 0);
     }
 
     long sum() {
-        return figures.get(SUM);
+        return slots.get(SUM);
     }
 
-    MinAvgMax spread() {
-        return spread(1);
+    MinAvgMax summary() {
+        return summary(1);
     }
 
     /** @param unit the divisor applied to the result */
-    MinAvgMax spread(long unit) {
-        long values = figures.get(COUNT);
-        long least = figures.get(MIN);
+    MinAvgMax summary(long unit) {
+        long values = slots.get(COUNT);
+        long least = slots.get(MIN);
         return values == 0 || least == Long.MAX_VALUE // The counter has just been reset.
                 ? MinAvgMax.NONE
-                : new MinAvgMax(values, (double) figures.get(SUM) / unit, least / unit, figures.get(MAX) / unit);
+                : new MinAvgMax(values, (double) slots.get(SUM) / unit, least / unit, slots.get(MAX) / unit);
     }
 }

@@ -16,7 +16,7 @@ final class PacketCounters {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicLong closed = new AtomicLong();
     private final MinAvgMaxRecorder receivedBytes = new MinAvgMaxRecorder();
-    private final MinAvgMaxRecorder answerBytes = new MinAvgMaxRecorder();
+    private final MinAvgMaxRecorder responseBytes = new MinAvgMaxRecorder();
     private final MinAvgMaxRecorder eventBytes = new MinAvgMaxRecorder();
     private final MinAvgMaxRecorder readNanos = new MinAvgMaxRecorder();
     private final MinAvgMaxRecorder updateNanos = new MinAvgMaxRecorder();
@@ -33,7 +33,7 @@ final class PacketCounters {
 
     /** Adds the size of the last sent frame. */
     void sentBytes(int bytes, boolean event) {
-        (event ? eventBytes : answerBytes).add(bytes);
+        (event ? eventBytes : responseBytes).add(bytes);
     }
 
     /** Counts a session request. */
@@ -46,7 +46,7 @@ final class PacketCounters {
     }
 
     /** @param nanos the latency, or 0 if the response was sent in the task that received the request */
-    void answered(boolean update, long nanos) {
+    void responded(boolean update, long nanos) {
         (update ? updateNanos : readNanos).add(nanos);
     }
 
@@ -54,18 +54,19 @@ final class PacketCounters {
         sent.lazySet(0);
         opened.lazySet(0);
         closed.lazySet(0);
-        List.of(receivedBytes, answerBytes, eventBytes, readNanos, updateNanos).forEach(MinAvgMaxRecorder::reset);
+        List.of(receivedBytes, responseBytes, eventBytes, readNanos, updateNanos)
+                .forEach(MinAvgMaxRecorder::reset);
     }
 
-    ServerReport.Packets packets() {
-        return new ServerReport.Packets(
-                receivedBytes.spread(),
+    ServerReport.PacketStats packets() {
+        return new ServerReport.PacketStats(
+                receivedBytes.summary(),
                 sent.get(),
                 opened.get(),
                 closed.get(),
-                answerBytes.spread(),
+                responseBytes.summary(),
                 eventBytes.sum(),
-                readNanos.spread(MS),
-                updateNanos.spread(MS));
+                readNanos.summary(MS),
+                updateNanos.summary(MS));
     }
 }

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * connection is closed and the client reconnects for full service.
  */
 final class ReadOnlyMode {
-    private static final ClientRequest NOT_HERE = new ClientRequest.Refusal(ErrorCode.NOT_READ_ONLY, false);
+    private static final ClientRequest READ_ONLY_REJECTION =
+            new ClientRequest.RejectedRequest(ErrorCode.NOT_READ_ONLY, false);
     /** A session cannot be closed without a leader, so it remains until it times out. */
-    private static final ClientRequest GOOD_BYE = new ClientRequest.Refusal(ErrorCode.OK, true);
+    private static final ClientRequest CLOSE_RESPONSE = new ClientRequest.RejectedRequest(ErrorCode.OK, true);
 
     private ReadOnlyMode() {}
 
@@ -32,13 +33,13 @@ final class ReadOnlyMode {
     }
 
     /** Passes reads through and replaces all other requests with a rejection. */
-    static ClientRequest admitted(ClientRequest request) {
+    static ClientRequest admit(ClientRequest request) {
         if (request instanceof ClientRequest.CloseSession) {
-            return GOOD_BYE;
+            return CLOSE_RESPONSE;
         } else if (request instanceof ClientRequest.Ping) {
             return new ClientRequest.Pong();
         }
         boolean takesLeader = request instanceof ClientRequest.Ordered || request instanceof ClientRequest.Sync;
-        return takesLeader ? NOT_HERE : request;
+        return takesLeader ? READ_ONLY_REJECTION : request;
     }
 }

@@ -6,7 +6,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
@@ -37,7 +37,7 @@ final class ReadRequestHandler {
     private final ReplyStream replies;
     private final ZkLoop loop;
     /** Created lazily, because there may be very many connections and most have no subscriptions. */
-    private @Nullable SubscriptionHandler follows;
+    private @Nullable SubscriptionHandler subscriptions;
 
     ReadRequestHandler(RequestProcessor processor, ReplyStream replies, ZkLoop loop) {
         this.processor = processor;
@@ -56,62 +56,63 @@ final class ReadRequestHandler {
     }
 
     /** Returns the handler of configuration subscriptions. */
-    SubscriptionHandler follows() {
-        SubscriptionHandler present = follows;
+    SubscriptionHandler subscriptions() {
+        SubscriptionHandler present = subscriptions;
         if (present == null) {
             present = new SubscriptionHandler(processor, replies, loop);
-            follows = present;
+            subscriptions = present;
         }
         return present;
     }
 
     void ping() {
-        answer(Xid.PING, ErrorCode.OK);
+        respond(Xid.PING, ErrorCode.OK);
     }
 
-    void refuse(int xid, ClientRequest.Refusal refusal) {
-        if (!refusal.closes()) {
-            answer(xid, refusal.why());
+    void reject(int xid, ClientRequest.RejectedRequest rejection) {
+        if (!rejection.closes()) {
+            respond(xid, rejection.error());
         } else {
-            replies.answer(xid, ReplyCodec.NO_ZXID, refusal.why());
+            replies.respond(xid, ReplyCodec.NO_ZXID, rejection.error());
             processor.closeAfterReplies("unsupported request");
         }
     }
 
     void exists(int xid, ClientRequest.Exists r) {
         ZNode node = loop.view().tree().node(r.path());
-        Existence seen = Existence.of(processor, r);
+        ExistenceVisibility seen = ExistenceVisibility.of(processor, r);
         ErrorCode problem = seen.problem(node, r);
         problem = problem == null ? watchProblem(r.path(), r.watch()) : problem;
         if (problem != null) {
-            answer(xid, problem);
+            respond(xid, problem);
             return;
         }
         if (r.watch()) {
             loop.watches.addNodeWatch(r.path(), processor);
         }
         if (node == null) {
-            answer(xid, ErrorCode.NO_NODE);
+            respond(xid, ErrorCode.NO_NODE);
         } else {
             long zxid = zxid();
             Stat stat = seen.stat(r.path(), node);
-            replies.answer(zxid, out -> out.stat(xid, zxid, stat));
+            replies.respond(zxid, out -> out.stat(xid, zxid, stat));
         }
     }
 
     /**
      * What a client may learn from an exists request. A client with write permission could learn as much by writing.
      */
-    private record Existence(ClientReadFilter client, Sight read, Sight written) {
-        static Existence of(RequestProcessor processor, ClientRequest.Exists r) {
-            ClientReadFilter client = processor.sight();
-            Sight read = client.scope().of(r.path());
-            boolean enough = read == Sight.ALL || r.watch();
-            return new Existence(client, read, enough ? Sight.NOTHING : processor.toWrite(r.path()));
+    private record ExistenceVisibility(ClientReadFilter client, Visibility read, Visibility written) {
+        static ExistenceVisibility of(RequestProcessor processor, ClientRequest.Exists r) {
+            ClientReadFilter client = processor.readFilter();
+            Visibility read = client.scope().of(r.path());
+            boolean enough = read == Visibility.ALL || r.watch();
+            return new ExistenceVisibility(
+                    client, read, enough ? Visibility.NOTHING : processor.visibilityFromWriteAccess(r.path()));
         }
 
         Stat stat(String path, ZNode node) {
-            return written == Sight.ALL ? client.statToWrite(path, node) : client.stat(path, node);
+            return written == Visibility.ALL ? client.statForWriter(path, node) : client.stat(path, node);
         }
 
         @Nullable
@@ -119,17 +120,17 @@ final class ReadRequestHandler {
             if (r.path().indexOf('\0') >= 0) {
                 return ErrorCode.BAD_ARGUMENTS;
             }
-            boolean seen = read != Sight.NOTHING || written != Sight.NOTHING;
+            boolean seen = read != Visibility.NOTHING || written != Visibility.NOTHING;
             return seen && client.allows(node, Acl.READ) ? null : ErrorCode.NO_AUTH;
         }
     }
 
     void getData(int xid, ClientRequest.GetData r) {
         ZNode node = loop.view().tree().node(r.path());
-        ClientReadFilter seen = processor.sight();
-        ErrorCode problem = seen.dataProblem(r.path(), node);
-        noteRead(r.path(), node, problem);
-        if (isRefused(xid, r.path(), node, problem, r.watch()) || node == null) {
+        ClientReadFilter seen = processor.readFilter();
+        ErrorCode problem = seen.dataReadError(r.path(), node);
+        auditRead(r.path(), node, problem);
+        if (respondIfRejected(xid, r.path(), node, problem, r.watch()) || node == null) {
             return;
         }
         if (r.watch()) {
@@ -139,24 +140,25 @@ final class ReadRequestHandler {
         String use = Quotas.statistics(loop.view().tree(), r.path());
         byte[] data = use == null ? data(seen, r.path(), node) : use.getBytes(StandardCharsets.UTF_8);
         Stat stat = seen.stat(r.path(), node);
-        Stat told = use == null ? stat : stat.withDataLength(use.length());
-        replies.answer(zxid, data, out -> out.data(xid, zxid, data, told));
+        Stat notified = use == null ? stat : stat.withDataLength(use.length());
+        replies.respond(zxid, data, out -> out.data(xid, zxid, data, notified));
     }
 
     /** Audits a read. A folder has no value to read. */
-    private void noteRead(String path, @Nullable ZNode node, @Nullable ErrorCode problem) {
+    private void auditRead(String path, @Nullable ZNode node, @Nullable ErrorCode problem) {
         if (problem != null || (node != null && node.dataLength() > 0)) {
-            loop.notedReads.note(loop.view().tree(), path, problem == null, processor.caller());
+            loop.readAuditCache.audit(loop.view().tree(), path, problem == null, processor.caller());
         }
     }
 
     /** Sends the error response if the read is denied, the znode is absent, or there is no capacity for its watch. */
-    private boolean isRefused(int xid, String path, @Nullable ZNode node, @Nullable ErrorCode problem, boolean watch) {
-        ErrorCode why = problem != null ? problem : node == null ? ErrorCode.NO_NODE : watchProblem(path, watch);
-        if (why != null) {
-            answer(xid, why);
+    private boolean respondIfRejected(
+            int xid, String path, @Nullable ZNode node, @Nullable ErrorCode problem, boolean watch) {
+        ErrorCode reason = problem != null ? problem : node == null ? ErrorCode.NO_NODE : watchProblem(path, watch);
+        if (reason != null) {
+            respond(xid, reason);
         }
-        return why != null;
+        return reason != null;
     }
 
     /**
@@ -172,9 +174,9 @@ final class ReadRequestHandler {
 
     void getChildren(int xid, ClientRequest.GetChildren r) {
         ZNode node = loop.view().tree().node(r.path());
-        ClientReadFilter seen = processor.sight();
-        ErrorCode problem = seen.problem(r.path(), node, Acl.READ);
-        if (isRefused(xid, r.path(), node, problem, r.watch()) || node == null) {
+        ClientReadFilter seen = processor.readFilter();
+        ErrorCode problem = seen.readError(r.path(), node, Acl.READ);
+        if (respondIfRejected(xid, r.path(), node, problem, r.watch()) || node == null) {
             return;
         }
         if (r.watch()) {
@@ -182,21 +184,21 @@ final class ReadRequestHandler {
         }
         long zxid = zxid();
         Stat stat = r.withStat() ? seen.stat(r.path(), node) : null;
-        replies.answer(zxid, out -> out.children(xid, zxid, seen.childNames(r.path(), node), stat));
+        replies.respond(zxid, out -> out.children(xid, zxid, seen.childNames(r.path(), node), stat));
     }
 
     void getAcl(int xid, ClientRequest.GetAcl r) {
         ZNode node = loop.view().tree().node(r.path());
-        ClientReadFilter seen = processor.sight();
+        ClientReadFilter seen = processor.readFilter();
         ErrorCode problem =
-                seen.seesAll(r.path()) ? seen.problem(r.path(), node, Acl.READ | Acl.ADMIN) : ErrorCode.NO_AUTH;
-        if (isRefused(xid, r.path(), node, problem, false) || node == null) {
+                seen.seesAll(r.path()) ? seen.readError(r.path(), node, Acl.READ | Acl.ADMIN) : ErrorCode.NO_AUTH;
+        if (respondIfRejected(xid, r.path(), node, problem, false) || node == null) {
             return;
         }
         long zxid = zxid();
         boolean masked = !seen.allows(node, Acl.ADMIN);
         List<Acl> acl = TimeToLive.without(node.acl());
-        replies.answer(
+        replies.respond(
                 zxid, out -> out.acl(xid, zxid, masked ? masked(acl) : acl, HiddenDefaultNodes.stat(r.path(), node)));
     }
 
@@ -215,22 +217,22 @@ final class ReadRequestHandler {
     void countDescendants(int xid, ClientRequest.CountDescendants r) {
         DataTree tree = loop.view().tree();
         ZNode node = tree.node(r.path());
-        ClientReadFilter seen = processor.sight();
-        ErrorCode problem = seen.problem(r.path(), node, Acl.READ);
-        if (isRefused(xid, r.path(), node, problem, false) || node == null) {
+        ClientReadFilter seen = processor.readFilter();
+        ErrorCode problem = seen.readError(r.path(), node, Acl.READ);
+        if (respondIfRejected(xid, r.path(), node, problem, false) || node == null) {
             return;
         }
         boolean whole = r.path().length() <= 1 && seen.scope() == ReadScope.ALL;
         int count = whole
                 ? tree.nodeCount() - 1 - HiddenDefaultNodes.count(tree)
-                : NodeVisibilityFilter.countBelow(seen.scope(), r.path(), node);
-        replies.answer(tree.zxid(), out -> out.count(xid, tree.zxid(), count));
+                : NodeVisibilityFilter.countVisibleDescendants(seen.scope(), r.path(), node);
+        replies.respond(tree.zxid(), out -> out.count(xid, tree.zxid(), count));
     }
 
     void getEphemerals(int xid, ClientRequest.GetEphemerals r) {
         DataTree tree = loop.view().tree();
         long session = processor.sessionId();
-        replies.answer(
+        replies.respond(
                 tree.zxid(),
                 out -> out.children(xid, tree.zxid(), matching(tree.ephemerals(session), r.prefix()), null));
     }
@@ -254,19 +256,19 @@ final class ReadRequestHandler {
             named.add(colon < 0 ? id : new Id(id.scheme(), id.id().substring(0, colon)));
         }
         long zxid = zxid();
-        replies.answer(zxid, out -> out.who(xid, zxid, named));
+        replies.respond(zxid, out -> out.whoAmI(xid, zxid, named));
     }
 
     void multiRead(int xid, ClientRequest.MultiRead r) {
         DataTree tree = loop.view().tree();
-        ClientReadFilter seen = processor.sight();
+        ClientReadFilter seen = processor.readFilter();
         for (ClientRequest.Local op : r.ops()) {
             if (op instanceof ClientRequest.GetData get) {
                 ZNode node = tree.node(get.path());
-                noteRead(get.path(), node, seen.dataProblem(get.path(), node));
+                auditRead(get.path(), node, seen.dataReadError(get.path(), node));
             }
         }
-        replies.answer(tree.zxid(), out -> writeMulti(out, xid, r.ops(), tree, seen));
+        replies.respond(tree.zxid(), out -> writeMulti(out, xid, r.ops(), tree, seen));
     }
 
     /**
@@ -285,7 +287,7 @@ final class ReadRequestHandler {
                 writePart(
                         out,
                         node,
-                        seen.dataProblem(path, node),
+                        seen.dataReadError(path, node),
                         there -> out.multiData(seen.data(path, there), seen.stat(path, there)));
             } else if (op instanceof ClientRequest.GetChildren get) {
                 String path = get.path();
@@ -293,7 +295,7 @@ final class ReadRequestHandler {
                 writePart(
                         out,
                         node,
-                        seen.problem(path, node, Acl.READ),
+                        seen.readError(path, node, Acl.READ),
                         there -> out.multiChildren(seen.childNames(path, there)));
             }
         }
@@ -310,9 +312,9 @@ final class ReadRequestHandler {
     }
 
     private @Nullable ErrorCode watchProblem(String path, boolean watch) {
-        ErrorCode problem = watch ? loop.watches.problem(path, processor) : null;
+        ErrorCode problem = watch ? loop.watches.admissionError(path, processor) : null;
         if (problem == ErrorCode.THROTTLED) {
-            loop.refuses(
+            loop.logRejection(
                     "watches",
                     "Rejecting a watch of " + processor.connection.address
                             + ": the watch limit of the connection or the server is reached; see 'latchkey memory'");
@@ -320,8 +322,8 @@ final class ReadRequestHandler {
         return problem;
     }
 
-    private void answer(int xid, ErrorCode err) {
-        replies.answer(xid, zxid(), err);
+    private void respond(int xid, ErrorCode err) {
+        replies.respond(xid, zxid(), err);
     }
 
     private long zxid() {
@@ -354,42 +356,42 @@ final class ReadRequestHandler {
          * Returns whether the client may know that. If not, the leader rejects the request whether or not the lock is
          * held.
          */
-        boolean mayTell(ClientRequest.LockRequest r) {
-            return r.queues().stream().allMatch(queue -> processor.sight().seesAll(queue));
+        boolean mayReveal(ClientRequest.LockRequest r) {
+            return r.queues().stream().allMatch(queue -> processor.readFilter().seesAll(queue));
         }
 
         /** Responds with the state immediately after the transaction. Any later change follows in a separate frame. */
-        void answer(int xid, ClientRequest.Acquire r, Committed committed) {
+        void respond(int xid, ClientRequest.Acquire r, Committed committed) {
             List<Request.NewEntry> entries = r.request().entries();
-            List<LockEntry> told = new ArrayList<>(entries.size());
+            List<LockEntry> notified = new ArrayList<>(entries.size());
             for (int i = 0; i < entries.size(); i++) {
                 String path = path(entries.get(i), i - entries.size(), committed);
-                told.add(LockEntry.of(path, processor.sessionId(), committed.tree()));
+                notified.add(LockEntry.of(path, processor.sessionId(), committed.tree()));
             }
             long zxid = committed.zxid();
-            replies.answer(zxid, out -> out.entries(xid, zxid, told));
-            follow(told);
+            replies.respond(zxid, out -> out.entries(xid, zxid, notified));
+            subscribe(notified);
         }
 
         /**
          * Responds with the permits or a queue entry. The client watches permits itself, and the server reports changes
          * to an entry.
          */
-        void answer(int xid, ClientRequest.TakePermits r, Committed committed) {
-            List<LockEntry> told = new ArrayList<>();
+        void respond(int xid, ClientRequest.TakePermits r, Committed committed) {
+            List<LockEntry> notified = new ArrayList<>();
             for (String path : held(r.request(), committed)) {
                 ZNode node = committed.tree().node(path);
-                told.add(new LockEntry(path, node == null ? 0 : node.czxid(), LockEntry.State.GRANTED));
+                notified.add(new LockEntry(path, node == null ? 0 : node.czxid(), LockEntry.EntryState.GRANTED));
             }
-            boolean queued = told.isEmpty();
+            boolean queued = notified.isEmpty();
             if (queued) {
                 String entryPath = path(r.request().entry(), -1, committed);
-                told.add(LockEntry.of(entryPath, processor.sessionId(), committed.tree()));
+                notified.add(LockEntry.of(entryPath, processor.sessionId(), committed.tree()));
             }
             long zxid = committed.zxid();
-            replies.answer(zxid, out -> out.entries(xid, zxid, told));
+            replies.respond(zxid, out -> out.entries(xid, zxid, notified));
             if (queued) {
-                follow(told);
+                subscribe(notified);
             }
         }
 
@@ -420,17 +422,17 @@ final class ReadRequestHandler {
         /** Takes over the entries of an earlier connection of the session. */
         void rejoin(int xid, ClientRequest.Rejoin r) {
             DataTree tree = view.tree();
-            List<LockEntry> told = new ArrayList<>(r.paths().size());
+            List<LockEntry> notified = new ArrayList<>(r.paths().size());
             for (String path : r.paths()) {
-                told.add(LockEntry.of(path, processor.sessionId(), tree));
+                notified.add(LockEntry.of(path, processor.sessionId(), tree));
             }
             long zxid = tree.zxid();
-            replies.answer(zxid, out -> out.entries(xid, zxid, told));
-            follow(told);
+            replies.respond(zxid, out -> out.entries(xid, zxid, notified));
+            subscribe(notified);
         }
 
-        private void follow(List<LockEntry> told) {
-            for (LockEntry entry : told) {
+        private void subscribe(List<LockEntry> notified) {
+            for (LockEntry entry : notified) {
                 lockEntries.add(entry, processor, view.tree());
             }
         }

@@ -40,12 +40,12 @@ final class ReconfigHandler {
     }
 
     /** @param tree this event loop's latest tree */
-    Request resolve(ClientRequest.Reconfig reconfig, Caller caller, AccessPolicy rights, DataTree tree) {
+    Request resolve(ClientRequest.Reconfig reconfig, Caller caller, AccessPolicy policy, DataTree tree) {
         if (!enabled) {
             return new Request.Refused(ErrorCode.RECONFIG_DISABLED);
         }
-        boolean administrator = ClientPortAuthorizer.administersServer(rights, caller);
-        if (!administrator && !ClientPortAuthorizer.isFree(rights, caller)) {
+        boolean administrator = ClientPortAuthorizer.administersServer(policy, caller);
+        if (!administrator && !ClientPortAuthorizer.isAclOnly(policy, caller)) {
             return new Request.Refused(ErrorCode.NO_AUTH);
         }
         QuorumConfig now = membership.of(tree);
@@ -99,7 +99,7 @@ final class ReconfigHandler {
         for (String line : parts(text)) {
             int equals = line.indexOf('=');
             String key = line.substring(0, Math.max(0, equals)).strip();
-            if (ZooCfgServerParser.concerns(key)) {
+            if (ZooCfgServerParser.isServerKey(key)) {
                 servers.read(key, line.substring(equals + 1).strip());
             } else if (!key.equals("version")) {
                 throw new IllegalArgumentException("\"" + line + "\" is not a server entry");

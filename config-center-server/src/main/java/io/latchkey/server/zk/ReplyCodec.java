@@ -104,7 +104,7 @@ final class ReplyCodec {
         out.end(start);
     }
 
-    void who(int xid, long zxid, List<Id> ids) {
+    void whoAmI(int xid, long zxid, List<Id> ids) {
         int start = begin(xid, zxid);
         out.int32(ids.size());
         for (Id id : ids) {
@@ -126,9 +126,9 @@ final class ReplyCodec {
      *
      * @param flags {@link ProtocolExtension#FIRST}, {@link ProtocolExtension#LAST} and {@link
      *     ProtocolExtension#REPLACED}
-     * @param keys as encoded by {@link SubscriptionHandler.KeyFollower}
+     * @param keys as encoded by {@link SubscriptionHandler.KeySubscriber}
      */
-    void pushed(long zxid, int id, int flags, byte[] keys) {
+    void push(long zxid, int id, int flags, byte[] keys) {
         int start = begin(Xid.PUSH, zxid);
         out.int32(id);
         out.int32(flags);
@@ -150,8 +150,8 @@ final class ReplyCodec {
     }
 
     /** Writes the response to a single ordered request or a multi. */
-    void result(int xid, long zxid, ClientRequest.Ordered request, Result told) {
-        Result result = request.op() == OpCode.MULTI ? told : ofOne(told);
+    void result(int xid, long zxid, ClientRequest.Ordered request, Result notified) {
+        Result result = request.op() == OpCode.MULTI ? notified : singleResult(notified);
         if (result instanceof Result.Failed r) {
             header(xid, zxid, r.why());
         } else if (result instanceof Result.Created r) {
@@ -170,7 +170,7 @@ final class ReplyCodec {
     }
 
     /** Replacing an unused default znode takes two steps, of which the client sees only the second. */
-    private static Result ofOne(Result result) {
+    private static Result singleResult(Result result) {
         return result instanceof Result.Multi r && !r.ops().isEmpty()
                 ? r.ops().get(r.ops().size() - 1)
                 : result;
@@ -185,7 +185,7 @@ final class ReplyCodec {
 
     private void multi(List<OpCode> ops, List<Result> results) {
         for (int i = 0; i < results.size(); i++) {
-            Result result = ofOne(results.get(i));
+            Result result = singleResult(results.get(i));
             if (result instanceof Result.Failed r) {
                 multiError(r.why());
             } else if (result instanceof Result.Created r) {
@@ -209,7 +209,7 @@ final class ReplyCodec {
 
     /** Returns the size of the response so far. */
     int multiBytes(int start) {
-        return out.since(start);
+        return out.bytesSince(start);
     }
 
     void endMulti(int start) {
@@ -228,9 +228,9 @@ final class ReplyCodec {
         out.strings(names);
     }
 
-    void multiError(ErrorCode why) {
-        multiHeader(ERROR_RESULT, false, why.code());
-        out.int32(why.code());
+    void multiError(ErrorCode reason) {
+        multiHeader(ERROR_RESULT, false, reason.code());
+        out.int32(reason.code());
     }
 
     private void multiHeader(OpCode op) {

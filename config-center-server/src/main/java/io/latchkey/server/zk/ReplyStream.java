@@ -30,7 +30,7 @@ final class ReplyStream {
      * @param eventBytes the memory of an event, including its payload; 0 for a response
      * @param payload the value that the frame contains, or null
      */
-    private record Held(long zxid, int eventBytes, byte @Nullable [] payload, Frame frame) {
+    private record QueuedFrame(long zxid, int eventBytes, byte @Nullable [] payload, Frame frame) {
         int payloadBytes() {
             return payload == null ? 0 : payload.length;
         }
@@ -52,7 +52,7 @@ final class ReplyStream {
     private static final int GATHERED_BYTES_MAX = 64 << 10;
 
     private final Channel channel;
-    private final ConnectionStats figures;
+    private final ConnectionStats stats;
     private final ZkLoop loop;
     private final ZkConnection connection;
     private final MemoryLedger ledger;
@@ -63,7 +63,7 @@ final class ReplyStream {
      * Queued frames; null until the first one. Responses are bounded because no request is read while frames are queued.
      * Events are bounded by {@link #isTooFarBehind}.
      */
-    private @Nullable Deque<Held> held;
+    private @Nullable Deque<QueuedFrame> held;
 
     private long heldEventBytes;
     private long heldOwnBytes;
@@ -79,9 +79,9 @@ final class ReplyStream {
 
     private boolean closing;
 
-    ReplyStream(Channel channel, ConnectionStats figures, ZkLoop loop, ZkConnection connection) {
+    ReplyStream(Channel channel, ConnectionStats stats, ZkLoop loop, ZkConnection connection) {
         this.channel = channel;
-        this.figures = figures;
+        this.stats = stats;
         this.loop = loop;
         this.connection = connection;
         this.ledger = loop.memory.ledger;
@@ -90,17 +90,17 @@ final class ReplyStream {
     }
 
     /** Sends a response that consists of a header only. */
-    void answer(int xid, long zxid, ErrorCode err) {
-        answer(zxid, out -> out.header(xid, zxid, err));
+    void respond(int xid, long zxid, ErrorCode err) {
+        respond(zxid, out -> out.header(xid, zxid, err));
     }
 
     /** Sends a response with this zxid in its header. */
-    void answer(long zxid, Frame frame) {
+    void respond(long zxid, Frame frame) {
         event(zxid, 0, null, frame);
     }
 
     /** Sends a response that contains a value. */
-    void answer(long zxid, byte @Nullable [] payload, Frame frame) {
+    void respond(long zxid, byte @Nullable [] payload, Frame frame) {
         event(zxid, 0, payload, frame);
     }
 
@@ -112,14 +112,14 @@ final class ReplyStream {
     /** Sends an event that contains a value, which other connections may share. */
     void event(long zxid, int bytes, byte @Nullable [] payload, Frame frame) {
         if (!isWritable() || !tryWrite(zxid, bytes > 0, payload, frame)) {
-            Held next = new Held(zxid, bytes, payload, frame);
+            QueuedFrame next = new QueuedFrame(zxid, bytes, payload, frame);
             held = held == null ? new ArrayDeque<>() : held;
             held.add(next);
             count(next, 1);
         }
     }
 
-    private void count(Held frame, int sign) {
+    private void count(QueuedFrame frame, int sign) {
         heldEventBytes += (long) sign * frame.eventBytes();
         heldOwnBytes += (long) sign * frame.ownBytes();
         heldCharge.resize(heldOwnBytes);
@@ -149,7 +149,7 @@ final class ReplyStream {
             return block();
         }
         sent(zxid);
-        loop.traffic.sentBytes(out.since(start), event);
+        loop.traffic.sentBytes(out.bytesSince(start), event);
         chargeBuffers();
         return true;
     }
@@ -177,7 +177,7 @@ final class ReplyStream {
 
     /** Counts a frame that was written directly to {@link #writer}. */
     void sent(long zxid) {
-        figures.sent(zxid);
+        stats.sent(zxid);
         loop.traffic.sent();
     }
 
@@ -198,7 +198,7 @@ final class ReplyStream {
     /** Whether the client keeps up. No requests should be read while it does not. */
     boolean isWritable() {
         writeHeld();
-        return isAllWritten() && hasRoom();
+        return isAllWritten() && hasCapacity();
     }
 
     private boolean isAllWritten() {
@@ -206,15 +206,15 @@ final class ReplyStream {
     }
 
     private void writeHeld() {
-        while (held != null && !held.isEmpty() && !blocked && hasRoom()) {
-            Held next = held.element();
+        while (held != null && !held.isEmpty() && !blocked && hasCapacity()) {
+            QueuedFrame next = held.element();
             if (tryWrite(next.zxid(), next.eventBytes() > 0, next.payload(), next.frame())) {
                 count(held.remove(), -1);
             }
         }
     }
 
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         ByteBuf out = gathered;
         if (out != null && out.readableBytes() >= GATHERED_BYTES_MAX) {
             send();
@@ -263,7 +263,7 @@ final class ReplyStream {
         ByteBuf out = gathered;
         if (out != null) {
             gathered = null;
-            figures.flushed();
+            stats.flushed();
             int bytes = out.capacity();
             inFlightBytes += bytes;
             chargeBuffers();

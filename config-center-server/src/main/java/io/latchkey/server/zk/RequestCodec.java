@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.DeliveryAck.Refusal;
+import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -26,14 +26,15 @@ final class RequestCodec {
     private static final int RETRIED = 2;
     private static final int ENTRY_BYTES_MIN = 16;
     private static final int LABELS_MAX = 20;
-    private static final int REFUSALS_MAX = 100;
+    private static final int REJECTED_VALUES_MAX = 100;
 
     private static final ClientRequest PING = new ClientRequest.Ping();
     private static final ClientRequest WHO_AM_I = new ClientRequest.WhoAmI();
     /** As in ZooKeeper, an unknown request closes the connection, because the expected response is unknown. */
-    private static final ClientRequest UNKNOWN = new ClientRequest.Refusal(ErrorCode.UNIMPLEMENTED, true);
+    private static final ClientRequest UNKNOWN = new ClientRequest.RejectedRequest(ErrorCode.UNIMPLEMENTED, true);
 
-    private static final ClientRequest MALFORMED = new ClientRequest.Refusal(ErrorCode.MARSHALLING_ERROR, false);
+    private static final ClientRequest MALFORMED =
+            new ClientRequest.RejectedRequest(ErrorCode.MARSHALLING_ERROR, false);
 
     private RequestCodec() {}
 
@@ -82,15 +83,15 @@ final class RequestCodec {
             case ACQUIRE -> new ClientRequest.Acquire(acquire(in));
             case TAKE_PERMITS -> new ClientRequest.TakePermits(takePermits(in));
             case REJOIN -> new ClientRequest.Rejoin(in.paths());
-            case NOTED -> noted(in, sessionId);
-            case FOLLOW -> follow(in);
-            case TAKEN -> new ClientRequest.Taken(in.int32(), in.int64(), refusals(in));
-            case UNFOLLOW -> new ClientRequest.Unfollow(in.int32());
+            case NOTED -> withMetadata(in, sessionId);
+            case FOLLOW -> subscribe(in);
+            case TAKEN -> new ClientRequest.AckDelivery(in.int32(), in.int64(), rejectedValues(in));
+            case UNFOLLOW -> new ClientRequest.Unsubscribe(in.int32());
             case CHECK -> UNKNOWN;
         };
     }
 
-    private static ClientRequest follow(JuteReader in) {
+    private static ClientRequest subscribe(JuteReader in) {
         int id = in.int32();
         String path = in.path();
         long held = in.int64();
@@ -105,17 +106,17 @@ final class RequestCodec {
         for (int i = 0; i < count; i++) {
             labels.put(in.text(), in.text());
         }
-        return new ClientRequest.Follow(id, path, held, client, application, instance, labels);
+        return new ClientRequest.Subscribe(id, path, held, client, application, instance, labels);
     }
 
-    private static List<Refusal> refusals(JuteReader in) {
+    private static List<RejectedValue> rejectedValues(JuteReader in) {
         int count = in.int32();
-        if (count < 0 || count > REFUSALS_MAX) {
+        if (count < 0 || count > REJECTED_VALUES_MAX) {
             throw new MalformedRequestException("too many rejected values: " + count);
         }
-        List<Refusal> refused = new ArrayList<>(count);
+        List<RejectedValue> refused = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            refused.add(new Refusal(in.text(), in.int32(), in.text()));
+            refused.add(new RejectedValue(in.text(), in.int32(), in.text()));
         }
         return refused;
     }
@@ -183,14 +184,14 @@ final class RequestCodec {
     }
 
     private static Request.TakePermits takePermits(JuteReader in) {
-        int flags = takingFlags(in);
+        int flags = acquireFlags(in);
         List<Acl> acl = in.acl();
         Request.NewEntry entry = entry(in);
         return new Request.TakePermits(
                 entry, in.int32(), in.int32(), acl, (flags & ONLY_IF_FREE) != 0, (flags & RETRIED) != 0);
     }
 
-    private static int takingFlags(JuteReader in) {
+    private static int acquireFlags(JuteReader in) {
         int flags = in.int32();
         if ((flags & ~(ONLY_IF_FREE | RETRIED)) != 0) {
             throw new MalformedRequestException("invalid flags " + flags + " for a queue entry");
@@ -203,7 +204,7 @@ final class RequestCodec {
     }
 
     private static Request.Acquire acquire(JuteReader in) {
-        int flags = takingFlags(in);
+        int flags = acquireFlags(in);
         List<Acl> acl = in.acl();
         int count = in.count(ENTRY_BYTES_MIN);
         List<Request.NewEntry> entries = new ArrayList<>();
@@ -213,7 +214,7 @@ final class RequestCodec {
         return new Request.Acquire(List.copyOf(entries), acl, (flags & ONLY_IF_FREE) != 0, (flags & RETRIED) != 0);
     }
 
-    private static ClientRequest noted(JuteReader in, long sessionId) {
+    private static ClientRequest withMetadata(JuteReader in, long sessionId) {
         Note note = new Note(in.text(), in.text());
         OpCode op = OpCode.of(in.int32());
         if (op != null && op != OpCode.NOTED && decode(op, in, sessionId) instanceof ClientRequest.Update write) {

@@ -6,8 +6,8 @@ import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.config.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
-import io.latchkey.server.security.authz.ClientPortAuthorizer.ClientReads;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ClientPortAuthorizer.ReadScopeCache;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
@@ -32,8 +32,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** The memory of an event, excluding its path. */
     private static final int EVENT_BYTES = 128;
 
-    private static final ClientRequest DISK_LOW = new ClientRequest.Refusal(ErrorCode.NOT_READ_ONLY, false);
-    private static final ClientRequest MALFORMED_VALUE = new ClientRequest.Refusal(ErrorCode.BAD_ARGUMENTS, false);
+    private static final ClientRequest DISK_LOW = new ClientRequest.RejectedRequest(ErrorCode.NOT_READ_ONLY, false);
+    private static final ClientRequest MALFORMED_VALUE =
+            new ClientRequest.RejectedRequest(ErrorCode.BAD_ARGUMENTS, false);
 
     final ZkConnection connection;
     private final ZkLoop loop;
@@ -41,9 +42,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private final ReplyStream replies;
     private final ReadRequestHandler local;
     final RequestSequencer order;
-    final AuthRequestHandler signIn;
-    private final ConnectionStats figures;
-    private final ClientReads reads = new ClientReads();
+    final AuthRequestHandler auth;
+    private final ConnectionStats stats;
+    private final ReadScopeCache reads = new ReadScopeCache();
     private long sessionId;
     private long attachment;
     private int extension;
@@ -53,16 +54,16 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             ZkConnection connection,
             ZkLoop loop,
             ReplyStream replies,
-            ConnectionStats figures,
+            ConnectionStats stats,
             @Nullable ClientCertificate certificate) {
         this.connection = connection;
         this.loop = loop;
         this.limits = loop.server.config.limits();
         this.replies = replies;
-        this.figures = figures;
+        this.stats = stats;
         this.local = new ReadRequestHandler(this, replies, loop);
-        this.order = new RequestSequencer(this, loop, local, figures);
-        this.signIn = new AuthRequestHandler(connection, loop, replies, order, certificate);
+        this.order = new RequestSequencer(this, loop, local, stats);
+        this.auth = new AuthRequestHandler(connection, loop, replies, order, certificate);
     }
 
     /**
@@ -74,7 +75,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         this.extension = extension;
         sessionId = session.id();
         attachment = session.attachment();
-        signIn.begin();
+        auth.begin();
     }
 
     /** Binds the session to this connection for as long as the server has no leader. */
@@ -94,55 +95,55 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     Caller caller() {
-        return signIn.caller();
+        return auth.caller();
     }
 
     /** Returns what the client may currently see. */
-    ClientReadFilter sight() {
-        return new ClientReadFilter(reads.scope(loop.rights(), caller()), caller(), extension > 0);
+    ClientReadFilter readFilter() {
+        return new ClientReadFilter(reads.scope(loop.policy(), caller()), caller(), extension > 0);
     }
 
     /** Returns the visibility of a znode that follows from the client's write permission. */
-    Sight toWrite(String path) {
-        return ClientReads.toWrite(loop.rights(), caller(), path);
+    Visibility visibilityFromWriteAccess(String path) {
+        return ReadScopeCache.visibilityFromWriteAccess(loop.policy(), caller(), path);
     }
 
-    void closeAfterReplies(String why) {
-        connection.closeAfterReplies(why);
+    void closeAfterReplies(String reason) {
+        connection.closeAfterReplies(reason);
     }
 
     /** @throws MalformedRequestException if the frame lacks even a header */
-    void take(JuteReader frame) {
+    void onFrame(JuteReader frame) {
         int bytes = frame.remaining();
         if (bytes < HEADER_BYTES) {
             throw new MalformedRequestException("a request of " + bytes + " bytes is shorter than its header");
         }
         int xid = frame.int32();
         int type = frame.int32();
-        figures.received(xid, type);
+        stats.received(xid, type);
         loop.traffic.received(Integer.BYTES + bytes);
         connection.trace(type == OpCode.PING.type() ? TraceMask.PINGS : TraceMask.REQUESTS, xid, type);
         connection.touch();
-        ClientRequest request = admitted(resolved(RequestCodec.decode(type, frame, sessionId, extension > 0)));
+        ClientRequest request = admit(resolved(RequestCodec.decode(type, frame, sessionId, extension > 0)));
         if (request instanceof ClientRequest.Auth r) {
-            signIn.take(xid, r);
+            auth.handle(xid, r);
         } else if (request instanceof ClientRequest.Sasl r) {
-            signIn.take(xid, r);
-        } else if (signIn.mustComeBefore(request)) {
-            replies.answer(xid, 0, ErrorCode.SIGN_IN_REQUIRED);
+            auth.handle(xid, r);
+        } else if (auth.requiresAuthentication(request)) {
+            replies.respond(xid, 0, ErrorCode.SIGN_IN_REQUIRED);
             closeAfterReplies("the client is not authenticated, and client.signInRequired is set");
         } else if (request instanceof ClientRequest.Local r && order.isEmpty()) {
             perform(r, xid);
         } else if (request instanceof ClientRequest.Update r
-                && ClientWriteValidator.concerns(loop.view().tree(), r.request())) {
-            lookAtValues(xid, r, bytes);
+                && ClientWriteValidator.needsValidation(loop.view().tree(), r.request())) {
+            validateValues(xid, r, bytes);
         } else {
             order.add(xid, request, bytes, false);
         }
     }
 
     /** Rejects values that do not match their declared format. */
-    private void lookAtValues(int xid, ClientRequest.Update request, int bytes) {
+    private void validateValues(int xid, ClientRequest.Update request, int bytes) {
         DataTree tree = loop.view().tree();
         order.check("the published values", bytes, loop.validate(tree, request.request()), fault -> {
             if (fault != null) {
@@ -155,15 +156,15 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private ClientRequest resolved(ClientRequest request) {
         if (request instanceof ClientRequest.Update r) {
             Request lasting =
-                    loop.server.config.rules().timesToLive() ? r.request() : RequestCodec.withoutTtl(r.request());
-            Request made = ClientPortAuthorizer.withFolders(lasting, loop.rights(), caller());
+                    loop.server.config.rules().ttlEnabled() ? r.request() : RequestCodec.withoutTtl(r.request());
+            Request made = ClientPortAuthorizer.withFolders(lasting, loop.policy(), caller());
             return made == r.request() ? r : new ClientRequest.Update(r.op(), made, r.ops(), r.note());
         }
         return request instanceof ClientRequest.Reconfig r
                 ? new ClientRequest.Update(
                         OpCode.RECONFIG,
                         loop.server.reconfigurations.resolve(
-                                r, caller(), loop.rights(), loop.view().tree()),
+                                r, caller(), loop.policy(), loop.view().tree()),
                         List.of())
                 : request;
     }
@@ -172,12 +173,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
      * Rejects writes that cannot be served now, so that they cost no disk I/O and the client receives the error in
      * order.
      */
-    private ClientRequest admitted(ClientRequest request) {
+    private ClientRequest admit(ClientRequest request) {
         if (readOnly) {
-            return ReadOnlyMode.admitted(request);
+            return ReadOnlyMode.admit(request);
         }
         boolean refused =
-                request instanceof ClientRequest.Ordered r && loop.view().refuses(r.request());
+                request instanceof ClientRequest.Ordered r && loop.view().rejectsForLowDisk(r.request());
         return refused ? DISK_LOW : request;
     }
 
@@ -187,55 +188,55 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     private void count(boolean update, long nanos) {
-        loop.traffic.answered(update, nanos);
-        figures.answered(nanos);
+        loop.traffic.responded(update, nanos);
+        stats.responded(nanos);
     }
 
     // Responses.
 
     /** Returns a submission that creates or attaches a session, before there is a caller. */
-    Submission ofNobody(Request request) {
+    Submission sessionlessSubmission(Request request) {
         return new Submission(0, 0, caller(), null, request);
     }
 
-    void answerPing() {
+    void respondToPing() {
         local.ping();
         count(false, 0); // Heartbeat latency would distort the request statistics.
     }
 
     /** Responds that the lock of a non-waiting request is held. */
-    void refuseHeld(int xid, long sinceNanos) {
-        replies.answer(xid, loop.view().tree().zxid(), ErrorCode.NOT_EMPTY);
+    void respondLockHeld(int xid, long sinceNanos) {
+        replies.respond(xid, loop.view().tree().zxid(), ErrorCode.NOT_EMPTY);
         count(true, System.nanoTime() - sinceNanos);
     }
 
     /** Responds to a completed sync. */
-    void answer(int xid, ClientRequest.Sync request, long sinceNanos) {
+    void respond(int xid, ClientRequest.Sync request, long sinceNanos) {
         long zxid = loop.view().tree().zxid();
-        replies.answer(zxid, out -> out.path(xid, zxid, request.path()));
+        replies.respond(zxid, out -> out.path(xid, zxid, request.path()));
         count(false, System.nanoTime() - sinceNanos);
     }
 
     /** @param sinceNanos the arrival time, on a monotonic clock */
-    void answer(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
+    void respond(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
         Result result = committed.result();
         if (request.op() == OpCode.RECONFIG && result instanceof Result.Updated r) {
             byte[] text = loop.server.reconfigurations.membership.zooKeeperText(committed.tree());
             long zxid =
                     loop.view().tree().zxid(); // Events for other clients' changes may have been sent since the commit.
-            replies.answer(zxid, out -> out.data(xid, zxid, text, r.stat()));
-            AuditEventRecorder.changedMembers(loop.view(), caller(), committed.tree());
+            replies.respond(zxid, out -> out.data(xid, zxid, text, r.stat()));
+            AuditEventRecorder.recordMembershipChange(loop.view(), caller(), committed.tree());
         } else if (request instanceof ClientRequest.Acquire r && !(result instanceof Result.Failed)) {
-            local.locks().answer(xid, r, committed);
+            local.locks().respond(xid, r, committed);
         } else if (request instanceof ClientRequest.TakePermits r && !(result instanceof Result.Failed)) {
-            local.locks().answer(xid, r, committed);
+            local.locks().respond(xid, r, committed);
         } else {
             long zxid = committed.zxid();
-            replies.answer(zxid, out -> out.result(xid, zxid, request, result));
+            replies.respond(zxid, out -> out.result(xid, zxid, request, result));
         }
         count(true, System.nanoTime() - sinceNanos);
         if (request instanceof ClientRequest.CloseSession) {
-            local.follows().end(true);
+            local.subscriptions().end(true);
             closeAfterReplies("the client closed its session");
         } else if (result instanceof Result.Failed f
                 && (f.why() == ErrorCode.SESSION_MOVED || f.why() == ErrorCode.SESSION_EXPIRED)) {
@@ -246,29 +247,29 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     // Events.
 
     @Override
-    public boolean mayKnow(EventType type, String path) {
-        Sight sight = reads.scope(loop.rights(), caller()).of(path);
-        return sight == Sight.ALL || (sight == Sight.WAY && type != EventType.DATA);
+    public boolean canSeeEvent(EventType type, String path) {
+        Visibility sight = reads.scope(loop.policy(), caller()).of(path);
+        return sight == Visibility.ALL || (sight == Visibility.WAY && type != EventType.DATA);
     }
 
     @Override
     public void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
         boolean allowed = acl == null || AccessRules.allows(acl, Acl.READ, caller());
-        if (allowed && mayTell()) {
+        if (allowed && mayNotify()) {
             replies.event(zxid, EVENT_BYTES + path.length(), out -> out.event(zxid, type, path));
-            loop.later(connection);
+            loop.scheduleTurnEnd(connection);
         }
     }
 
     @Override
     public void onEntry(LockEntry entry, long zxid) {
-        if (entry.state().isKnownTo(extension) && mayTell()) {
+        if (entry.state().isSupportedBy(extension) && mayNotify()) {
             replies.event(zxid, EVENT_BYTES + entry.path().length(), out -> out.entry(zxid, entry));
-            loop.later(connection);
+            loop.scheduleTurnEnd(connection);
         }
     }
 
-    private boolean mayTell() {
+    private boolean mayNotify() {
         if (connection.isOpen() && replies.isTooFarBehind(limits.unsentBytesMax())) {
             connection.close("the client is not reading its watch events, and too many are queued");
         }
@@ -277,11 +278,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     /** Stops all pushes before the connection closes. */
     void leave() {
-        local.follows().end(false);
+        local.subscriptions().end(false);
     }
 
     /** Called when the client's buffer has drained. */
-    void onRoom() {
-        local.follows().onRoom();
+    void onDrain() {
+        local.subscriptions().onDrain();
     }
 }

@@ -41,7 +41,7 @@ final class RequestSequencer {
     private final ZkConnection connection;
     private final ZkLoop loop;
     private final ReadRequestHandler local;
-    private final ConnectionStats figures;
+    private final ConnectionStats stats;
     /** The head of an intrusive list of outstanding requests, so that idle clients allocate no list. */
     private @Nullable QueuedRequest first;
 
@@ -54,20 +54,20 @@ final class RequestSequencer {
     private boolean checking;
     private int checkingBytes;
     /** The number of requests that hold back later writes. */
-    private int holding;
+    private int writeBarriers;
 
-    RequestSequencer(RequestProcessor processor, ZkLoop loop, ReadRequestHandler local, ConnectionStats figures) {
+    RequestSequencer(RequestProcessor processor, ZkLoop loop, ReadRequestHandler local, ConnectionStats stats) {
         this.processor = processor;
         this.connection = processor.connection;
         this.loop = loop;
         this.local = local;
-        this.figures = figures;
+        this.stats = stats;
     }
 
     // Admission.
 
     /** Returns whether another request may be accepted. The connection is not read while this is false. */
-    boolean mayTake() {
+    boolean canAccept() {
         ZkLimits limits = loop.server.config.limits();
         return unsubmitted == null
                 && !checking
@@ -96,7 +96,7 @@ final class RequestSequencer {
         }
         last = one;
         waitingBytes += bytes;
-        figures.queued(++waiting);
+        stats.queued(++waiting);
         offer(one);
     }
 
@@ -120,8 +120,8 @@ final class RequestSequencer {
                 connection.close("cannot validate " + what + ": " + done.cause());
             } else if (connection.isOpen()) {
                 answer.accept(done.result());
-                loop.later(connection);
-                connection.work();
+                loop.scheduleTurnEnd(connection);
+                connection.processInput();
             }
         });
     }
@@ -129,11 +129,11 @@ final class RequestSequencer {
     // Submission.
 
     private void offer(QueuedRequest one) {
-        if (isTaken(one)) {
+        if (trySubmit(one)) {
             unsubmitted = null;
         } else if (loop.view().state().serving()) {
             unsubmitted = one;
-            loop.waitForRoom(connection);
+            loop.waitForCapacity(connection);
         } else {
             connection.close("this server is no longer serving");
         }
@@ -148,33 +148,33 @@ final class RequestSequencer {
         if (one != null) {
             offer(one);
         }
-        loop.later(connection);
+        loop.scheduleTurnEnd(connection);
     }
 
     /** Submits the request if it needs the engine. Returns false if it must wait. */
-    private boolean isTaken(QueuedRequest one) {
-        if (one.request() instanceof ClientRequest.LockRequest r && mayFail(r)) {
-            one.looking = holding == 0 && isSyncTaken(one);
-            return one.looking;
+    private boolean trySubmit(QueuedRequest one) {
+        if (one.request() instanceof ClientRequest.LockRequest r && appearsHeld(r)) {
+            one.awaitingRecheck = writeBarriers == 0 && trySubmitSync(one);
+            return one.awaitingRecheck;
         }
         if (one.request() instanceof ClientRequest.Ordered r) {
-            boolean taken = holding == 0 && isSubmitted(one, r);
-            holding += taken && r.op() == OpCode.RECONFIG ? 1 : 0;
+            boolean taken = writeBarriers == 0 && isSubmitted(one, r);
+            writeBarriers += taken && r.op() == OpCode.RECONFIG ? 1 : 0;
             return taken;
         }
         if (one.request() instanceof ClientRequest.Ping) {
-            loop.hears(processor);
+            loop.reportHeartbeat(processor);
             return loop.view().sync(one); // A ping holds back nothing.
         }
-        return !(one.request() instanceof ClientRequest.Sync) || isSyncTaken(one);
+        return !(one.request() instanceof ClientRequest.Sync) || trySubmitSync(one);
     }
 
     /**
      * Returns whether the lock appears to be held. If so, it is rechecked after a sync before a transaction is spent on
      * it. That sync holds back later writes, because the lock must precede them.
      */
-    private boolean mayFail(ClientRequest.LockRequest r) {
-        return r.onlyIfFree() && local.locks().isHeld(r) && local.locks().mayTell(r);
+    private boolean appearsHeld(ClientRequest.LockRequest r) {
+        return r.onlyIfFree() && local.locks().isHeld(r) && local.locks().mayReveal(r);
     }
 
     private boolean isSubmitted(QueuedRequest one, ClientRequest.Ordered r) {
@@ -189,30 +189,30 @@ final class RequestSequencer {
         return loop.view().submit(submission, one);
     }
 
-    private boolean isSyncTaken(QueuedRequest one) {
+    private boolean trySubmitSync(QueuedRequest one) {
         boolean taken = loop.view().sync(one);
-        holding += taken ? 1 : 0;
+        writeBarriers += taken ? 1 : 0;
         return taken;
     }
 
     // Responses.
 
-    private void onAnswerable() {
-        answer();
-        loop.later(connection);
+    private void onResponseReady() {
+        sendResponses();
+        loop.scheduleTurnEnd(connection);
     }
 
     /** Responds to the requests at the head of the queue for as long as their results are available. */
-    void answer() {
-        while (connection.isOpen() && first != null && isAnswered(first)) {
+    void sendResponses() {
+        while (connection.isOpen() && first != null && tryRespond(first)) {
             // Each call responds to one request or rechecks it.
         }
     }
 
-    private boolean isAnswered(QueuedRequest head) {
+    private boolean tryRespond(QueuedRequest head) {
         Committed committed = head.committed;
-        if (head.looking) {
-            return head.synced && isLookedAtAgain(head);
+        if (head.awaitingRecheck) {
+            return head.synced && tryRecheckLock(head);
         }
         if (head.request() instanceof ClientRequest.Local r) {
             processor.perform(r, head.xid);
@@ -222,14 +222,14 @@ final class RequestSequencer {
                     loop.waitForMembers(connection);
                     return false;
                 }
-                holding--;
+                writeBarriers--;
                 retry();
             }
-            processor.answer(head.xid, r, committed, head.sinceNanos);
+            processor.respond(head.xid, r, committed, head.sinceNanos);
         } else if (head.request() instanceof ClientRequest.Sync r && head.synced) {
-            processor.answer(head.xid, r, head.sinceNanos);
+            processor.respond(head.xid, r, head.sinceNanos);
         } else if (head.request() instanceof ClientRequest.Ping && head.synced) {
-            processor.answerPing();
+            processor.respondToPing();
         } else {
             return false;
         }
@@ -243,27 +243,27 @@ final class RequestSequencer {
      */
     private boolean isSettled(Committed committed) {
         return committed.result() instanceof Result.Failed
-                || loop.server.reconfigurations.membership.settled(loop.view().tree());
+                || loop.server.reconfigurations.membership.isSettled(loop.view().tree());
     }
 
     /**
      * Rechecks a lock once all earlier requests and its sync are complete, when this event loop knows whether it is
      * held. Returns false if it is free but the engine has no capacity for the request.
      */
-    private boolean isLookedAtAgain(QueuedRequest head) {
+    private boolean tryRecheckLock(QueuedRequest head) {
         if (!(head.request() instanceof ClientRequest.LockRequest r)) {
             throw new IllegalStateException(
                     "unexpected request type: " + head.request().getClass());
         }
         boolean held = local.locks().isHeld(r);
         if (!held && !isSubmitted(head, r)) {
-            loop.waitForRoom(connection);
+            loop.waitForCapacity(connection);
             return false;
         }
-        head.looking = false;
-        holding--;
+        head.awaitingRecheck = false;
+        writeBarriers--;
         if (held) {
-            processor.refuseHeld(head.xid, head.sinceNanos);
+            processor.respondLockHeld(head.xid, head.sinceNanos);
             remove(head);
         }
         return true;
@@ -274,7 +274,7 @@ final class RequestSequencer {
         last = first == null ? null : last;
         waitingBytes -= head.bytes;
         head.forget();
-        figures.queued(--waiting);
+        stats.queued(--waiting);
     }
 
     /** Returns whether the client has closed its session and still awaits earlier responses. */
@@ -309,7 +309,7 @@ final class RequestSequencer {
         private @Nullable Committed committed;
         private boolean synced;
         /** Whether it is waiting for a sync that decides whether it needs to be submitted. */
-        private boolean looking;
+        private boolean awaitingRecheck;
 
         QueuedRequest(int xid, ClientRequest request, int bytes, boolean valuesLookedAt) {
             this.xid = xid;
@@ -330,15 +330,15 @@ final class RequestSequencer {
         @Override
         public void onCommitted(Committed c) {
             committed = c;
-            onAnswerable();
+            onResponseReady();
         }
 
         @Override
         public void onSynced() {
             synced = true;
-            boolean held = !looking && !(request instanceof ClientRequest.Ping);
-            holding -= held ? 1 : 0;
-            onAnswerable();
+            boolean held = !awaitingRecheck && !(request instanceof ClientRequest.Ping);
+            writeBarriers -= held ? 1 : 0;
+            onResponseReady();
         }
     }
 }

@@ -29,7 +29,7 @@ final class SessionEstablisher implements ReplyHandle {
                         loop.server.ids.newPassword(),
                         timeoutMs(handshake, loop.server.config))
                 : new Request.AttachSession(handshake.sessionId(), handshake.password());
-        if (!loop.view().submit(connection.processor.ofNobody(request), this)) {
+        if (!loop.view().submit(connection.processor.sessionlessSubmission(request), this)) {
             connection.close("too many session requests are pending, or this server is no longer serving");
         }
     }
@@ -46,7 +46,7 @@ final class SessionEstablisher implements ReplyHandle {
         } else if (handshake.sessionId() == 0 && tries < TRIES_MAX) {
             start();
         } else {
-            connection.refused(handshake);
+            connection.rejectSession(handshake);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscription;
-import io.latchkey.server.delivery.ChangeSubscription.FeedReader;
+import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.GrayOverlay;
@@ -16,7 +16,7 @@ import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -44,7 +44,7 @@ final class SubscriptionHandler {
     private final RequestProcessor processor;
     private final ReplyStream replies;
     private final ZkLoop loop;
-    private final Map<Integer, KeyFollower> followers = new HashMap<>();
+    private final Map<Integer, KeySubscriber> subscribers = new HashMap<>();
 
     SubscriptionHandler(RequestProcessor processor, ReplyStream replies, ZkLoop loop) {
         this.processor = processor;
@@ -52,47 +52,47 @@ final class SubscriptionHandler {
         this.loop = loop;
     }
 
-    void follow(int xid, ClientRequest.Follow r) {
+    void subscribe(int xid, ClientRequest.Subscribe r) {
         ConfigSubscriber who = subscriber(r);
-        boolean seen = processor.sight().scope().of(r.path()) != Sight.NOTHING;
-        loop.notedReads.note(loop.view().tree(), r.path(), seen, processor.caller());
-        if (who == null || who.problem() != null) {
-            answer(xid, ErrorCode.BAD_ARGUMENTS);
+        boolean seen = processor.readFilter().scope().of(r.path()) != Visibility.NOTHING;
+        loop.readAuditCache.audit(loop.view().tree(), r.path(), seen, processor.caller());
+        if (who == null || who.validationError() != null) {
+            respond(xid, ErrorCode.BAD_ARGUMENTS);
         } else if (!seen) {
-            answer(xid, ErrorCode.NO_AUTH);
-        } else if (followers.size() >= FEEDS_MAX && !followers.containsKey(r.id())) {
-            answer(xid, ErrorCode.THROTTLED);
+            respond(xid, ErrorCode.NO_AUTH);
+        } else if (subscribers.size() >= FEEDS_MAX && !subscribers.containsKey(r.id())) {
+            respond(xid, ErrorCode.THROTTLED);
         } else {
             SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, who);
             if (!charge.tryCharge(List.of())) {
-                answer(xid, ErrorCode.THROTTLED);
+                respond(xid, ErrorCode.THROTTLED);
                 return;
             }
-            KeyFollower follower = new KeyFollower(this, who, r.held(), charge);
-            KeyFollower before = followers.put(r.id(), follower);
+            KeySubscriber follower = new KeySubscriber(this, who, r.held(), charge);
+            KeySubscriber before = subscribers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);
             }
             loop.server.deliveries.joined(who, processor.sessionId());
-            answer(xid, ErrorCode.OK);
+            respond(xid, ErrorCode.OK);
             follower.begin();
         }
     }
 
-    void unfollow(int xid, ClientRequest.Unfollow r) {
-        KeyFollower left = followers.remove(r.id());
+    void unsubscribe(int xid, ClientRequest.Unsubscribe r) {
+        KeySubscriber left = subscribers.remove(r.id());
         if (left != null) {
             left.leave(true);
         }
-        answer(xid, ErrorCode.OK);
+        respond(xid, ErrorCode.OK);
     }
 
     /** Returns null if the path cannot contain keys. */
-    private @Nullable ConfigSubscriber subscriber(ClientRequest.Follow r) {
+    private @Nullable ConfigSubscriber subscriber(ClientRequest.Subscribe r) {
         if (!r.path().startsWith(ConfigKey.ROOT + "/")) {
             return null;
         }
-        ConfigKey key = ConfigKey.at(r.path());
+        ConfigKey key = ConfigKey.fromPath(r.path());
         return new ConfigSubscriber(
                 r.client(),
                 r.id(),
@@ -104,45 +104,46 @@ final class SubscriptionHandler {
                 r.labels());
     }
 
-    void taken(int xid, ClientRequest.Taken r) {
-        KeyFollower follower = followers.get(r.id());
+    void acknowledge(int xid, ClientRequest.AckDelivery r) {
+        KeySubscriber follower = subscribers.get(r.id());
         if (follower != null && !follower.charge.tryCharge(r.refused())) {
-            answer(xid, ErrorCode.THROTTLED);
+            respond(xid, ErrorCode.THROTTLED);
             return;
         }
         if (follower != null) {
-            follower.taken(r);
+            follower.acknowledge(r);
         }
-        answer(xid, ErrorCode.OK);
+        respond(xid, ErrorCode.OK);
     }
 
-    private void answer(int xid, ErrorCode err) {
-        replies.answer(xid, loop.view().tree().zxid(), err);
+    private void respond(int xid, ErrorCode err) {
+        replies.respond(xid, loop.view().tree().zxid(), err);
     }
 
     /** Called when the connection becomes writable again. */
-    void onRoom() {
-        if (!followers.isEmpty()) {
-            List.copyOf(followers.values()).forEach(KeyFollower::onRoom);
+    void onDrain() {
+        if (!subscribers.isEmpty()) {
+            List.copyOf(subscribers.values()).forEach(KeySubscriber::onDrain);
         }
     }
 
     /** @param byItself whether the client closed its session, so that delivery need not wait for it */
     void end(boolean byItself) {
-        followers.values().forEach(follower -> follower.leave(byItself));
-        followers.clear();
+        subscribers.values().forEach(follower -> follower.leave(byItself));
+        subscribers.clear();
     }
 
-    void taken(ConfigSubscriber who, long zxid, long tookMicros, List<DeliveryAck.Refusal> refused, boolean late) {
-        loop.server.deliveries.taken(who, zxid, tookMicros, refused, late);
+    void acknowledge(
+            ConfigSubscriber who, long zxid, long tookMicros, List<DeliveryAck.RejectedValue> refused, boolean late) {
+        loop.server.deliveries.acknowledge(who, zxid, tookMicros, refused, late);
     }
 
-    void owes(ConfigSubscriber who) {
-        loop.server.deliveries.owes(who);
+    void markPending(ConfigSubscriber who) {
+        loop.server.deliveries.markPending(who);
     }
 
     void left(ConfigSubscriber who, boolean byItself) {
-        loop.server.deliveries.gone(who, byItself);
+        loop.server.deliveries.unregister(who, byItself);
     }
 
     // Services for the subscribers.
@@ -167,7 +168,7 @@ final class SubscriptionHandler {
     }
 
     ReadScope scope() {
-        return processor.sight().scope();
+        return processor.readFilter().scope();
     }
 
     Caller caller() {
@@ -175,13 +176,13 @@ final class SubscriptionHandler {
     }
 
     void push(int id, boolean first, boolean last, long zxid, byte[] keys) {
-        KeyFollower follower = followers.get(id);
+        KeySubscriber follower = subscribers.get(id);
         boolean replaced = first && follower != null && follower.isReplaced();
         int flags = (first ? ProtocolExtension.FIRST : 0)
                 | (last ? ProtocolExtension.LAST : 0)
                 | (replaced ? ProtocolExtension.REPLACED : 0);
-        replies.event(zxid, EVENT_BYTES + keys.length, keys, out -> out.pushed(zxid, id, flags, keys));
-        loop.later(processor.connection);
+        replies.event(zxid, EVENT_BYTES + keys.length, keys, out -> out.push(zxid, id, flags, keys));
+        loop.scheduleTurnEnd(processor.connection);
     }
 
     void flush() {
@@ -192,7 +193,7 @@ final class SubscriptionHandler {
      * A connection's subscription to the keys under one path. It receives their values and then each change. A full
      * snapshot is read from one tree and sent in parts, at the client's pace. Confined to the event loop.
      */
-    private static final class KeyFollower implements FeedReader {
+    private static final class KeySubscriber implements ChangeSubscriber {
         /** The size of the values sent in one part. */
         private static final int PART_BYTES = 128 << 10;
 
@@ -209,7 +210,7 @@ final class SubscriptionHandler {
         private final GrayOverlay overlay;
 
         private ReadScope scope;
-        private @Nullable Restart restart;
+        private @Nullable SnapshotTransfer restart;
 
         /** The last pushed zxid, and when this event loop saw it committed. */
         private long pushedZxid;
@@ -218,22 +219,22 @@ final class SubscriptionHandler {
         /** Whether the client is waiting for more before it exposes the last push. */
         private boolean incomplete;
         /** The time of the oldest unacknowledged push. */
-        private long owedNanos;
+        private long pendingSinceNanos;
 
-        private boolean owing;
+        private boolean ackPending;
         /**
          * Whether zxids do not describe the client's state until it has acknowledged everything, because it is
          * receiving gray values or a full snapshot.
          */
-        private boolean anew;
+        private boolean resyncing;
 
         /** The time from the last push to its acknowledgment, or 0 until that arrives. */
         private long tookMicros;
 
         private long skippedZxid;
-        private ClientRequest.@Nullable Taken taken;
+        private ClientRequest.@Nullable AckDelivery taken;
 
-        KeyFollower(SubscriptionHandler connection, ConfigSubscriber who, long held, SubscriptionCharge charge) {
+        KeySubscriber(SubscriptionHandler connection, ConfigSubscriber who, long held, SubscriptionCharge charge) {
             this.charge = charge;
             this.connection = connection;
             this.who = who;
@@ -243,7 +244,7 @@ final class SubscriptionHandler {
         }
 
         /** Handles a delivery acknowledgment. */
-        void taken(ClientRequest.Taken r) {
+        void acknowledge(ClientRequest.AckDelivery r) {
             taken = r;
             boolean all = r.zxid() >= pushedZxid;
             if (all
@@ -251,16 +252,16 @@ final class SubscriptionHandler {
                     && tookMicros == 0) { // The client repeats the acknowledgment when its rejected values change.
                 tookMicros = Math.max(1, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - pushedNanos));
             }
-            boolean late = all && owing && System.nanoTime() - owedNanos > LATE_NANOS;
-            owing &= !all;
-            anew &= !all;
-            long zxid = all ? Math.max(r.zxid(), skippedZxid) : anew ? 0 : r.zxid();
-            connection.taken(who, zxid, tookMicros, r.refused(), late);
+            boolean late = all && ackPending && System.nanoTime() - pendingSinceNanos > LATE_NANOS;
+            ackPending &= !all;
+            resyncing &= !all;
+            long zxid = all ? Math.max(r.zxid(), skippedZxid) : resyncing ? 0 : r.zxid();
+            connection.acknowledge(who, zxid, tookMicros, r.refused(), late);
         }
 
-        private void beginAnew() {
-            anew = true;
-            connection.owes(who);
+        private void beginResync() {
+            resyncing = true;
+            connection.markPending(who);
         }
 
         /** Delivery does not wait for a client to acknowledge changes that it may not see. */
@@ -273,7 +274,7 @@ final class SubscriptionHandler {
             boolean gray = changes.changes().isEmpty(); // Other clients' gray values may have changed.
             boolean followed = gray
                     || changes.changes().stream()
-                            .anyMatch(change -> who.follows(change.key().key()));
+                            .anyMatch(change -> who.subscribesTo(change.key().key()));
             if (followed) {
                 skipped(changes.zxid());
             }
@@ -294,7 +295,7 @@ final class SubscriptionHandler {
         private void skipped(long zxid) {
             skippedZxid = Math.max(skippedZxid, zxid);
             if (taken != null && taken.zxid() >= pushedZxid) {
-                connection.taken(who, skippedZxid, 0, taken.refused(), false);
+                connection.acknowledge(who, skippedZxid, 0, taken.refused(), false);
             }
         }
 
@@ -311,15 +312,15 @@ final class SubscriptionHandler {
             restart = null;
             connection.hub().remove(feed);
             connection.left(who, byItself);
-            connection.loop.followerLeft(charge);
+            connection.loop.onSubscriberLeft(charge);
         }
 
         /** Called when the client's buffer has drained. */
-        void onRoom() {
+        void onDrain() {
             if (restart != null) {
                 proceed(restart);
             } else {
-                feed.onRoom();
+                feed.onDrain();
             }
         }
 
@@ -329,10 +330,10 @@ final class SubscriptionHandler {
         }
 
         @Override
-        public List<KeyChange> seen(List<KeyChange> changes, DataTree tree) {
-            List<KeyChange> own = overlay.of(changes, tree);
+        public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
+            List<KeyChange> own = overlay.applyTo(changes, tree);
             List<KeyChange> seen = own.stream()
-                    .filter(change -> who.follows(change.key().key()) && mayRead(change.key(), tree))
+                    .filter(change -> who.subscribesTo(change.key().key()) && mayRead(change.key(), tree))
                     .toList();
             return seen.size() == own.size() ? own : seen;
         }
@@ -345,21 +346,21 @@ final class SubscriptionHandler {
         }
 
         private boolean mayRead(String path, @Nullable ZNode node) {
-            return scope.of(path) == Sight.ALL
+            return scope.of(path) == Visibility.ALL
                     && (node == null || AccessRules.allows(node.acl(), Acl.READ, connection.caller()));
         }
 
         @Override
-        public boolean mustRestart(long zxid, DataTree tree) {
+        public boolean needsSnapshot(long zxid, DataTree tree) {
             return overlay.hasMissed(zxid, tree);
         }
 
         @Override
-        public void tell(ChangeSet changes) {
-            if (overlay.told(changes.changes())) {
-                beginAnew();
+        public void send(ChangeSet changes) {
+            if (overlay.sent(changes.changes())) {
+                beginResync();
             }
-            pushed(false, changes.isComplete(), changes.tree().zxid(), changes.as(EncodedKeys.ENCODED));
+            pushed(false, changes.isComplete(), changes.tree().zxid(), changes.encode(EncodedKeys.ENCODED));
         }
 
         private void pushed(boolean first, boolean last, long zxid, byte[] keys) {
@@ -367,31 +368,31 @@ final class SubscriptionHandler {
             pushedNanos = System.nanoTime();
             incomplete = !last;
             tookMicros = 0;
-            if (!owing) {
-                owing = true;
-                owedNanos = pushedNanos;
+            if (!ackPending) {
+                ackPending = true;
+                pendingSinceNanos = pushedNanos;
             }
             connection.push(who.feed(), first, last, zxid, keys);
         }
 
         @Override
-        public void beat(long zxid) {
+        public void heartbeat(long zxid) {
             // The connection has its own heartbeats.
         }
 
         @Override
-        public void waiting() {
+        public void onNotServing() {
             // A server that is not serving closes its connections.
         }
 
         /** Sends a full snapshot if the client's read scope has changed. */
         @Override
-        public void checkRights(DataTree tree, AccessPolicy rights) {
+        public void checkPermissions(DataTree tree, AccessPolicy policy) {
             ReadScope now = connection.scope();
             if (now != scope) {
                 scope = now;
                 restart = null;
-                feed.again();
+                feed.resync();
             }
         }
 
@@ -408,14 +409,14 @@ final class SubscriptionHandler {
         // Full snapshots.
 
         @Override
-        public void restart(DataTree tree) {
-            Restart begun = new Restart(tree);
+        public void sendSnapshot(DataTree tree) {
+            SnapshotTransfer begun = new SnapshotTransfer(tree);
             restart = begun;
-            beginAnew();
+            beginResync();
             proceed(begun);
         }
 
-        private void proceed(Restart mine) {
+        private void proceed(SnapshotTransfer mine) {
             while (restart == mine && !isFull()) {
                 boolean first = mine.first;
                 byte[] part = mine.next();
@@ -423,31 +424,31 @@ final class SubscriptionHandler {
                 pushed(first, last, mine.tree.zxid(), part);
                 if (last) {
                     restart = null;
-                    feed.restarted(mine.tree.zxid());
+                    feed.onSnapshotSent(mine.tree.zxid());
                 }
             }
         }
 
-        private record Place(String path, ZNode node) {}
+        private record TraversalEntry(String path, ZNode node) {}
 
         /** A traversal of all keys in one tree. */
-        private final class Restart {
+        private final class SnapshotTransfer {
             private final DataTree tree;
             private final ConfigTree center;
-            private final Deque<Place> todo = new ArrayDeque<>();
+            private final Deque<TraversalEntry> todo = new ArrayDeque<>();
             private final Map<String, KeyChange> gray;
             private boolean first = true;
 
-            Restart(DataTree tree) {
+            SnapshotTransfer(DataTree tree) {
                 this.tree = tree;
                 this.center = new ConfigTree(tree);
                 this.gray = overlay.values(tree);
-                overlay.begin(gray);
+                overlay.reset(gray);
                 String namespace = ConfigKey.namespacePath(who.namespace());
                 String root = who.prefix().isEmpty() ? namespace : namespace + "/" + who.prefix();
                 ZNode node = tree.node(root);
                 if (node != null) {
-                    todo.add(new Place(root, node));
+                    todo.add(new TraversalEntry(root, node));
                 }
             }
 
@@ -461,20 +462,20 @@ final class SubscriptionHandler {
                 }
                 int nodes = 0;
                 while (!todo.isEmpty() && part.size() < PART_BYTES && nodes++ < PART_NODES) {
-                    Place place = todo.removeLast();
+                    TraversalEntry place = todo.removeLast();
                     add(place, part);
                     for (String name : place.node().childNames()) {
                         ZNode child = place.node().child(name);
                         if (child != null) {
-                            todo.add(new Place(place.path() + "/" + name, child));
+                            todo.add(new TraversalEntry(place.path() + "/" + name, child));
                         }
                     }
                 }
                 return part.encoded();
             }
 
-            private void add(Place place, EncodedKeys part) {
-                ConfigKey key = ConfigKey.at(place.path());
+            private void add(TraversalEntry place, EncodedKeys part) {
+                ConfigKey key = ConfigKey.fromPath(place.path());
                 byte[] value = place.node().data();
                 boolean isGray = key != null && gray.containsKey(key.key());
                 if (key != null && value != null && !isGray && mayRead(place.path(), place.node())) {

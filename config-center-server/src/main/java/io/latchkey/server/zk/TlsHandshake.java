@@ -48,12 +48,12 @@ final class TlsHandshake {
         ctx.pipeline().addBefore(ctx.name(), "tls", handler);
         var unused = handler.handshakeFuture().addListener(agreed -> {
             SSLSession session = handler.engine().getSession();
-            String revoked = agreed.isSuccess() ? tls.whyRevoked(session) : null;
+            String revoked = agreed.isSuccess() ? tls.revocationReason(session) : null;
             if (agreed.isSuccess() && revoked == null) {
                 done.accept(certificate(tls, session));
             } else {
-                String why = first.hasTurnedAway() ? "the client does not use TLS" : revoked;
-                failed.accept(why == null ? agreed.cause() : new SSLHandshakeException(why));
+                String reason = first.hasRejected() ? "the client does not use TLS" : revoked;
+                failed.accept(reason == null ? agreed.cause() : new SSLHandshakeException(reason));
                 ctx.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
             }
         });
@@ -61,7 +61,7 @@ final class TlsHandshake {
 
     /** Returns null if the client presented no certificate. */
     private static @Nullable ClientCertificate certificate(ServerTls tls, SSLSession session) {
-        X509Certificate shown = ServerTls.shown(session);
+        X509Certificate shown = ServerTls.clientCertificate(session);
         return shown == null
                 ? null
                 : new ClientCertificate(

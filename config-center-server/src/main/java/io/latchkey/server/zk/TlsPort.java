@@ -10,10 +10,10 @@ import java.io.IOException;
  */
 public record TlsPort(String address, int port, ServerTls tls) {
     /** Thrown when the server cannot listen on this port. */
-    public static final class Closed extends IOException {
+    public static final class PortUnavailableException extends IOException {
         private static final long serialVersionUID = 1;
 
-        Closed(Throwable cause) {
+        PortUnavailableException(Throwable cause) {
             super(cause.getMessage(), cause);
         }
     }

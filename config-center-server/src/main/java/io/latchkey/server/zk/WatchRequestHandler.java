@@ -26,15 +26,15 @@ final class WatchRequestHandler {
     }
 
     void addWatch(int xid, ClientRequest.AddWatch r) {
-        ErrorCode problem = watches.problem(r.path(), processor);
+        ErrorCode problem = watches.admissionError(r.path(), processor);
         if (problem != null) {
             answer(xid, problem);
             return;
         }
-        watches.addLasting(r.path(), processor, r.mode());
+        watches.addPersistent(r.path(), processor, r.mode());
         long zxid = view.tree().zxid();
         // An error code, which clients read even on success.
-        replies.answer(zxid, out -> out.count(xid, zxid, 0));
+        replies.respond(zxid, out -> out.count(xid, zxid, 0));
     }
 
     void checkWatches(int xid, ClientRequest.CheckWatches r) {
@@ -54,7 +54,7 @@ final class WatchRequestHandler {
                 .flatMap(List::stream)
                 .mapToLong(String::length)
                 .sum();
-        if (!watches.hasRoom(
+        if (!watches.hasCapacity(
                 processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
             answer(xid, ErrorCode.THROTTLED);
             processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
@@ -71,24 +71,24 @@ final class WatchRequestHandler {
         for (String path : r.child()) {
             setChildWatch(path, seenZxid);
         }
-        setLasting(r.persistent(), WatchMode.PERSISTENT);
-        setLasting(r.recursive(), WatchMode.RECURSIVE);
+        setPersistent(r.persistent(), WatchMode.PERSISTENT);
+        setPersistent(r.recursive(), WatchMode.RECURSIVE);
         answer(xid, ErrorCode.OK);
     }
 
     private void setNodeWatch(String path, long seenZxid) {
         ZNode node = view.tree().node(path);
-        if (node != null && (node.stat().mzxid() <= seenZxid || !processor.mayKnow(EventType.DATA, path))) {
+        if (node != null && (node.stat().mzxid() <= seenZxid || !processor.canSeeEvent(EventType.DATA, path))) {
             watches.addNodeWatch(path, processor);
         } else {
-            missed(node, path, EventType.DATA);
+            fireMissed(node, path, EventType.DATA);
         }
     }
 
     private void setExistWatch(String path) {
         ZNode node = view.tree().node(path);
         if (node != null) {
-            missed(node, path, EventType.CREATED);
+            fireMissed(node, path, EventType.CREATED);
         } else if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
             watches.addNodeWatch(path, processor);
         }
@@ -99,26 +99,26 @@ final class WatchRequestHandler {
         if (node != null && node.stat().pzxid() <= seenZxid) {
             watches.addChildWatch(path, processor);
         } else {
-            missed(node, path, EventType.CHILDREN);
+            fireMissed(node, path, EventType.CHILDREN);
         }
     }
 
-    private void setLasting(List<String> paths, WatchMode mode) {
+    private void setPersistent(List<String> paths, WatchMode mode) {
         for (String path : paths) {
             if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
-                watches.addLasting(path, processor, mode);
+                watches.addPersistent(path, processor, mode);
             }
         }
     }
 
-    private void missed(@Nullable ZNode node, String path, EventType type) {
+    private void fireMissed(@Nullable ZNode node, String path, EventType type) {
         EventType happened = node == null ? EventType.DELETED : type;
-        if (processor.mayKnow(happened, path)) {
+        if (processor.canSeeEvent(happened, path)) {
             processor.onEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
         }
     }
 
     private void answer(int xid, ErrorCode err) {
-        replies.answer(xid, view.tree().zxid(), err);
+        replies.respond(xid, view.tree().zxid(), err);
     }
 }

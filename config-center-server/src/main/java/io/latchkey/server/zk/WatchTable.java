@@ -52,7 +52,7 @@ final class WatchTable {
     private final WatchIndex children = new WatchIndex();
 
     /** The number of watchers notified per event. */
-    private final Map<EventType, MinAvgMaxRecorder> told = Map.of(
+    private final Map<EventType, MinAvgMaxRecorder> fanOut = Map.of(
             EventType.CREATED, new MinAvgMaxRecorder(),
             EventType.DELETED, new MinAvgMaxRecorder(),
             EventType.DATA, new MinAvgMaxRecorder(),
@@ -72,14 +72,15 @@ final class WatchTable {
     }
 
     /** Returns whether {@code watcher} may set {@code count} more watches, whose paths have this total length. */
-    boolean hasRoom(WatchingConnection watcher, long count, long pathLengths) {
+    boolean hasCapacity(WatchingConnection watcher, long count, long pathLengths) {
         long own = nodes.sizeOf(watcher) + children.sizeOf(watcher) + count;
         if (nodes.size + children.size + count > watchesMax || own > watchesMaxEach) {
             return false;
         }
         long bytes = bytes(count, pathLengths);
-        boolean fits =
-                own <= FEW_WATCHES ? account.hasReservedRoom(bytes) : account.hasRoom(bytes + account.limit() / 8);
+        boolean fits = own <= FEW_WATCHES
+                ? account.hasReservedCapacity(bytes)
+                : account.hasCapacity(bytes + account.limit() / 8);
         if (!fits) {
             account.rejected();
         }
@@ -92,11 +93,11 @@ final class WatchTable {
 
     /** Returns the error for setting a watch at {@code path}, or null if it is allowed. */
     @Nullable
-    ErrorCode problem(String path, WatchingConnection watcher) {
+    ErrorCode admissionError(String path, WatchingConnection watcher) {
         if (path.length() > PATH_LENGTH_MAX) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        return hasRoom(watcher, 2, 2L * path.length()) ? null : ErrorCode.THROTTLED;
+        return hasCapacity(watcher, 2, 2L * path.length()) ? null : ErrorCode.THROTTLED;
     }
 
     boolean isEmpty() {
@@ -114,7 +115,7 @@ final class WatchTable {
     }
 
     /** @param mode any mode except ONE_SHOT */
-    void addLasting(String path, WatchingConnection watcher, WatchMode mode) {
+    void addPersistent(String path, WatchingConnection watcher, WatchMode mode) {
         nodes.add(path, watcher, mode);
         if (mode == WatchMode.PERSISTENT) {
             children.add(path, watcher, mode);
@@ -165,14 +166,14 @@ final class WatchTable {
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
             if (change instanceof Change.DataChanged c) {
-                tell(
+                notifyWatchers(
                         node(c.path(), EventType.DATA),
                         EventType.DATA,
                         c.path(),
                         committed.zxid(),
                         c.node().acl());
             } else if (change instanceof Change.Created c) {
-                tell(
+                notifyWatchers(
                         node(c.path(), EventType.CREATED),
                         EventType.CREATED,
                         c.path(),
@@ -181,12 +182,11 @@ final class WatchTable {
                 fireChildren(c.path(), committed, before);
             } else if (change instanceof Change.Deleted c
                     && !HiddenDefaultNodes.isUnused(
-                            c
-                                    .was())) { // Skip an unused default znode, which is being replaced. Send only one
-                                               // event, even to a client that watches both the znode and its children.
+                            c.was())) { // Skip an unused default znode, which is being replaced. Send only one
+                // event, even to a client that watches both the znode and its children.
                 Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
-                children.trigger(c.path(), found, watcher -> watcher.mayKnow(EventType.DELETED, c.path()));
-                tell(
+                children.trigger(c.path(), found, watcher -> watcher.canSeeEvent(EventType.DELETED, c.path()));
+                notifyWatchers(
                         found,
                         EventType.DELETED,
                         c.path(),
@@ -203,7 +203,7 @@ final class WatchTable {
             return Set.of();
         }
         Set<WatchingConnection> found = new LinkedHashSet<>();
-        nodes.trigger(path, found, watcher -> watcher.mayKnow(type, path));
+        nodes.trigger(path, found, watcher -> watcher.canSeeEvent(type, path));
         return found;
     }
 
@@ -213,17 +213,17 @@ final class WatchTable {
             return;
         }
         Set<WatchingConnection> found = new LinkedHashSet<>();
-        children.trigger(parent, found, watcher -> watcher.mayKnow(EventType.CHILDREN, path));
+        children.trigger(parent, found, watcher -> watcher.canSeeEvent(EventType.CHILDREN, path));
         ZNode node = committed.tree().node(parent);
         if (node == null) {
             node = before.node(parent); // The parent is deleted later in the same transaction.
         }
-        tell(found, EventType.CHILDREN, parent, committed.zxid(), node == null ? null : node.acl());
+        notifyWatchers(found, EventType.CHILDREN, parent, committed.zxid(), node == null ? null : node.acl());
     }
 
-    private void tell(
+    private void notifyWatchers(
             Set<WatchingConnection> watchers, EventType type, String path, long zxid, @Nullable List<Acl> acl) {
-        MinAvgMaxRecorder tally = told.get(type);
+        MinAvgMaxRecorder tally = fanOut.get(type);
         if (tally != null && !watchers.isEmpty()) {
             tally.add(watchers.size());
         }
@@ -241,22 +241,25 @@ final class WatchTable {
     }
 
     /** Thread-safe. */
-    ServerReport.Watches figures() {
-        return new ServerReport.Watches(total.get(), ofNodes.get(), paths.get(), watchers.get(), told());
+    ServerReport.WatchStats stats() {
+        return new ServerReport.WatchStats(total.get(), ofNodes.get(), paths.get(), watchers.get(), fanOut());
     }
 
-    private ServerReport.Told told() {
-        return new ServerReport.Told(
-                told(EventType.CREATED), told(EventType.DELETED), told(EventType.DATA), told(EventType.CHILDREN));
+    private ServerReport.WatchFanOut fanOut() {
+        return new ServerReport.WatchFanOut(
+                fanOut(EventType.CREATED),
+                fanOut(EventType.DELETED),
+                fanOut(EventType.DATA),
+                fanOut(EventType.CHILDREN));
     }
 
-    private MinAvgMax told(EventType type) {
-        MinAvgMaxRecorder tally = told.get(type);
-        return tally == null ? MinAvgMax.NONE : tally.spread();
+    private MinAvgMax fanOut(EventType type) {
+        MinAvgMaxRecorder tally = fanOut.get(type);
+        return tally == null ? MinAvgMax.NONE : tally.summary();
     }
 
-    void resetTold() {
-        told.values().forEach(MinAvgMaxRecorder::reset);
+    void resetFanOut() {
+        fanOut.values().forEach(MinAvgMaxRecorder::reset);
     }
 
     /** Lists the watches. */
@@ -353,12 +356,12 @@ final class WatchTable {
 
         /** Lists the watches, up to the maximum length. */
         WatchList list() {
-            List<WatchList.Watching> watching = new ArrayList<>();
+            List<WatchList.WatchEntry> watching = new ArrayList<>();
             int room = WatchList.LISTED_MAX;
             for (Map.Entry<WatchingConnection, Set<String>> entry : byWatcher.entrySet()) {
                 if (room > 0) {
                     List<String> paths = entry.getValue().stream().limit(room).toList();
-                    watching.add(new WatchList.Watching(entry.getKey().sessionId(), paths));
+                    watching.add(new WatchList.WatchEntry(entry.getKey().sessionId(), paths));
                     room -= paths.size();
                 }
             }

@@ -14,7 +14,7 @@ interface WatchingConnection {
      *
      * @param path the changed, created or deleted znode; for a child event, the child
      */
-    boolean mayKnow(EventType type, String path);
+    boolean canSeeEvent(EventType type, String path);
 
     /**
      * @param acl the changed znode's ACL, which determines whether this watcher may see the event; null if one

@@ -56,11 +56,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private final int port;
     private final FrameParser frames;
     private final ReplyStream replies;
-    private final ConnectionStats figures = new ConnectionStats();
+    private final ConnectionStats stats = new ConnectionStats();
     final RequestProcessor processor;
 
     private State state = State.NEW;
-    private boolean hasAsked; // Whether the client has requested a session.
+    private boolean sessionRequested; // Whether the client has requested a session.
     private boolean turnDue;
     private boolean touched;
     private long deadlineTicks;
@@ -83,9 +83,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         this.address = address;
         this.port = port;
         this.frames = new FrameParser(channel.alloc(), loop.server.config.frameBytesMax());
-        this.replies = new ReplyStream(channel, figures, loop, this);
+        this.replies = new ReplyStream(channel, stats, loop, this);
         this.requestCharge = new BufferCharge(loop.memory.ledger.requests);
-        this.processor = new RequestProcessor(this, loop, replies, figures, certificate);
+        this.processor = new RequestProcessor(this, loop, replies, stats, certificate);
     }
 
     boolean isOf(ZkLoop other) {
@@ -113,21 +113,21 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Thread-safe. */
     ClientConnection snapshot() {
-        return figures.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()));
+        return stats.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()));
     }
 
     /** Thread-safe. */
-    ClientStats figures() {
-        return figures.figures(addressAndPort().substring(1), channel.config().isAutoRead());
+    ClientStats stats() {
+        return stats.stats(addressAndPort().substring(1), channel.config().isAutoRead());
     }
 
-    void resetFigures() {
-        figures.reset();
+    void resetStats() {
+        stats.reset();
     }
 
     /** Traces a request if tracing is enabled. */
     void trace(long kind, int xid, int type) {
-        if (loop.server.trace.traces(kind)) {
+        if (loop.server.trace.isEnabled(kind)) {
             loop.server.trace.trace(addressAndPort(), "request " + xid + " " + OpCode.shortName(type));
         }
     }
@@ -144,7 +144,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         reads++;
         frames.add(in);
         loop.view().catchUp();
-        work();
+        processInput();
     }
 
     @Override
@@ -155,22 +155,22 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Processes as much buffered input as currently allowed. Call whenever a condition that blocked it has cleared. */
-    void work() {
+    void processInput() {
         try {
-            processor.order.answer();
-            while (mayWork() && takeOne()) {
+            processor.order.sendResponses();
+            while (canProcessInput() && processFrame()) {
                 // Each call handles one frame.
             }
-            frames.settle();
+            frames.compact();
         } catch (MalformedRequestException e) {
-            loop.refuses("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
+            loop.logRejection("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());
         }
         boolean admitted = state != State.CLOSING && chargeRequests();
         if (state == State.CLOSING) {
             releaseRequests();
         } else {
-            channel.config().setAutoRead(admitted && mayWork());
+            channel.config().setAutoRead(admitted && canProcessInput());
         }
     }
 
@@ -178,7 +178,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private boolean chargeRequests() {
         int incomplete = frames.incompleteBytes();
         boolean large = incomplete > BufferCharge.SMALL_BYTES;
-        if (large && !receiving && mayWork()) {
+        if (large && !receiving && canProcessInput()) {
             if (processor.order.isEmpty()) {
                 completeLargeRequests();
             }
@@ -229,27 +229,27 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void closeForMemory(MemoryAccount account, String why) {
+    private void closeForMemory(MemoryAccount account, String reason) {
         account.rejected();
-        loop.refuses(
+        loop.logRejection(
                 "memory",
-                "Closing the connection of " + addressAndPort() + ": " + why + ", and it holds memory for "
+                "Closing the connection of " + addressAndPort() + ": " + reason + ", and it holds memory for "
                         + account.purpose());
-        close(why);
+        close(reason);
         abandon(); // It may already have been closing, waiting for its last response to be read.
     }
 
-    private boolean mayWork() {
-        return (state == State.NEW || (state == State.OPEN && processor.order.mayTake())) && replies.isWritable();
+    private boolean canProcessInput() {
+        return (state == State.NEW || (state == State.OPEN && processor.order.canAccept())) && replies.isWritable();
     }
 
     /** Handles one frame. Returns false if no complete frame is available. */
-    private boolean takeOne() {
+    private boolean processFrame() {
         JuteReader reader = loop.reader;
         if (state == State.NEW) {
-            String word = frames.waiting() < Integer.BYTES ? null : FourLetterWords.word(frames.peek());
+            String word = frames.bufferedBytes() < Integer.BYTES ? null : FourLetterWords.parseWord(frames.peek());
             if (word != null) {
-                answerWord(word);
+                respondToWord(word);
                 return false;
             }
             if (!frames.next(reader)) {
@@ -259,8 +259,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             loop.traffic.received(Integer.BYTES + reader.remaining());
             loop.traffic.opened();
             ConnectFrame request = ConnectFrame.decode(reader);
-            hasAsked = true;
-            loop.settled();
+            sessionRequested = true;
+            loop.onHalfOpenEnded();
             handshake(request);
             return true;
         }
@@ -268,7 +268,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return false;
         }
         receiving = false;
-        processor.take(reader);
+        processor.onFrame(reader);
         return true;
     }
 
@@ -284,24 +284,24 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         touched = false;
     }
 
-    private void answerWord(String word) {
-        FourLetterWords words = loop.server.words;
+    private void respondToWord(String word) {
+        FourLetterWords words = loop.server.allowedWords;
         int argumentBytes = words.argumentBytes(word);
-        if (frames.waiting() < Integer.BYTES + argumentBytes) {
+        if (frames.bufferedBytes() < Integer.BYTES + argumentBytes) {
             return;
         }
         long argument = argumentBytes == 0 ? 0 : frames.peekArgument();
         loop.traffic.received(Integer.BYTES);
         state = State.ASKING;
-        Future<String> answer = words.answer(word, argument, loop.report());
-        answer.onComplete(ignored -> tell(answer));
+        Future<String> response = words.execute(word, argument, loop.report());
+        response.onComplete(ignored -> tell(response));
     }
 
-    private void tell(Future<String> answer) {
-        if (answer.failed()) {
-            fail(answer.cause());
+    private void tell(Future<String> response) {
+        if (response.failed()) {
+            fail(response.cause());
         } else if (state == State.ASKING) {
-            replies.writer().text(answer.result());
+            replies.writer().text(response.result());
             closeAfterReplies("the four-letter command has completed");
         }
     }
@@ -310,7 +310,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     private void handshake(ConnectFrame h) {
         if (!loop.view().state().serving()
-                && !(h.takesReadOnly() && loop.server.config.rules().readOnly())) {
+                && !(h.acceptsReadOnly() && loop.server.config.rules().readOnly())) {
             close("this server is not serving");
             return;
         }
@@ -319,12 +319,12 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (h.sessionId() != 0 && RestoreMarker.endsSession(loop.view().tree(), h.lastZxidSeen())) {
-            loop.refuses(
+            loop.logRejection(
                     "lost",
                     "Expiring the session of " + addressAndPort() + ": it has seen zxid 0x"
                             + Long.toHexString(h.lastZxidSeen()) + " of a data set that has since been replaced");
             state = State.OPENING;
-            refused(h);
+            rejectSession(h);
             return;
         }
         ServerState server = loop.view().state();
@@ -332,9 +332,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             openReadOnly(h);
             return;
         }
-        if (h.seeksLeader() && !server.leading()) {
+        if (h.prefersLeader() && !server.leading()) {
             if (server.inBroadcast()) {
-                sendAway(h);
+                redirectToLeader(h);
             } else {
                 state = State.OPENING;
                 loop.waitForLeader(this, h);
@@ -347,7 +347,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private void open(ConnectFrame h) {
         state = State.OPENING;
         if (h.sessionId() != 0 && h.password().length != ConnectFrame.PASSWORD_BYTES) {
-            refused(h);
+            rejectSession(h);
         } else {
             new SessionEstablisher(this, loop, h).start();
         }
@@ -357,16 +357,16 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         state = State.OPENING;
         Session session = ReadOnlyMode.open(h, loop);
         if (session == null) {
-            refused(h);
+            rejectSession(h);
             return;
         }
         state = State.OPEN;
         processor.beginReadOnly(session);
-        figures.opened(session.id(), session.timeoutMs());
+        stats.opened(session.id(), session.timeoutMs());
         loop.openedReadOnly(this);
         h.acceptReadOnly(replies.writer(), session);
         replies.sent(0);
-        loop.later(this);
+        loop.scheduleTurnEnd(this);
     }
 
     /**
@@ -374,44 +374,45 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
      * syncs with the leader to find out which.
      */
     private void clientIsAhead(ConnectFrame h) {
-        String why = "Refusing session request for client " + addressAndPort() + " as it has seen zxid 0x"
+        String reason = "Refusing session request for client " + addressAndPort() + " as it has seen zxid 0x"
                 + Long.toHexString(h.lastZxidSeen()) + " our last zxid is 0x"
                 + Long.toHexString(loop.view().tree().zxid());
         if (!loop.view().state().serving()) {
-            loop.refuses("ahead", why + " client must try another server; if this persists, " + LOST);
-            close(why);
+            loop.logRejection("ahead", reason + " client must try another server; if this persists, " + LOST);
+            close(reason);
             return;
         }
         state = State.OPENING;
         loop.view().sync().onComplete(level -> {
             if (state == State.OPENING && level.failed()) {
-                close(why + ", and there is no leader to confirm the latest zxid");
+                close(reason + ", and there is no leader to confirm the latest zxid");
             } else if (state == State.OPENING) {
-                caughtUp(h, why);
+                caughtUp(h, reason);
             }
         });
     }
 
     /** Called once this server has everything that was committed before the client connected. */
-    private void caughtUp(ConnectFrame h, String why) {
+    private void caughtUp(ConnectFrame h, String reason) {
         if (h.lastZxidSeen() <= loop.view().tree().zxid()) {
             handshake(h);
             return;
         }
-        loop.refuses(
-                "lost", why + " and no server has that transaction, so the client must create a new session; " + LOST);
-        if (h.tellBehind(replies.writer())) {
+        loop.logRejection(
+                "lost",
+                reason + " and no server has that transaction, so the client must create a new session; " + LOST);
+        if (h.writeServerBehind(replies.writer())) {
             replies.sent(0);
-            closeAfterReplies(why);
+            closeAfterReplies(reason);
         } else if (h.sessionId() == 0) {
             open(h);
         } else {
-            refused(h);
+            rejectSession(h);
         }
     }
 
-    private void sendAway(ConnectFrame h) {
-        h.sendAway(replies.writer());
+    private void redirectToLeader(ConnectFrame h) {
+        h.writeNotLeader(replies.writer());
         replies.sent(0);
         closeAfterReplies("the client prefers a connection to the leader");
     }
@@ -430,17 +431,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
         state = State.OPEN;
         processor.begin(session, h.extension());
-        figures.opened(session.id(), session.timeoutMs());
+        stats.opened(session.id(), session.timeoutMs());
         loop.opened(this);
         h.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
         replies.sent(session.attachment());
-        loop.later(this);
+        loop.scheduleTurnEnd(this);
     }
 
     /** Rejects a client whose session does not exist. */
-    void refused(ConnectFrame h) {
+    void rejectSession(ConnectFrame h) {
         if (state == State.OPENING) {
-            h.refuse(replies.writer());
+            h.writeSessionExpired(replies.writer());
             replies.sent(0);
             closeAfterReplies("unknown session or incorrect session password");
         }
@@ -450,7 +451,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Ends an event loop turn in which the connection wrote something or became able to continue. */
     void endTurn() {
-        work();
+        processInput();
         replies.flush();
     }
 
@@ -480,7 +481,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         replies.unblock();
         try {
             loop.view().catchUp();
-            processor.onRoom();
+            processor.onDrain();
             endTurn();
             loop.turnEnded();
         } catch (RuntimeException e) {
@@ -497,31 +498,31 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    void closeAfterReplies(String why) {
+    void closeAfterReplies(String reason) {
         if (state != State.CLOSING) {
-            leave(why);
+            leave(reason);
             replies.flushAndClose();
         }
     }
 
-    void close(@Nullable String why) {
+    void close(@Nullable String reason) {
         if (state != State.CLOSING) {
-            leave(why);
+            leave(reason);
             replies.release();
             channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
         }
     }
 
-    private void leave(@Nullable String why) {
+    private void leave(@Nullable String reason) {
         log.debug(
                 "closing the connection of {}, session 0x{}: {}",
                 addressAndPort(),
                 Long.toHexString(processor.sessionId()),
-                why);
+                reason);
         boolean hadSession = state == State.OPEN;
         state = State.CLOSING;
-        if (!hasAsked) {
-            loop.settled();
+        if (!sessionRequested) {
+            loop.onHalfOpenEnded();
         }
         loop.leaving(this, hadSession);
     }
@@ -534,8 +535,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         releaseRequests();
         replies.release();
         processor.order.end();
-        processor.signIn.release();
-        loop.gone(this);
+        processor.auth.release();
+        loop.onClosed(this);
         c.fireChannelInactive();
     }
 
@@ -569,7 +570,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         private final int frameBytesMax;
         private @Nullable ByteBuf held;
         /** Whether {@link #held} is a growable buffer owned by this parser, rather than the socket's read buffer. */
-        private boolean own;
+        private boolean ownsBuffer;
 
         FrameParser(ByteBufAllocator allocator, int frameBytesMax) {
             this.allocator = allocator;
@@ -580,10 +581,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         void add(ByteBuf in) {
             if (held == null) {
                 held = in;
-                own = false;
+                ownsBuffer = false;
                 return;
             }
-            keepOwn();
+            copyToOwnBuffer();
             ByteBuf all = held;
             if (all.readerIndex() > 0) {
                 all.discardReadBytes();
@@ -592,7 +593,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             in.release();
         }
 
-        /** Returns the first four bytes without consuming them. The caller must check {@link #waiting} first. */
+        /** Returns the first four bytes without consuming them. The caller must check {@link #bufferedBytes} first. */
         int peek() {
             ByteBuf in = held;
             return in == null ? 0 : in.getInt(in.readerIndex());
@@ -611,11 +612,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
         /** The full length of the next frame if only a part of it has arrived; otherwise 0. */
         int incompleteBytes() {
-            int length = waiting() < Integer.BYTES ? 0 : peek();
-            return length > 0 && length <= frameBytesMax && waiting() - Integer.BYTES < length ? length : 0;
+            int length = bufferedBytes() < Integer.BYTES ? 0 : peek();
+            return length > 0 && length <= frameBytesMax && bufferedBytes() - Integer.BYTES < length ? length : 0;
         }
 
-        int waiting() {
+        int bufferedBytes() {
             return held == null ? 0 : held.readableBytes();
         }
 
@@ -632,7 +633,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             }
             int length = in.getInt(in.readerIndex());
             if (length < 0 || length > frameBytesMax) {
-                throw new MalformedRequestException(refusal(length));
+                throw new MalformedRequestException(describeInvalidLength(length));
             }
             if (in.readableBytes() - Integer.BYTES < length) {
                 return false;
@@ -646,7 +647,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
          * Describes an invalid length in ZooKeeper's searchable wording, unless the client has mistaken this port for
          * another.
          */
-        private String refusal(int length) {
+        private String describeInvalidLength(int length) {
             if (HTTP.contains(length)) {
                 return "The client sent an HTTP request to the client port; use http.port";
             } else if (length >>> Short.SIZE == TLS_HANDSHAKE) {
@@ -658,13 +659,13 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
 
         /** Compacts the remaining bytes to minimize memory. Call after the last available frame has been consumed. */
-        void settle() {
+        void compact() {
             if (held != null && !held.isReadable()) {
                 release();
             } else if (held != null) {
-                own &= held.readerIndex() == 0
+                ownsBuffer &= held.readerIndex() == 0
                         || held.readableBytes() > held.capacity() / 4; // Otherwise the buffer is mostly empty.
-                keepOwn();
+                copyToOwnBuffer();
             }
         }
 
@@ -675,11 +676,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             }
         }
 
-        private void keepOwn() {
+        private void copyToOwnBuffer() {
             ByteBuf in = held;
-            if (in != null && !own) {
+            if (in != null && !ownsBuffer) {
                 held = allocator.buffer(in.readableBytes()).writeBytes(in);
-                own = true;
+                ownsBuffer = true;
                 in.release();
             }
         }

@@ -3,14 +3,14 @@ package io.latchkey.server.zk;
 /**
  * The ZooKeeper behavior flags that operators may change.
  *
- * @param timesToLive whether TTL znodes can be created ({@code extendedTypesEnabled})
+ * @param ttlEnabled whether TTL znodes can be created ({@code extendedTypesEnabled})
  * @param skipAcl whether ACLs are ignored ({@code skipACL})
  * @param reconfig whether clients may change the cluster membership ({@code reconfigEnabled})
  * @param readOnly whether consenting clients may read while the server has no leader ({@code readonlymode.enabled})
  * @param newPerSecondMax the average number of new connections allowed per second, or 0 for no limit
  */
 public record ZkFeatureFlags(
-        boolean timesToLive, boolean skipAcl, boolean reconfig, boolean readOnly, int newPerSecondMax) {
+        boolean ttlEnabled, boolean skipAcl, boolean reconfig, boolean readOnly, int newPerSecondMax) {
     public static final ZkFeatureFlags DEFAULT = new ZkFeatureFlags(true, false, true, false, 0);
 
     public ZkFeatureFlags {

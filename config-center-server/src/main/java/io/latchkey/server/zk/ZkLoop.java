@@ -68,7 +68,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final AccessStore access = new AccessStore();
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
-    final NotedReads notedReads;
+    final ReadAuditCache readAuditCache;
     private @Nullable SubscriptionDispatcher feeds;
     final PacketCounters traffic = new PacketCounters();
     /** Shared by all connections, because frames are read and written one at a time. */
@@ -84,7 +84,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     private final LongObjectMap<ZkConnection> bySession = new LongObjectHashMap<>();
     private final Set<ZkConnection> written = new LinkedHashSet<>();
-    private final Deque<ZkConnection> waitingForRoom = new ArrayDeque<>();
+    private final Deque<ZkConnection> waitingForCapacity = new ArrayDeque<>();
     /** The connections whose membership change is committed but has not fully taken effect. */
     private final Set<ZkConnection> waitingForMembers = new LinkedHashSet<>();
 
@@ -99,14 +99,14 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final RateLimitedLogger quietLog = new RateLimitedLogger(ZkLoop.class);
     private long ticks;
     private long departures;
-    private AccessPolicy rights = AccessPolicy.OPEN;
+    private AccessPolicy policy = AccessPolicy.OPEN;
     private DataTree rightsTree = DataTree.empty();
     private AccessPolicy checkedRights = AccessPolicy.OPEN;
     private @Nullable LocalTreeView view;
 
     ZkLoop(ZkServer server) {
         this.server = server;
-        this.notedReads = new NotedReads(server.signIn.passwords());
+        this.readAuditCache = new ReadAuditCache(server.signIn.passwords());
         ZkLimits limits = server.config.limits();
         this.watches =
                 new WatchTable(limits.watchesPerLoopMax(), limits.watchesPerConnectionMax(), server.memory.watches);
@@ -151,13 +151,13 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     /**
      * Returns the access policy in this event loop's tree. Every read calls this, usually for the same tree as before.
      */
-    AccessPolicy rights() {
+    AccessPolicy policy() {
         DataTree tree = view().tree();
         if (tree != rightsTree) {
-            rights = access.of(tree);
+            policy = access.of(tree);
             rightsTree = tree;
         }
-        return rights;
+        return policy;
     }
 
     /** Returns the configuration subscriptions. */
@@ -171,15 +171,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Computes a result on the event loop. Thread-safe. */
-    <T> Future<T> ask(Supplier<T> question) {
-        Promise<T> answer = Promise.promise();
+    <T> Future<T> callOnLoop(Supplier<T> question) {
+        Promise<T> response = Promise.promise();
         context.runOnContext(
-                ignored -> Future.succeededFuture().map(now -> question.get()).onComplete(answer));
-        return answer.future();
+                ignored -> Future.succeededFuture().map(now -> question.get()).onComplete(response));
+        return response.future();
     }
 
     /** Runs slow work on a worker thread. The future completes on the event loop. */
-    <T extends @Nullable Object> Future<T> away(Callable<T> work) {
+    <T extends @Nullable Object> Future<T> runInBackground(Callable<T> work) {
         return context.executeBlocking(work, false);
     }
 
@@ -189,7 +189,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     void resetClients() {
-        connections().forEach(ZkConnection::resetFigures);
+        connections().forEach(ZkConnection::resetStats);
     }
 
     private List<ZkConnection> connections() {
@@ -199,14 +199,14 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     // Connection lifecycle.
 
     private void connected(NetSocket socket) {
-        String address = admitted(socket, MemoryBudget.CLIENT_BYTES);
+        String address = admit(socket, MemoryBudget.CLIENT_BYTES);
         if (address != null) {
             begin(socket, address, null);
         }
     }
 
     private void connectedByTls(NetSocket socket, ServerTls tls) {
-        String address = admitted(socket, MemoryBudget.CLIENT_BYTES + MemoryBudget.TLS_BYTES);
+        String address = admit(socket, MemoryBudget.CLIENT_BYTES + MemoryBudget.TLS_BYTES);
         if (address == null) {
             return;
         }
@@ -216,15 +216,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 server.config.limits().handshakeTimeoutMs(),
                 certificate -> begin(socket, address, certificate),
                 failure -> {
-                    server.admission.settled();
-                    server.admission.gone(address);
+                    server.admission.onHalfOpenEnded();
+                    server.admission.onClosed(address);
                     if (!(failure
                             instanceof
                             ClosedChannelException)) { // A closed channel only means that the client disconnected.
-                        refuses(
+                        logRejection(
                                 "tls",
                                 "TLS handshake with the client at " + address + " failed: "
-                                        + TlsErrorFormatter.text(
+                                        + TlsErrorFormatter.describe(
                                                 failure,
                                                 server.config.port() == null
                                                         ? ""
@@ -239,26 +239,26 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Counts the connection and returns the client's address, or null if the connection was rejected. */
-    private @Nullable String admitted(NetSocket socket, int bytes) {
+    private @Nullable String admit(NetSocket socket, int bytes) {
         String address = socket.remoteAddress().hostAddress();
-        String refusal = address == null ? "a client without an address" : server.admission.admit(address);
-        if (refusal == null && address != null) {
+        String rejection = address == null ? "a client without an address" : server.admission.admit(address);
+        if (rejection == null && address != null) {
             MemoryAccount account = server.memory.clients;
             if (account.tryChargeReserved(bytes)) {
                 context(socket).channel().closeFuture().addListener(closed -> account.release(bytes));
             } else {
-                server.admission.settled();
-                server.admission.gone(address);
-                refusal = "The memory for connections is exhausted - closing a connection from " + address
+                server.admission.onHalfOpenEnded();
+                server.admission.onClosed(address);
+                rejection = "The memory for connections is exhausted - closing a connection from " + address
                         + "; see 'latchkey memory', or increase the heap (-Xmx in jvm.options)";
             }
         }
-        if (refusal != null) {
-            refuses("connections", refusal);
-            server.attention().happens("connections", refusal);
+        if (rejection != null) {
+            logRejection("connections", rejection);
+            server.alerts().raiseTransient("connections", rejection);
             socket.close();
         }
-        return refusal == null ? address : null;
+        return rejection == null ? address : null;
     }
 
     private void begin(NetSocket socket, String address, @Nullable ClientCertificate certificate) {
@@ -275,14 +275,14 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Logs a rejection, with rate limiting. */
-    void refuses(String kind, String why) {
-        server.refused();
-        warn(kind, why);
+    void logRejection(String kind, String reason) {
+        server.rejected();
+        warn(kind, reason);
     }
 
     /** Logs a warning about a client that stays connected, with rate limiting. */
-    void warn(String kind, String why) {
-        quietLog.warn(kind, why);
+    void warn(String kind, String reason) {
+        quietLog.warn(kind, reason);
     }
 
     private void setDeadline(ZkConnection connection) {
@@ -291,8 +291,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Called once per connection, when it requests a session or closes without doing so. */
-    void settled() {
-        server.admission.settled();
+    void onHalfOpenEnded() {
+        server.admission.onHalfOpenEnded();
     }
 
     void opened(ZkConnection connection) {
@@ -311,15 +311,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Bounds the delivery table's records of departed subscribers when clients subscribe and leave rapidly. */
-    void followerLeft(SubscriptionCharge charge) {
+    void onSubscriberLeft(SubscriptionCharge charge) {
         charge.releaseLater(vertx);
         if (++departures % DEPARTURES_PER_TIDY == 0) {
-            server.deliveries.tidy();
+            server.deliveries.evictExpired();
         }
     }
 
     /** Called when a client with a session has authenticated. */
-    void signedIn() {
+    void onAuthenticated() {
         server.sessionsChanged();
     }
 
@@ -334,10 +334,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         setDeadline(connection);
     }
 
-    void gone(ZkConnection connection) {
+    void onClosed(ZkConnection connection) {
         openingOrClosing.remove(connection);
         written.remove(connection);
-        waitingForRoom.remove(connection);
+        waitingForCapacity.remove(connection);
         memory.forget(connection);
         waitingForMembers.remove(connection);
         waitingForLeader.remove(connection);
@@ -347,7 +347,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             clients--;
             view().setHasClients(clients > 0);
             server.sessionsChanged();
-            server.admission.gone(connection.address);
+            server.admission.onClosed(connection.address);
         }
     }
 
@@ -357,7 +357,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
      * Schedules the end of the connection's turn for after the current batch, because it has written output or may
      * accept more input.
      */
-    void later(ZkConnection connection) {
+    void scheduleTurnEnd(ZkConnection connection) {
         written.add(connection);
     }
 
@@ -366,13 +366,13 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Reports the session's heartbeat to the leader before this event loop's next sync completes. */
-    void hears(RequestProcessor processor) {
+    void reportHeartbeat(RequestProcessor processor) {
         server.engine.touch(new long[] {processor.sessionId()});
     }
 
-    void waitForRoom(ZkConnection connection) {
-        if (!waitingForRoom.contains(connection)) {
-            waitingForRoom.add(connection);
+    void waitForCapacity(ZkConnection connection) {
+        if (!waitingForCapacity.contains(connection)) {
+            waitingForCapacity.add(connection);
         }
         view().setEager(true);
     }
@@ -392,7 +392,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view().setEager(!watches.isEmpty()
                 || !feeds().isEmpty()
                 || !lockEntries.isEmpty()
-                || !waitingForRoom.isEmpty()
+                || !waitingForCapacity.isEmpty()
                 || !waitingForMembers.isEmpty());
     }
 
@@ -428,17 +428,17 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     @Override
     public void onCaughtUp(ServerState state) {
-        server.leads(state.leading());
+        server.setLeading(state.leading());
         if (state.serving()) {
             List.copyOf(readOnly).forEach(connection -> connection.close("a leader is available again"));
         }
         feeds().onCaughtUp(state);
         retryWaiting();
-        tellOfMembers();
+        notifyMembershipWaiters();
         if (state.inBroadcast()) {
-            tellOfLeader();
+            notifyLeaderWaiters();
         }
-        giveTurns();
+        endPendingTurns();
         for (ZkConnection connection : ended) {
             if (!connection.processor.order.endsSession()) {
                 connection.close("the session has expired or was closed");
@@ -449,28 +449,28 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     private void retryWaiting() {
-        for (int left = waitingForRoom.size(); left > 0; left--) {
-            ZkConnection connection = waitingForRoom.poll();
+        for (int left = waitingForCapacity.size(); left > 0; left--) {
+            ZkConnection connection = waitingForCapacity.poll();
             if (connection != null) {
                 connection.processor.order.retry();
             }
         }
     }
 
-    private void tellOfMembers() {
-        if (!waitingForMembers.isEmpty() && server.reconfigurations.membership.settled(view().tree())) {
+    private void notifyMembershipWaiters() {
+        if (!waitingForMembers.isEmpty() && server.reconfigurations.membership.isSettled(view().tree())) {
             written.addAll(waitingForMembers);
             waitingForMembers.clear();
         }
     }
 
-    private void tellOfLeader() {
+    private void notifyLeaderWaiters() {
         Map<ZkConnection, ConnectFrame> waiting = new LinkedHashMap<>(waitingForLeader);
         waitingForLeader.clear();
         waiting.forEach(ZkConnection::leaderFound);
     }
 
-    private void giveTurns() {
+    private void endPendingTurns() {
         while (!written.isEmpty()) {
             List<ZkConnection> turn = new ArrayList<>(written);
             written.clear();
@@ -489,52 +489,52 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
         memory.sweep(this::connections, sweepMs);
         retryWaiting();
-        feeds().beat();
-        giveTurns();
-        tellTouched();
-        endRevoked();
+        feeds().heartbeat();
+        endPendingTurns();
+        reportHeartbeats();
+        closeRevokedSessions();
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
-            noteTokens();
+            recordTokenUsage();
         }
     }
 
     /** Records token usage, because clients stay connected with a token for months. */
-    private void noteTokens() {
+    private void recordTokenUsage() {
         PasswordChecker signIns = server.signIn.passwords();
-        if (signIns == null || rights().isOpen()) {
+        if (signIns == null || policy().isOpen()) {
             return;
         }
         for (ZkConnection connection : connections()) {
-            Authentication proof = connection.isOpen() ? connection.processor.signIn.proof() : null;
-            if (proof != null) {
-                used(proof);
+            Authentication authentication = connection.isOpen() ? connection.processor.auth.authentication() : null;
+            if (authentication != null) {
+                recordUse(authentication);
             }
         }
         signIns.tokens().flush(view());
     }
 
     /** Records that a credential is in use. */
-    void used(Authentication proof) {
+    void recordUse(Authentication authentication) {
         PasswordChecker signIns = server.signIn.passwords();
         if (signIns != null) {
-            signIns.tokens().used(proof, WallClock.nowMs());
+            signIns.tokens().recordUse(authentication, WallClock.nowMs());
         }
     }
 
     /** Closes the sessions of deleted, disabled or revoked users and tokens, which releases their locks. */
-    private void endRevoked() {
+    private void closeRevokedSessions() {
         view().catchUp();
-        AccessPolicy now = rights();
+        AccessPolicy now = policy();
         if (now.isOpen() || now == checkedRights) {
             return;
         }
         checkedRights = now;
         for (ZkConnection connection : connections()) {
-            String whyInvalid = connection.isOpen() ? connection.processor.signIn.whyInvalid(now) : null;
+            String whyInvalid = connection.isOpen() ? connection.processor.auth.invalidReason(now) : null;
             if (whyInvalid != null) {
                 long session = connection.processor.sessionId();
                 view().submit(Submission.ofServer(new Request.CloseSession(session)))
-                        .onFailure(e -> refuses(
+                        .onFailure(e -> logRejection(
                                 "revoked",
                                 "cannot close session 0x" + Long.toHexString(session)
                                         + " after its credentials became invalid; it stays open until it expires: "
@@ -544,7 +544,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
     }
 
-    private void tellTouched() {
+    private void reportHeartbeats() {
         if (touched.isEmpty()) {
             return;
         }
@@ -562,27 +562,30 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
      * Audits reads in the namespaces that enable it. Confined to one event loop. It remembers what it has reported,
      * because clients read the same keys thousands of times per second.
      */
-    static final class NotedReads {
-        private static final int TOLD_MAX = 10_000;
+    static final class ReadAuditCache {
+        private static final int REPORTED_MAX = 10_000;
 
         private final @Nullable ReadAuditor reads;
-        private final Set<Told> told = new HashSet<>();
+        private final Set<ReportedRead> reported = new HashSet<>();
         private long hour;
         private DataTree tree = DataTree.empty();
         /** Whether that tree has any audited namespace. */
-        private boolean on;
+        private boolean enabled;
 
         /** @param signIns null if authentication is disabled, in which case no reader is known */
-        NotedReads(@Nullable PasswordChecker signIns) {
+        ReadAuditCache(@Nullable PasswordChecker signIns) {
             this.reads = signIns == null ? null : signIns.audit().reads();
         }
 
         /** Each authentication creates a new caller, and comparing the IDs would be slower. */
-        private record Told(Caller caller, String path, boolean allowed) {
+        private record ReportedRead(Caller caller, String path, boolean allowed) {
             @Override
             @SuppressWarnings("ReferenceEquality")
             public boolean equals(@Nullable Object other) {
-                return other instanceof Told o && caller == o.caller && allowed == o.allowed && path.equals(o.path);
+                return other instanceof ReportedRead o
+                        && caller == o.caller
+                        && allowed == o.allowed
+                        && path.equals(o.path);
             }
 
             @Override
@@ -592,25 +595,25 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
 
         @SuppressWarnings("ReferenceEquality") // Every change creates a new tree.
-        void note(DataTree now, String path, boolean allowed, Caller caller) {
+        void audit(DataTree now, String path, boolean allowed, Caller caller) {
             if (reads == null) {
                 return;
             } else if (now != tree) {
                 tree = now;
-                on = reads.isOn(now);
+                enabled = reads.isEnabled(now);
             }
-            if (on && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
-                note(reads, path, allowed, caller);
+            if (enabled && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
+                audit(reads, path, allowed, caller);
             }
         }
 
-        private void note(ReadAuditor all, String path, boolean allowed, Caller caller) {
-            if (hour != all.hour() || told.size() >= TOLD_MAX) {
-                told.clear();
+        private void audit(ReadAuditor all, String path, boolean allowed, Caller caller) {
+            if (hour != all.hour() || reported.size() >= REPORTED_MAX) {
+                reported.clear();
                 hour = all.hour();
             }
-            if (told.add(new Told(caller, path, allowed))) {
-                all.note(tree, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
+            if (reported.add(new ReportedRead(caller, path, allowed))) {
+                all.recordRead(tree, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
             }
         }
     }

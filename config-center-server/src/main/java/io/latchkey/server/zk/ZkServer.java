@@ -64,15 +64,15 @@ public final class ZkServer {
     final @Nullable TlsPort tls;
     final ClientAuthPolicy signIn;
     private final int sharedTlsPort;
-    final Admission admission;
+    final ConnectionLimiter admission;
     final MemoryLedger memory;
-    final FourLetterWords words;
+    final FourLetterWords allowedWords;
     final ReconfigHandler reconfigurations;
     final SessionIds ids;
     final Set<ZkConnection> connections = ConcurrentHashMap.newKeySet();
-    private final AtomicLong refusals = new AtomicLong();
+    private final AtomicLong rejections = new AtomicLong();
     private final AtomicLong sessionChanges = new AtomicLong();
-    private final ActiveAlerts attention = new ActiveAlerts();
+    private final ActiveAlerts alerts = new ActiveAlerts();
     final TraceMask trace = new TraceMask();
     /** Used by clients that have missed configuration changes. */
     final KeyChangeIndex changes = new KeyChangeIndex();
@@ -104,24 +104,24 @@ public final class ZkServer {
         this.tls = tls;
         this.signIn = signIn;
         this.sharedTlsPort = shared(vertx, tls == null ? null : tls.port());
-        this.admission = new Admission(
+        this.admission = new ConnectionLimiter(
                 config.limits().clientsMax(),
                 config.maxClientCnxns(),
                 config.limits().halfOpenMax(),
                 config.rules().newPerSecondMax(),
                 System::nanoTime);
-        this.words = new FourLetterWords(words(config));
+        this.allowedWords = new FourLetterWords(allowedWords(config));
         this.reconfigurations = new ReconfigHandler(membership, config.rules().reconfig());
         this.ids = new SessionIds(config.serverId());
     }
 
     /** Read-only clients use {@code isro} to find a writable server. */
-    private static Set<String> words(ZkConfig config) {
-        Set<String> words = new HashSet<>(config.fourLetterWords());
+    private static Set<String> allowedWords(ZkConfig config) {
+        Set<String> allowedWords = new HashSet<>(config.fourLetterWords());
         if (config.rules().readOnly()) {
-            words.add("isro");
+            allowedWords.add("isro");
         }
-        return words;
+        return allowedWords;
     }
 
     /** Returns 0 if the port is disabled. */
@@ -202,7 +202,7 @@ public final class ZkServer {
                 ? Future.succeededFuture()
                 : open(tls.address(), sharedTlsPort, socket -> connectedByTls.accept(socket, tls.tls()))
                         .onSuccess(byTls -> tlsPort = byTls.actualPort())
-                        .recover(e -> Future.failedFuture(new TlsPort.Closed(e))));
+                        .recover(e -> Future.failedFuture(new TlsPort.PortUnavailableException(e))));
     }
 
     private Future<NetServer> open(String address, int shared, Handler<NetSocket> connected) {
@@ -221,7 +221,7 @@ public final class ZkServer {
     private void guard(int listening) {
         AcceptedConnections accepted = AcceptedConnections.of(vertx);
         if (accepted != null) {
-            accepted.guardCrowd(listening, this::refused);
+            accepted.guardHighVolume(listening, this::rejected);
         }
     }
 
@@ -242,17 +242,17 @@ public final class ZkServer {
     }
 
     /** Returns the number of connections and requests rejected since startup. The reasons are logged. */
-    public long refusals() {
-        return refusals.get();
+    public long rejections() {
+        return rejections.get();
     }
 
     /** Returns the active alerts. */
-    public ActiveAlerts attention() {
-        return attention;
+    public ActiveAlerts alerts() {
+        return alerts;
     }
 
-    void refused() {
-        refusals.incrementAndGet();
+    void rejected() {
+        rejections.incrementAndGet();
     }
 
     /** Stops listening and closes all connections. Their sessions remain until they time out. */
@@ -267,7 +267,7 @@ public final class ZkServer {
     }
 
     /** Records whether this server is the leader. Any event loop may call this. */
-    void leads(boolean now) {
+    void setLeading(boolean now) {
         if (!now) {
             leadingSinceNanos.set(0);
         } else if (leadingSinceNanos.get() == 0) {
@@ -296,7 +296,7 @@ public final class ZkServer {
      * Admission control for connections. Counts connections per address, and those that have not requested a session
      * yet. Thread-safe.
      */
-    static final class Admission {
+    static final class ConnectionLimiter {
         private static final long SECOND_NANOS = 1_000_000_000L;
 
         private final int clientsMax;
@@ -312,14 +312,15 @@ public final class ZkServer {
         private final ConcurrentMap<String, Integer> byAddress = new ConcurrentHashMap<>();
         private final AtomicInteger halfOpen = new AtomicInteger();
         private final AtomicInteger open = new AtomicInteger();
-        private final AtomicLong refused = new AtomicLong();
+        private final AtomicLong rejected = new AtomicLong();
 
         /**
          * @param clientsMax the limit across all addresses
          * @param perAddressMax 0 for no limit
          * @param newPerSecondMax the average rate, with bursts of up to twice as many in one second; 0 for no limit
          */
-        Admission(int clientsMax, int perAddressMax, int halfOpenMax, int newPerSecondMax, LongSupplier nanoClock) {
+        ConnectionLimiter(
+                int clientsMax, int perAddressMax, int halfOpenMax, int newPerSecondMax, LongSupplier nanoClock) {
             this.clientsMax = clientsMax;
             this.perAddressMax = perAddressMax;
             this.halfOpenMax = halfOpenMax;
@@ -345,19 +346,19 @@ public final class ZkServer {
         }
 
         /**
-         * @return the reason to close the connection, or null, in which case {@link #settled} and {@link #gone} must
+         * @return the reason to close the connection, or null, in which case {@link #onHalfOpenEnded} and {@link #onClosed} must
          *     each be called once
          */
         @Nullable
         String admit(String address) {
-            String refusal = refusal(address);
-            if (refusal != null) {
-                refused.incrementAndGet();
+            String rejection = rejection(address);
+            if (rejection != null) {
+                rejected.incrementAndGet();
             }
-            return refusal;
+            return rejection;
         }
 
-        private @Nullable String refusal(String address) {
+        private @Nullable String rejection(String address) {
             if (isTooFast()) {
                 return "Too many new connections per second - closing one from " + address
                         + "; the limit is client.newPerSecondMax (in zoo.cfg: connection_throttle_fill_count)";
@@ -370,13 +371,13 @@ public final class ZkServer {
             int now = byAddress.merge(address, 1, Integer::sum);
             if (open.incrementAndGet() > clientsMax) {
                 halfOpen.decrementAndGet();
-                gone(address);
+                onClosed(address);
                 return "Too many clients for this heap - max is " + clientsMax + "; closing a connection from "
                         + address + ". Increase the heap (-Xmx in jvm.options), or spread clients over more servers";
             }
             if (perAddressMax > 0 && now > perAddressMax) {
                 halfOpen.decrementAndGet();
-                gone(address);
+                onClosed(address);
                 return "Too many connections from " + address + " - max is " + perAddressMax
                         + " (client.maxPerAddress, maxClientCnxns). Raise the limit, or check that host for a connection leak";
             }
@@ -384,16 +385,16 @@ public final class ZkServer {
         }
 
         /** Returns the number of rejected connections. */
-        long refused() {
-            return refused.get();
+        long rejected() {
+            return rejected.get();
         }
 
         /** Called when the connection requests a session or closes without doing so. */
-        void settled() {
+        void onHalfOpenEnded() {
             halfOpen.decrementAndGet();
         }
 
-        void gone(String address) {
+        void onClosed(String address) {
             open.decrementAndGet();
             byAddress.computeIfPresent(address, (a, count) -> count == 1 ? null : count - 1);
         }
@@ -467,27 +468,27 @@ public final class ZkServer {
         }
 
         @Override
-        public Figures figures() {
-            Packets packets = Packets.NONE;
-            Watches watches = Watches.NONE;
+        public PortStats stats() {
+            PacketStats packets = PacketStats.NONE;
+            WatchStats watches = WatchStats.NONE;
             for (ZkLoop loop : loops) {
                 packets = packets.with(loop.traffic.packets());
-                watches = watches.with(loop.watches.figures());
+                watches = watches.with(loop.watches.stats());
             }
             List<ClientConnection> clients = server.connections();
-            return new Figures(
+            return new PortStats(
                     server.uptimeMs(),
                     server.leadingMs(),
                     clients.size(),
                     clients.stream().mapToLong(ClientConnection::queued).sum(),
-                    server.admission.refused(),
+                    server.admission.rejected(),
                     packets,
                     watches);
         }
 
         @Override
         public List<ClientStats> clients() {
-            return server.connections.stream().map(ZkConnection::figures).toList();
+            return server.connections.stream().map(ZkConnection::stats).toList();
         }
 
         @Override
@@ -502,14 +503,14 @@ public final class ZkServer {
 
         @Override
         public Future<WatchList> watches() {
-            return ofAll(loop -> loop.watches.list()).map(WatchList::of);
+            return queryAllLoops(loop -> loop.watches.list()).map(WatchList::of);
         }
 
         @Override
-        public Future<Void> resetFigures() {
-            return ofAll(loop -> {
+        public Future<Void> resetStats() {
+            return queryAllLoops(loop -> {
                         loop.traffic.reset();
-                        loop.watches.resetTold();
+                        loop.watches.resetFanOut();
                         return loop;
                     })
                     .mapEmpty();
@@ -517,7 +518,7 @@ public final class ZkServer {
 
         @Override
         public Future<Void> resetClients() {
-            return ofAll(loop -> {
+            return queryAllLoops(loop -> {
                         loop.resetClients();
                         return loop;
                     })
@@ -525,16 +526,16 @@ public final class ZkServer {
         }
 
         /** Queries every event loop on its own thread, because its state is confined to it. */
-        private <T> Future<List<T>> ofAll(Function<ZkLoop, T> question) {
-            List<Future<T>> answers = loops.stream()
-                    .map(loop -> loop.ask(() -> question.apply(loop)))
+        private <T> Future<List<T>> queryAllLoops(Function<ZkLoop, T> question) {
+            List<Future<T>> responses = loops.stream()
+                    .map(loop -> loop.callOnLoop(() -> question.apply(loop)))
                     .toList();
-            return view.onThisLoop(Future.all(answers))
-                    .map(all -> answers.stream().map(Future::result).toList());
+            return view.onThisLoop(Future.all(responses))
+                    .map(all -> responses.stream().map(Future::result).toList());
         }
 
         @Override
-        public <T> Future<T> aside(Callable<T> work) {
+        public <T> Future<T> runInBackground(Callable<T> work) {
             return view.onThisLoop(WorkerPool.MONITORING.run(vertx, work));
         }
 

@@ -55,8 +55,8 @@ public final class AdminCommands {
             boolean always,
             BiFunction<ServerReport, @Nullable String, Future<JsonObject>> action,
             List<String> shortNames) {
-        boolean isCalled(String asked) {
-            return name.equals(asked) || shortNames.contains(asked);
+        boolean hasName(String requested) {
+            return name.equals(requested) || shortNames.contains(requested);
         }
     }
 
@@ -81,7 +81,7 @@ public final class AdminCommands {
             of("ruok", report -> now(new JsonObject())),
             of("server_stats", report -> DirectorySizes.of(report).map(sizes -> server(report, sizes)), "srvr"),
             new Command("set_trace_mask", true, AdminCommands::setTraceMask, List.of("stmk")),
-            of("stat_reset", report -> report.resetFigures().map(done -> new JsonObject()), "srst"),
+            of("stat_reset", report -> report.resetStats().map(done -> new JsonObject()), "srst"),
             of("stats", AdminCommands::stats, "stat"),
             of("voting_view", report -> now(voters(report))),
             of("watch_summary", report -> now(watches(report)), "wchs"),
@@ -113,16 +113,16 @@ public final class AdminCommands {
      */
     public static Future<JsonObject> run(String name, @Nullable String traceMask, ServerReport report) {
         for (Command command : COMMANDS) {
-            if (command.isCalled(name)) {
+            if (command.hasName(name)) {
                 return command.always() || report.state().serving() || report.readOnlyMode()
-                        ? command.action().apply(report, traceMask).map(values -> answer(command.name(), values))
-                        : now(answer(name, error(FourLetterWords.NOT_SERVING)));
+                        ? command.action().apply(report, traceMask).map(values -> response(command.name(), values))
+                        : now(response(name, error(FourLetterWords.NOT_SERVING)));
             }
         }
-        return now(answer(name, error("Unknown command: " + name)));
+        return now(response(name, error("Unknown command: " + name)));
     }
 
-    private static JsonObject answer(String name, JsonObject values) {
+    private static JsonObject response(String name, JsonObject values) {
         values.put("command", name);
         return values.containsKey(ERROR) ? values : values.putNull(ERROR);
     }
@@ -153,7 +153,7 @@ public final class AdminCommands {
     }
 
     private static JsonObject leader(ServerReport report) {
-        if (new ServerMode(report).alone()) {
+        if (new ServerMode(report).isStandalone()) {
             return error("server is not initialized");
         }
         int leader = report.state().leader();
@@ -180,7 +180,7 @@ public final class AdminCommands {
 
     private static JsonObject voters(ServerReport report) {
         JsonObject voters = new JsonObject();
-        if (!new ServerMode(report).alone()) {
+        if (!new ServerMode(report).isStandalone()) {
             report.members().members().stream()
                     .filter(Member::isVoter)
                     .forEach(m -> voters.put(Integer.toString(m.id()), voter(MemberAddress.parse(m.address()))));
@@ -202,7 +202,7 @@ public final class AdminCommands {
     }
 
     private static JsonObject zabState(ServerReport report) {
-        if (new ServerMode(report).alone()) {
+        if (new ServerMode(report).isStandalone()) {
             return new JsonObject().put("voting", false).put("zabstate", "");
         }
         ServerState state = report.engine().state();
@@ -257,7 +257,7 @@ public final class AdminCommands {
 
     private static Future<JsonObject> dump(ServerReport report) {
         DataTree tree = report.tree();
-        return report.aside(() -> ephemerals(tree));
+        return report.runInBackground(() -> ephemerals(tree));
     }
 
     /** Truncates the list for a session with very many ephemeral znodes. */
@@ -287,12 +287,12 @@ public final class AdminCommands {
     }
 
     private static JsonObject server(ServerReport report, DirectorySizes sizes) {
-        ServerReport.Figures figures = report.figures();
+        ServerReport.PortStats figures = report.stats();
         MinAvgMax latency = figures.packets().latencyMs();
         JsonObject stats = new JsonObject()
                 .put("packets_sent", figures.packets().sent())
                 .put("packets_received", figures.packets().received().count())
-                .put("client_response_stats", responses(figures.packets().answers()))
+                .put("client_response_stats", responses(figures.packets().responses()))
                 .put("server_state", new ServerMode(report).mode())
                 .put("min_latency", latency.min())
                 .put("avg_latency", latency.average())
@@ -307,7 +307,7 @@ public final class AdminCommands {
                 .put("version", FourLetterWords.VERSION)
                 .put("read_only", isReadOnly(report))
                 .put("server_stats", stats)
-                .put("client_response", responses(figures.packets().answers()))
+                .put("client_response", responses(figures.packets().responses()))
                 .put("node_count", report.tree().nodeCount() - HiddenDefaultNodes.count(report.tree()));
     }
 
@@ -320,7 +320,7 @@ public final class AdminCommands {
     }
 
     private static JsonObject watches(ServerReport report) {
-        ServerReport.Watches watches = report.figures().watches();
+        ServerReport.WatchStats watches = report.stats().watches();
         return new JsonObject()
                 .put("num_connections", watches.watchers())
                 .put("num_paths", watches.paths())
@@ -328,7 +328,7 @@ public final class AdminCommands {
     }
 
     private static Future<JsonObject> watches(ServerReport report, Function<WatchList, JsonObject> form) {
-        return report.watches().compose(list -> report.aside(() -> form.apply(list)));
+        return report.watches().compose(list -> report.runInBackground(() -> form.apply(list)));
     }
 
     private static JsonObject watchesBySession(WatchList list) {

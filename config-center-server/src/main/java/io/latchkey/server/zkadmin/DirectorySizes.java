@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record DirectorySizes(long data, long log) {
     static Future<DirectorySizes> of(ServerReport report) {
         Map<String, String> settings = report.settings();
-        return report.aside(
+        return report.runInBackground(
                 () -> new DirectorySizes(measure(settings.get("dataDir")), measure(settings.get("dataLogDir"))));
     }
 

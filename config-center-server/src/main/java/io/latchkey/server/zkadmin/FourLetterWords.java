@@ -80,7 +80,7 @@ public final class FourLetterWords {
     }
 
     /** @return null if the first four bytes of a connection are not a known word */
-    public static @Nullable String word(int first) {
+    public static @Nullable String parseWord(int first) {
         byte[] bytes = {(byte) (first >> 24), (byte) (first >> 16), (byte) (first >> 8), (byte) first};
         String word = new String(bytes, StandardCharsets.ISO_8859_1);
         return KNOWN.contains(word) ? word : null;
@@ -88,20 +88,20 @@ public final class FourLetterWords {
 
     /** Returns the length of the argument that follows an allowed word. */
     public int argumentBytes(String word) {
-        return word.equals(SET_TRACE_MASK) && isAnswered(word) ? Long.BYTES : 0;
+        return word.equals(SET_TRACE_MASK) && isAllowed(word) ? Long.BYTES : 0;
     }
 
-    private boolean isAnswered(String word) {
+    private boolean isAllowed(String word) {
         return word.equals(HTTP) || whitelist.contains(word) || whitelist.contains(ALL);
     }
 
     /**
-     * @param word a result of {@link #word}
+     * @param word a result of {@link #parseWord}
      * @param argument the word's argument, if it takes one
      * @return a future that is already complete, or completes on any thread if other servers or threads are involved
      */
-    public Future<String> answer(String word, long argument, ServerReport report) {
-        if (!isAnswered(word)) {
+    public Future<String> execute(String word, long argument, ServerReport report) {
+        if (!isAllowed(word)) {
             return now(word + " is not executed because it is not in the whitelist.\n");
         }
         return switch (word) {
@@ -115,11 +115,13 @@ public final class FourLetterWords {
                 yield now(Long.toString(argument));
             }
             default ->
-                report.state().serving() || report.readOnlyMode() ? ofServing(word, report) : now(NOT_SERVING + "\n");
+                report.state().serving() || report.readOnlyMode()
+                        ? executeWhileServing(word, report)
+                        : now(NOT_SERVING + "\n");
         };
     }
 
-    private static Future<String> ofServing(String word, ServerReport report) {
+    private static Future<String> executeWhileServing(String word, ServerReport report) {
         return switch (word) {
             case "srvr" -> now(server(report, false));
             case "stat" -> now(server(report, true));
@@ -129,20 +131,20 @@ public final class FourLetterWords {
             case "dirs" -> DirectorySizes.of(report).map(FourLetterWords::directories);
             case "dump" -> {
                 DataTree tree = report.tree();
-                yield report.aside(() -> sessions(tree));
+                yield report.runInBackground(() -> sessions(tree));
             }
             case "hash" -> now(digests(report));
-            case "wchs" -> now(watches(report.figures().watches()));
+            case "wchs" -> now(watches(report.stats().watches()));
             case "wchc" -> watches(report, false);
             case "wchp" -> watches(report, true);
-            case "srst" -> report.resetFigures().map(done -> "Server stats reset.\n");
+            case "srst" -> report.resetStats().map(done -> "Server stats reset.\n");
             case "crst" -> report.resetClients().map(done -> "Connection stats reset.\n");
             default -> throw new IllegalArgumentException(word);
         };
     }
 
     private static Future<String> watches(ServerReport report, boolean byPath) {
-        return report.watches().compose(list -> report.aside(() -> list.text(byPath)));
+        return report.watches().compose(list -> report.runInBackground(() -> list.text(byPath)));
     }
 
     private static Future<String> now(String text) {
@@ -173,8 +175,8 @@ public final class FourLetterWords {
     }
 
     private static String server(ServerReport report, boolean withClients) {
-        ServerReport.Figures figures = report.figures();
-        ServerReport.Packets packets = figures.packets();
+        ServerReport.PortStats stats = report.stats();
+        ServerReport.PacketStats packets = stats.packets();
         MinAvgMax latency = packets.latencyMs();
         DataTree tree = report.tree();
         StringBuilder out = new StringBuilder(512);
@@ -190,8 +192,8 @@ public final class FourLetterWords {
         line(out, "Latency min/avg/max: ", latency.min() + "/" + latency.average() + "/" + latency.max());
         line(out, "Received: ", packets.received().count());
         line(out, "Sent: ", packets.sent());
-        line(out, "Connections: ", figures.connections());
-        line(out, "Outstanding: ", figures.outstanding());
+        line(out, "Connections: ", stats.connections());
+        line(out, "Outstanding: ", stats.outstanding());
         line(out, "Zxid: 0x", Long.toHexString(tree.zxid()));
         String mode = new ServerMode(report).mode();
         line(out, "Mode: ", mode);
@@ -228,7 +230,7 @@ public final class FourLetterWords {
             }
         });
         ServerMode standing = new ServerMode(report);
-        if (!standing.alone()) {
+        if (!standing.isStandalone()) {
             line(out, "peerType=", standing.observing() ? 1 : 0);
             line(out, "membership: \n", report.membersText());
         }
@@ -245,7 +247,7 @@ public final class FourLetterWords {
         return "datadir_size: " + sizes.data() + "\nlogdir_size: " + sizes.log() + "\n";
     }
 
-    private static String watches(ServerReport.Watches watches) {
+    private static String watches(ServerReport.WatchStats watches) {
         return watches.watchers() + " connections watching " + watches.paths() + " paths\nTotal watches:"
                 + watches.ofNodes() + "\n";
     }

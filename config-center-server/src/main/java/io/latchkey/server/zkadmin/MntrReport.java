@@ -24,7 +24,7 @@ final class MntrReport {
     private MntrReport() {}
 
     static Future<Map<String, Object>> of(ServerReport report) {
-        return report.aside(MntrReport::openFiles).map(openFiles -> of(report, openFiles));
+        return report.runInBackground(MntrReport::openFiles).map(openFiles -> of(report, openFiles));
     }
 
     private static Map<String, Object> of(ServerReport report, Map<String, Object> openFiles) {
@@ -32,14 +32,14 @@ final class MntrReport {
         ServerMode standing = new ServerMode(report);
         monitor.put("version", FourLetterWords.VERSION);
         monitor.put("server_state", standing.mode());
-        ServerReport.Figures figures = report.figures();
-        monitor.clients(figures);
-        monitor.tree(report.tree(), figures.watches());
+        ServerReport.PortStats stats = report.stats();
+        monitor.clients(stats);
+        monitor.tree(report.tree(), stats.watches());
         monitor.values.putAll(openFiles);
-        monitor.traffic(figures);
+        monitor.traffic(stats);
         monitor.disk(report.engine().syncNanos());
-        monitor.ensemble(standing, figures, report);
-        monitor.own(report.engine(), report.tree());
+        monitor.ensemble(standing, stats, report);
+        monitor.latchkeyMetrics(report.engine(), report.tree());
         return monitor.values;
     }
 
@@ -47,19 +47,19 @@ final class MntrReport {
         values.put(name, value);
     }
 
-    private void clients(ServerReport.Figures figures) {
-        MinAvgMax latency = figures.packets().latencyMs();
+    private void clients(ServerReport.PortStats stats) {
+        MinAvgMax latency = stats.packets().latencyMs();
         put("avg_latency", latency.average());
         put("max_latency", latency.max());
         put("min_latency", latency.min());
-        put("packets_received", figures.packets().received().count());
-        put("packets_sent", figures.packets().sent());
-        put("num_alive_connections", figures.connections());
-        put("outstanding_requests", figures.outstanding());
-        put("uptime", figures.uptimeMs());
+        put("packets_received", stats.packets().received().count());
+        put("packets_sent", stats.packets().sent());
+        put("num_alive_connections", stats.connections());
+        put("outstanding_requests", stats.outstanding());
+        put("uptime", stats.uptimeMs());
     }
 
-    private void tree(DataTree tree, ServerReport.Watches watches) {
+    private void tree(DataTree tree, ServerReport.WatchStats watches) {
         put("znode_count", tree.nodeCount() - HiddenDefaultNodes.count(tree));
         put("watch_count", watches.all());
         put("ephemerals_count", tree.ephemeralCount());
@@ -68,24 +68,24 @@ final class MntrReport {
         put("local_sessions", 0); // All sessions are global.
     }
 
-    private void traffic(ServerReport.Figures figures) {
-        ServerReport.Packets packets = figures.packets();
-        boolean none = packets.answers().count() == 0;
-        put("max_client_response_size", none ? -1 : packets.answers().max());
-        put("min_client_response_size", none ? -1 : packets.answers().min());
+    private void traffic(ServerReport.PortStats stats) {
+        ServerReport.PacketStats packets = stats.packets();
+        boolean none = packets.responses().count() == 0;
+        put("max_client_response_size", none ? -1 : packets.responses().max());
+        put("min_client_response_size", none ? -1 : packets.responses().min());
         put("bytes_received_count", (long) packets.received().sum());
-        put("response_bytes", (long) packets.answers().sum());
+        put("response_bytes", (long) packets.responses().sum());
         put("watch_bytes", packets.eventBytes());
         put("connection_request_count", packets.opened());
         put("connection_drop_count", packets.closed());
-        put("connection_rejected", figures.refused());
+        put("connection_rejected", stats.rejected());
         spread("readlatency", packets.readMs());
         spread("updatelatency", packets.updateMs());
-        ServerReport.Told told = figures.watches().told();
-        spread("node_created_watch_count", told.created());
-        spread("node_deleted_watch_count", told.deleted());
-        spread("node_changed_watch_count", told.changed());
-        spread("node_children_watch_count", told.children());
+        ServerReport.WatchFanOut notified = stats.watches().fanOut();
+        spread("node_created_watch_count", notified.created());
+        spread("node_deleted_watch_count", notified.deleted());
+        spread("node_changed_watch_count", notified.changed());
+        spread("node_children_watch_count", notified.children());
     }
 
     private void spread(String name, MinAvgMax spread) {
@@ -102,8 +102,8 @@ final class MntrReport {
         spread("fsynctime", new MinAvgMax(syncNanos.count(), sumMs, syncNanos.min() / ms, syncNanos.max() / ms));
     }
 
-    private void ensemble(ServerMode standing, ServerReport.Figures figures, ServerReport report) {
-        if (standing.alone()) {
+    private void ensemble(ServerMode standing, ServerReport.PortStats stats, ServerReport report) {
+        if (standing.isStandalone()) {
             return;
         }
         put("peer_state", standing.peerState());
@@ -113,7 +113,7 @@ final class MntrReport {
             put("synced_followers", standing.syncedFollowers());
             put("synced_non_voting_followers", standing.syncedWithoutVote());
             put("synced_observers", standing.syncedObservers());
-            put("leader_uptime", figures.leadingMs());
+            put("leader_uptime", stats.leadingMs());
             Measurements bytes = report.engine().proposalBytes();
             if (bytes.count() > 0) {
                 put("last_proposal_size", bytes.last());
@@ -126,7 +126,7 @@ final class MntrReport {
     }
 
     /** Adds the metrics that ZooKeeper does not have. */
-    private void own(EngineStatus engine, DataTree tree) {
+    private void latchkeyMetrics(EngineStatus engine, DataTree tree) {
         put("proposal_count", engine.proposalBytes().count());
         put("digest_mismatches_count", engine.past().divergences());
         put("last_zxid", tree.zxid());

@@ -16,12 +16,12 @@ class AuditEventRecorderTest {
     private final AuditEventRecorder audit = new AuditEventRecorder(nanos::get);
 
     /** As many as would be written in this time, a look each minute. */
-    private List<AuditEventRecorder.RefusedSignIns> written(long minutes, Runnable attack) {
-        List<AuditEventRecorder.RefusedSignIns> written = new ArrayList<>();
+    private List<AuditEventRecorder.FailedSignIns> written(long minutes, Runnable attack) {
+        List<AuditEventRecorder.FailedSignIns> written = new ArrayList<>();
         for (long i = 0; i < minutes; i++) {
             attack.run();
             nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-            AuditEventRecorder.RefusedSignIns due = audit.due();
+            AuditEventRecorder.FailedSignIns due = audit.drainDue();
             if (due.count() > 0) {
                 written.add(due);
             }
@@ -31,14 +31,14 @@ class AuditEventRecorderTest {
 
     @Test
     void one_who_mistypes_is_recorded_within_a_minute_as_he_is() {
-        List<AuditEventRecorder.RefusedSignIns> written = written(1, () -> {
-            audit.refused("ann", true, "192.0.2.7", "http");
-            audit.refused("ann", true, "192.0.2.7", "http");
+        List<AuditEventRecorder.FailedSignIns> written = written(1, () -> {
+            audit.recordFailedSignIn("ann", true, "192.0.2.7", "http");
+            audit.recordFailedSignIn("ann", true, "192.0.2.7", "http");
         });
         assertThat(written).hasSize(1);
         assertThat(written.get(0).count()).isEqualTo(2);
         assertThat(written.get(0).sources()).isEqualTo(new RequestAttribution("ann", "192.0.2.7", "http"));
-        assertThat(audit.due().count()).isZero();
+        assertThat(audit.drainDue().count()).isZero();
     }
 
     @Test
@@ -48,26 +48,26 @@ class AuditEventRecorderTest {
         long minutes = TimeUnit.DAYS.toMinutes(3);
         long attempts = 1_000_000;
         long invented = attempts / minutes; // and those for ann come on top
-        List<AuditEventRecorder.RefusedSignIns> written = written(minutes, () -> {
+        List<AuditEventRecorder.FailedSignIns> written = written(minutes, () -> {
             for (int i = 0; i < invented; i++) {
                 long one = number.incrementAndGet();
-                audit.refused("invented" + one, false, "198.51." + one % 200 + "." + one % 256, "http");
+                audit.recordFailedSignIn("invented" + one, false, "198.51." + one % 200 + "." + one % 256, "http");
             }
             for (int i = 0; i < 5; i++) {
-                audit.refused("ann", true, "192.0.2.7", "client port");
+                audit.recordFailedSignIn("ann", true, "192.0.2.7", "client port");
             }
         });
         assertThat(written).hasSizeBetween(5, 20);
         assertThat(written).allSatisfy(record -> {
             assertThat(record.sources().who()).startsWith("ann, invented").endsWith(" and others");
-            assertThat(record.sources().door()).isEqualTo("http, client port");
-            assertThat(record.names().size()).isLessThanOrEqualTo(AuditEventRecorder.RefusedSignIns.Tally.KEPT_MAX);
-            assertThat(record.addresses().size()).isLessThanOrEqualTo(AuditEventRecorder.RefusedSignIns.Tally.KEPT_MAX);
+            assertThat(record.sources().entryPoint()).isEqualTo("http, client port");
+            assertThat(record.names().size()).isLessThanOrEqualTo(AuditEventRecorder.FailedSignIns.Tally.KEPT_MAX);
+            assertThat(record.addresses().size()).isLessThanOrEqualTo(AuditEventRecorder.FailedSignIns.Tally.KEPT_MAX);
         });
-        AuditEventRecorder.RefusedSignIns longest = written.get(written.size() - 1);
+        AuditEventRecorder.FailedSignIns longest = written.get(written.size() - 1);
         assertThat(longest.sources().address()).contains("192.0.2.7");
         assertThat(written.stream()
-                        .mapToLong(AuditEventRecorder.RefusedSignIns::count)
+                        .mapToLong(AuditEventRecorder.FailedSignIns::count)
                         .sum())
                 .as("none is forgotten but those that come next")
                 .isGreaterThan(attempts * 9 / 10);

@@ -69,7 +69,7 @@ class AuditWriteRuleTest {
         assertThat(targets(leader)).containsExactly("user eve", "user dan", "user cid");
         assertThat(leader.tree().node(AuditTrail.PATH).childNames()).hasSize(KEPT);
 
-        leader.open(1).in(1).as(ClientPortAuthorizer.signedIn(Leader.NOBODY, Identity.user("ann")));
+        leader.open(1).in(1).as(ClientPortAuthorizer.withIdentity(Leader.NOBODY, Identity.user("ann")));
         for (Request forbidden : List.of(
                 new Request.Delete(AuditTrail.path(4), Request.ANY_VERSION),
                 new Request.SetData(AuditTrail.path(4), new byte[0], Request.ANY_VERSION),
@@ -83,17 +83,18 @@ class AuditWriteRuleTest {
     @Tag("access-61")
     void however_much_an_editor_changes_what_administrators_did_stays() {
         Leader busy = new Leader(new AuditWriteRule(
-                AuditTrail.KEPT, Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 3)));
+                AuditTrail.NEWEST_RETAINED,
+                Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 3)));
         for (String name : List.of("ann", "ben", "cid")) {
             makeUser(busy, name, Role.ADMIN);
         }
         publish(busy, "/config", "/config/orders", "/config/orders/a");
-        for (int i = 0; i < AuditTrail.KEPT + 10; i++) {
+        for (int i = 0; i < AuditTrail.NEWEST_RETAINED + 10; i++) {
             publish(busy, "/config/orders/a");
         }
         List<String> targets = targets(busy);
         assertThat(targets)
-                .hasSize(AuditTrail.KEPT + 5)
+                .hasSize(AuditTrail.NEWEST_RETAINED + 5)
                 .endsWith("config:orders/a", "config:orders/a", "config:orders/a", "user cid", "user ben");
         assertThat(busy.tree().node(AuditTrail.PATH).childCount()).isEqualTo(targets.size());
 
@@ -110,25 +111,25 @@ class AuditWriteRuleTest {
     @Test
     @Tag("access-61")
     void a_large_release_is_few_records_that_name_all_keys() {
-        Leader large = new Leader(new AuditWriteRule(AuditTrail.KEPT));
+        Leader large = new Leader(new AuditWriteRule(AuditTrail.NEWEST_RETAINED));
         makeUser(large, "ann", Role.ADMIN);
         publish(large, "/config", "/config/orders");
         String[] keys = IntStream.range(0, 1_000)
                 .mapToObj(i -> "/config/orders/limit." + i)
                 .toArray(String[]::new);
         publish(large, keys);
-        List<AuditRecord> records = AuditTrail.newest(large.tree(), record -> record.isOf("orders/limit.7"), 10);
+        List<AuditRecord> records = AuditTrail.newest(large.tree(), record -> record.concernsKey("orders/limit.7"), 10);
         assertThat(records).singleElement().satisfies(record -> {
             assertThat(record.isAbout("config:orders/limit.7")).isTrue();
             assertThat(record.json().getString("target")).isEqualTo("config:orders/");
             assertThat(record.json().getString("detail")).contains(" keys: limit.0, limit.1, ");
-            assertThat(record.forWhoKnows("orders/limit.7"::equals).json().getString("detail"))
+            assertThat(record.filterKeys("orders/limit.7"::equals).json().getString("detail"))
                     .isEqualTo("1 key: limit.7");
-            assertThat(record.forWhoKnows("orders/other"::equals)).isNull();
+            assertThat(record.filterKeys("orders/other"::equals)).isNull();
         });
         assertThat(AuditTrail.newest(large.tree(), record -> true, 100)).hasSizeLessThan(10);
         for (String key : List.of("orders/limit.0", "orders/limit.999")) {
-            assertThat(AuditTrail.newest(large.tree(), record -> record.isOf(key), 10))
+            assertThat(AuditTrail.newest(large.tree(), record -> record.concernsKey(key), 10))
                     .hasSize(1);
         }
     }

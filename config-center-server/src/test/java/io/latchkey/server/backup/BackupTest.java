@@ -57,7 +57,7 @@ class BackupTest {
         }
     }
 
-    private BackupRestore.Outcome restore(String to, BackupRestore.Options options) throws IOException {
+    private BackupRestore.RestoreResult restore(String to, BackupRestore.Options options) throws IOException {
         return new BackupRestore(line -> {}, () -> nowMs).run(file, dir.resolve(to), dir.resolve(to), options);
     }
 
@@ -108,7 +108,7 @@ class BackupTest {
 
     @Test
     void every_server_gets_the_same_with_an_epoch_far_above() throws IOException {
-        BackupRestore.Outcome one = restore("one", PLAIN);
+        BackupRestore.RestoreResult one = restore("one", PLAIN);
         assertThat(one.epoch()).isEqualTo(7 + RestoreMarker.EPOCHS_AHEAD);
         assertThat(one.tokens()).isEqualTo(1);
         nowMs = 60_000;
@@ -144,8 +144,8 @@ class BackupTest {
                 .as("clients may have seen that epoch")
                 .hasMessageContaining("--epoch 196608");
         assertThat(data.resolve("damaged-1")).doesNotExist();
-        BackupRestore.Outcome again = restore("data", new BackupRestore.Options(196_608L, true, false));
-        assertThat(again.aside()).isEqualTo(data.resolve("damaged-1"));
+        BackupRestore.RestoreResult again = restore("data", new BackupRestore.Options(196_608L, true, false));
+        assertThat(again.quarantineDir()).isEqualTo(data.resolve("damaged-1"));
         assertThat(OfflineServerData.read(data.resolve("damaged-1"), null)
                         .journal()
                         .last())

@@ -12,30 +12,30 @@ class ActiveAlertsTest {
 
     @Test
     void what_lasts_stands_there_until_it_is_over() {
-        assertThat(attention.lasts("disk", "full")).isTrue();
-        assertThat(attention.lasts("disk", "full")).as("the same again").isFalse();
+        assertThat(attention.raise("disk", "full")).isTrue();
+        assertThat(attention.raise("disk", "full")).as("the same again").isFalse();
         nanos += TimeUnit.DAYS.toNanos(1);
-        assertThat(attention.now()).containsExactly("full");
-        assertThat(attention.over("disk")).isTrue();
-        assertThat(attention.over("disk")).isFalse();
-        assertThat(attention.now()).isEmpty();
+        assertThat(attention.active()).containsExactly("full");
+        assertThat(attention.clear("disk")).isTrue();
+        assertThat(attention.clear("disk")).isFalse();
+        assertThat(attention.active()).isEmpty();
     }
 
     @Test
     void what_happens_again_and_again_is_over_when_it_has_not_for_a_while() {
-        attention.happens("clients", "one too many");
+        attention.raiseTransient("clients", "one too many");
         nanos += TimeUnit.MINUTES.toNanos(4);
-        attention.happens("clients", "one too many");
+        attention.raiseTransient("clients", "one too many");
         nanos += TimeUnit.MINUTES.toNanos(4);
-        assertThat(attention.now()).containsExactly("one too many");
+        assertThat(attention.active()).containsExactly("one too many");
         nanos += TimeUnit.MINUTES.toNanos(2);
-        assertThat(attention.now()).isEmpty();
+        assertThat(attention.active()).isEmpty();
     }
 
     @Test
     void others_who_know_by_themselves_are_asked_and_nothing_stands_there_twice() {
-        attention.lasts("a", "same");
-        attention.from(() -> List.of("same", "other"));
-        assertThat(attention.now()).containsExactly("same", "other");
+        attention.raise("a", "same");
+        attention.addSource(() -> List.of("same", "other"));
+        assertThat(attention.active()).containsExactly("same", "other");
     }
 }

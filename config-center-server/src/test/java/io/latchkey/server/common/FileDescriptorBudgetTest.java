@@ -15,7 +15,7 @@ class FileDescriptorBudgetTest {
     }
 
     private void fill(FileDescriptorBudget descriptors, boolean first) {
-        while (descriptors.hasRoom(first)) {
+        while (descriptors.hasCapacity(first)) {
             descriptors.opened();
             connections++;
         }
@@ -26,14 +26,14 @@ class FileDescriptorBudgetTest {
         FileDescriptorBudget descriptors = of(1_024);
         fill(descriptors, false);
         assertThat(connections).isEqualTo(1_024 - 64 - 100);
-        assertThat(descriptors.attention()).contains("960 of 1024 file descriptors are in use", "LimitNOFILE");
+        assertThat(descriptors.alert()).contains("960 of 1024 file descriptors are in use", "LimitNOFILE");
         fill(descriptors, true);
         assertThat(connections).isEqualTo(1_024 - 32 - 100);
         for (int i = 0; i < 33; i++) {
             descriptors.closed();
         }
-        assertThat(descriptors.hasRoom(false)).isTrue();
-        assertThat(descriptors.attention()).isNull();
+        assertThat(descriptors.hasCapacity(false)).isTrue();
+        assertThat(descriptors.alert()).isNull();
     }
 
     @Test
@@ -43,17 +43,17 @@ class FileDescriptorBudgetTest {
         connections++;
         others = 959;
         descriptors.measure();
-        assertThat(descriptors.hasRoom(false)).isFalse();
+        assertThat(descriptors.hasCapacity(false)).isFalse();
         others = -2;
         descriptors.measure();
-        assertThat(descriptors.hasRoom(false)).as("could not be counted").isFalse();
+        assertThat(descriptors.hasCapacity(false)).as("could not be counted").isFalse();
         others = 100;
         descriptors.measure();
-        assertThat(descriptors.hasRoom(false)).isTrue();
+        assertThat(descriptors.hasCapacity(false)).isTrue();
     }
 
     @Test
     void nothing_is_refused_where_the_system_tells_no_limit() {
-        assertThat(of(0).hasRoom(false)).isTrue();
+        assertThat(of(0).hasCapacity(false)).isTrue();
     }
 }

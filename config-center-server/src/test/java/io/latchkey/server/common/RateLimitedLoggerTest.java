@@ -39,24 +39,24 @@ class RateLimitedLoggerTest {
         int before = told.messages().size();
         eachSecondFor(10, "y");
         assertThat(told.messages()).hasSize(before + 1);
-        log.forget("trouble");
+        log.reset("trouble");
         eachSecondFor(1, "y");
         assertThat(told.messages()).hasSize(before + 2);
         eachSecondFor(3_600, "y");
         int then = told.messages().size();
-        seconds += TimeUnit.NANOSECONDS.toSeconds(RateLimitedLogger.OVER_NANOS) + 1;
+        seconds += TimeUnit.NANOSECONDS.toSeconds(RateLimitedLogger.RESET_NANOS) + 1;
         eachSecondFor(1, "y");
         assertThat(told.messages()).hasSize(then + 1);
     }
 
     @Test
     void what_is_usual_for_a_moment_is_told_if_it_lasts() {
-        log.warnIfItLasts("start", "x");
+        log.warnIfPersistent("start", "x");
         seconds = 9;
-        log.warnIfItLasts("start", "x");
+        log.warnIfPersistent("start", "x");
         assertThat(told.messages()).isEmpty();
         seconds = 10;
-        log.warnIfItLasts("start", "x");
+        log.warnIfPersistent("start", "x");
         assertThat(told.messages()).containsExactly("x");
     }
 }

@@ -112,7 +112,7 @@ class TimeoutReuseTest {
 
     private final Ring ring = new Ring();
     private final IoHandler loop =
-            AcceptedConnections.KeptTimeouts.of(any -> ring).newHandler(new OnThisThread());
+            AcceptedConnections.PersistentTimeouts.of(any -> ring).newHandler(new OnThisThread());
 
     /** How often Linux has been asked for a timeout after waits that are to end then. */
     private int askedAfter(long... deadlines) {
@@ -142,18 +142,18 @@ class TimeoutReuseTest {
     void too_many_are_left_to_netty() {
         loop.initialize();
         long first = System.nanoTime() + HOUR;
-        for (int i = 0; i < AcceptedConnections.KeptTimeouts.KEPT_MAX; i++) {
+        for (int i = 0; i < AcceptedConnections.PersistentTimeouts.ARMED_MAX; i++) {
             assertThat(askedAfter(first - i)).isEqualTo(i + 1);
         }
-        assertThat(askedAfter(first - HOUR / 2)).isEqualTo(AcceptedConnections.KeptTimeouts.KEPT_MAX);
+        assertThat(askedAfter(first - HOUR / 2)).isEqualTo(AcceptedConnections.PersistentTimeouts.ARMED_MAX);
         assertThat(ring.deadlines).endsWith((long) NONE, first - HOUR / 2);
     }
 
     @Test
     void timers_run_in_time_and_do_not_hold_up_the_end() throws Exception {
         assumeTrue(IoUring.isAvailable(), () -> "no io_uring: " + IoUring.unavailabilityCause());
-        MultiThreadIoEventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(1, AcceptedConnections.KeptTimeouts.of(IoUringIoHandler.newFactory()));
+        MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+                1, AcceptedConnections.PersistentTimeouts.of(IoUringIoHandler.newFactory()));
         BlockingQueue<Integer> ran = new LinkedBlockingQueue<>();
         try {
             loops.schedule(() -> ran.add(0), 1, TimeUnit.HOURS);

@@ -58,17 +58,17 @@ class AgeLimitsTest {
     void what_is_too_old_goes_though_nothing_new_comes() {
         settle(2, 1);
         long now = leader.timeMs();
-        assertThat(HistoryPruner.AgeLimits.due(leader.tree(), now + DAY / 2, ALL))
+        assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), now + DAY / 2, ALL))
                 .isEmpty();
-        submit(HistoryPruner.AgeLimits.due(leader.tree(), now + DAY + 1, ALL));
+        submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), now + DAY + 1, ALL));
         assertThat(versions("a")).containsExactly(4);
         assertThat(versions("once")).containsExactly(1);
         assertThat(ReleaseStore.of(leader.tree(), "app").oldest()).isEqualTo(1);
-        submit(HistoryPruner.AgeLimits.due(leader.tree(), now + 3 * DAY, ALL));
+        submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), now + 3 * DAY, ALL));
         ReleaseStore releases = ReleaseStore.of(leader.tree(), "app");
         assertThat(releases.oldest()).isEqualTo(5);
         assertThat(releases.newest()).isEqualTo(5);
-        assertThat(HistoryPruner.AgeLimits.due(leader.tree(), now + 100 * DAY, ALL))
+        assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), now + 100 * DAY, ALL))
                 .isEmpty();
 
         leader.setData("/config/app/a", "v5");
@@ -80,19 +80,19 @@ class AgeLimitsTest {
     void what_is_too_much_goes_when_the_settings_allow_less_also_of_deleted_keys() {
         leader.delete("/config/app/once");
         settle("\"revisions\": 2");
-        submit(HistoryPruner.AgeLimits.due(leader.tree(), leader.timeMs(), ALL));
+        submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs(), ALL));
         assertThat(versions("a")).containsExactly(4, 3);
         assertThat(versions("once")).containsExactly(2, 1);
-        assertThat(HistoryPruner.AgeLimits.due(leader.tree(), leader.timeMs(), ALL))
+        assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs(), ALL))
                 .isEmpty();
     }
 
     @Test
     void a_part_leaves_no_gap_and_where_no_age_is_set_all_stays() {
-        assertThat(HistoryPruner.AgeLimits.due(leader.tree(), leader.timeMs() + 100 * DAY, ALL))
+        assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs() + 100 * DAY, ALL))
                 .isEmpty();
         settle(0, 1);
-        submit(HistoryPruner.AgeLimits.due(leader.tree(), leader.timeMs() + 2 * DAY, 2));
+        submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs() + 2 * DAY, 2));
         assertThat(versions("a")).containsExactly(4, 3);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Why;
+import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Id;
@@ -147,7 +147,7 @@ class ConfigWriteTest {
                 .isFalse();
         assertThatThrownBy(() -> new ConfigWrite.DeleteNamespace("app").plan(center()))
                 .isInstanceOfSatisfying(
-                        ConfigWriteException.class, e -> assertThat(e.why()).isEqualTo(Why.NAMESPACE_NOT_EMPTY));
+                        ConfigWriteException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NAMESPACE_NOT_EMPTY));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.latchkey.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Leader;
@@ -30,7 +30,7 @@ class PointInTimeViewTest {
         return values;
     }
 
-    private static Map<String, String> then(ConfigTree center, Moment moment) {
+    private static Map<String, String> then(ConfigTree center, PointInTime moment) {
         PointInTimeView past = PointInTimeView.of(center, "app", moment);
         Map<String, String> values = new TreeMap<>();
         for (String name : past.keys()) {
@@ -71,12 +71,13 @@ class PointInTimeViewTest {
         ConfigTree center = new ConfigTree(leader.tree());
         int known = 0;
         for (Map.Entry<Long, Map<String, String>> one : recorded.entrySet()) {
-            for (Moment moment : List.of(new Moment.AtZxid(one.getKey()), new Moment.AtTime(times.get(one.getKey())))) {
+            for (PointInTime moment :
+                    List.of(new PointInTime.AtZxid(one.getKey()), new PointInTime.AtTime(times.get(one.getKey())))) {
                 try {
                     assertThat(then(center, moment)).as("%s", moment).isEqualTo(one.getValue());
                     known++;
                 } catch (ConfigWriteException refusal) {
-                    assertThat(refusal.why()).isEqualTo(ConfigWriteException.Why.HISTORY_GONE);
+                    assertThat(refusal.reason()).isEqualTo(ConfigWriteException.Reason.HISTORY_GONE);
                     assertThat(all).as("all is kept: %s", refusal.detail()).isFalse();
                 }
             }
@@ -96,10 +97,10 @@ class PointInTimeViewTest {
         leader.setData("/config/app/a", "y");
         leader.setData("/config/app/a", "z");
         ConfigTree center = new ConfigTree(leader.tree());
-        assertThat(then(center, new Moment.AtZxid(then))).isEqualTo(Map.of("a", "x"));
-        assertThat(then(center, new Moment.AtRelease(1))).isEqualTo(Map.of("a", "y"));
+        assertThat(then(center, new PointInTime.AtZxid(then))).isEqualTo(Map.of("a", "x"));
+        assertThat(then(center, new PointInTime.AtRelease(1))).isEqualTo(Map.of("a", "y"));
         assertThat(center.history(new ConfigKey("app", "a"))).hasSize(3);
-        assertThatThrownBy(() -> then(center, new Moment.AtZxid(then - 1)))
+        assertThatThrownBy(() -> then(center, new PointInTime.AtZxid(then - 1)))
                 .isInstanceOf(ConfigWriteException.class)
                 .hasMessageContaining("version 0 of key 'a'");
     }

@@ -147,17 +147,17 @@ class ReleaseRuleTest {
     @Test
     void who_goes_back_must_know_the_present() {
         leader.create("/config/app/a");
-        ReleaseMetadata stale = new ReleaseMetadata(Release.Kind.ROLLBACK, 1, 0, false);
-        ReleaseMetadata right = new ReleaseMetadata(Release.Kind.ROLLBACK, 1, 1, false);
+        ReleaseMetadata stale = new ReleaseMetadata(Release.ReleaseType.ROLLBACK, 1, 0, false);
+        ReleaseMetadata right = new ReleaseMetadata(Release.ReleaseType.ROLLBACK, 1, 1, false);
         Request change = new Request.SetData("/config/app/a", Leader.bytes("y"), -1);
-        assertThat(leader.submit(new Submission(0, 0, stale.on(Caller.SERVER), null, change))
+        assertThat(leader.submit(new Submission(0, 0, stale.attachTo(Caller.SERVER), null, change))
                         .error())
                 .isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(leader.submit(new Submission(0, 0, right.on(Caller.SERVER), null, change))
+        assertThat(leader.submit(new Submission(0, 0, right.attachTo(Caller.SERVER), null, change))
                         .error())
                 .isEqualTo(ErrorCode.OK);
         assertThat(told("app")).first().isEqualTo("2 ROLLBACK a@1-2");
-        Caller liar = new Caller(stale.on(Caller.SERVER).ids(), false);
+        Caller liar = new Caller(stale.attachTo(Caller.SERVER).ids(), false);
         assertThat(leader.submit(new Submission(0, 0, liar, null, put("b", "c")))
                         .error())
                 .isEqualTo(ErrorCode.OK);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.HistoryKeyEncoder;
-import io.latchkey.server.config.Revision.Kind;
+import io.latchkey.server.config.Revision.ChangeType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -64,7 +64,7 @@ class RevisionRuleTest {
         assertThat(newest)
                 .isEqualTo(new Revision(
                         1,
-                        Kind.PUT,
+                        ChangeType.PUT,
                         "session 0x7",
                         "",
                         leader.timeMs(),
@@ -192,7 +192,7 @@ class RevisionRuleTest {
                 Caller.SERVER,
                 new Note("ann", "", 1),
                 new Request.SetData("/config/app/pool", new byte[] {'x'}, -1)));
-        assertThat(center().newest(POOL).kind()).isEqualTo(Kind.ROLLBACK);
+        assertThat(center().newest(POOL).kind()).isEqualTo(ChangeType.ROLLBACK);
         assertThat(center().newest(POOL).restores()).isEqualTo(1);
     }
 

@@ -3,7 +3,7 @@ package io.latchkey.server.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.ValidatedWrite.OlderYaml;
+import io.latchkey.server.config.ValidatedWrite.Yaml11AmbiguityCheck;
 import io.latchkey.server.config.ValidationIssue.SyntaxFault;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ class SchemaValidatorTest {
         SyntaxFault fault = fault(format, text);
         assertThat(fault).as(text).isNotNull();
         assertThat(fault.path()).isEqualTo(path);
-        assertThat(fault.why()).contains(why);
+        assertThat(fault.message()).contains(why);
     }
 
     @Test
@@ -65,24 +65,24 @@ class SchemaValidatorTest {
 
     @Test
     void schemas_that_could_not_be_used_are_found_before() {
-        assertThat(JsonSchemaLinter.problem(SCHEMA)).isNull();
-        assertThat(JsonSchemaLinter.problem(
+        assertThat(JsonSchemaLinter.validationError(SCHEMA)).isNull();
+        assertThat(JsonSchemaLinter.validationError(
                         new JsonObject("{\"properties\": {\"type\": {\"const\": {\"type\": \"x\"}}}}")))
                 .isNull();
-        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"items\": {\"type\": \"strng\"}}")))
+        assertThat(JsonSchemaLinter.validationError(new JsonObject("{\"items\": {\"type\": \"strng\"}}")))
                 .contains("strng");
-        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"anyOf\": [{\"pattern\": \"(\"}]}")))
+        assertThat(JsonSchemaLinter.validationError(new JsonObject("{\"anyOf\": [{\"pattern\": \"(\"}]}")))
                 .contains("invalid pattern");
-        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"$ref\": \"http://localhost:1/a.json\"}")))
+        assertThat(JsonSchemaLinter.validationError(new JsonObject("{\"$ref\": \"http://localhost:1/a.json\"}")))
                 .contains("external reference");
     }
 
     @Test
     void references_may_lead_to_parts_by_their_id() {
-        assertThat(JsonSchemaLinter.problem(new JsonObject("""
+        assertThat(JsonSchemaLinter.validationError(new JsonObject("""
                 {"$id": "https://shop.example/app", "$ref": "pool",
                  "$defs": {"pool": {"$id": "https://shop.example/pool", "type": "object"}}}"""))).isNull();
-        assertThat(JsonSchemaLinter.problem(new JsonObject("{\"$defs\": {\"a\": {\"$dynamicRef\": \"#a\"}}}")))
+        assertThat(JsonSchemaLinter.validationError(new JsonObject("{\"$defs\": {\"a\": {\"$dynamicRef\": \"#a\"}}}")))
                 .contains("$dynamicRef");
     }
 
@@ -130,34 +130,35 @@ class SchemaValidatorTest {
         String text = "# what it is\nit: " + value;
         assertThat(fits(schema, ValueFormat.YAML, text)).isTrue();
         SyntaxFault difference =
-                OlderYaml.differences(text).stream().findFirst().orElse(null);
+                Yaml11AmbiguityCheck.differences(text).stream().findFirst().orElse(null);
         if (elsewhere == null) {
             assertThat(difference).isNull();
         } else {
             assertThat(difference).isNotNull();
-            assertThat(difference.place()).isEqualTo("line 2, column 5");
-            assertThat(difference.why()).contains("'" + value + "' without quotes is " + elsewhere + " for Spring");
+            assertThat(difference.location()).isEqualTo("line 2, column 5");
+            assertThat(difference.message()).contains("'" + value + "' without quotes is " + elsewhere + " for Spring");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"server:\n  port:\u00a08080", "server:\n  port\uff1a8080"})
     void a_key_without_a_real_colon_and_space_is_told(String text) {
-        SyntaxFault fault = OlderYaml.differences(text).get(0);
+        SyntaxFault fault = Yaml11AmbiguityCheck.differences(text).get(0);
         assertThat(fault.line()).isEqualTo(2);
-        assertThat(fault.why()).contains("is one text", "write port: 8080");
-        assertThat(OlderYaml.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
+        assertThat(fault.message()).contains("is one text", "write port: 8080");
+        assertThat(Yaml11AmbiguityCheck.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
                 .isEmpty();
     }
 
     @Test
     void every_ambiguous_value_of_a_file_is_reported() {
-        assertThat(OlderYaml.differences("version: 1.10\nname: shop\ncountry: NO\n---\ncodes: [020, 7, '030']"))
+        assertThat(Yaml11AmbiguityCheck.differences(
+                        "version: 1.10\nname: shop\ncountry: NO\n---\ncodes: [020, 7, '030']"))
                 .extracting(SyntaxFault::line)
                 .containsExactly(1, 3, 5);
-        assertThat(OlderYaml.differences("- NO\n".repeat(5_000)))
+        assertThat(Yaml11AmbiguityCheck.differences("- NO\n".repeat(5_000)))
                 .hasSize(1_001)
                 .last()
-                .satisfies(last -> assertThat(last.why()).contains("not listed"));
+                .satisfies(last -> assertThat(last.message()).contains("not listed"));
     }
 }

@@ -27,8 +27,8 @@ class SyntaxValidatorTest {
     private static void wrong(ValueFormat format, byte[] bytes, int line, int column, String why) {
         SyntaxFault fault = SyntaxValidator.fault(format, bytes);
         assertThat(fault).isNotNull();
-        assertThat(fault.why()).contains(why).hasSizeLessThan(300);
-        assertThat(fault.line() + ":" + fault.column()).as(fault.why()).isEqualTo(line + ":" + column);
+        assertThat(fault.message()).contains(why).hasSizeLessThan(300);
+        assertThat(fault.line() + ":" + fault.column()).as(fault.message()).isEqualTo(line + ":" + column);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,11 +22,11 @@ class DeliveryGossipTest {
     }
 
     private void tell() {
-        ofFirst.since(2, LINK).forEach(piece -> ofSecond.heardNews(1, piece));
+        ofFirst.pendingMessages(2, LINK).forEach(piece -> ofSecond.onMessage(1, piece));
     }
 
     private static DeliveryAck only(DeliveryTable table) {
-        List<Known> known = table.of("shop");
+        List<SubscriberEntry> known = table.of("shop");
         assertThat(known).hasSize(1);
         return known.get(0).receipt();
     }
@@ -37,11 +37,11 @@ class DeliveryGossipTest {
         first.joined(client, 1);
         tell();
         assertThat(only(second).zxid()).isZero();
-        first.taken(client, 5, 100, List.of(new DeliveryAck.Refusal("a", 2, "no number")));
+        first.acknowledge(client, 5, 100, List.of(new DeliveryAck.RejectedValue("a", 2, "no number")));
         tell();
         assertThat(only(second)).isEqualTo(only(first));
-        assertThat(ofFirst.since(2, LINK)).as("nothing is told twice").isEmpty();
-        assertThat(ofFirst.since(2, LINK + 1))
+        assertThat(ofFirst.pendingMessages(2, LINK)).as("nothing is told twice").isEmpty();
+        assertThat(ofFirst.pendingMessages(2, LINK + 1))
                 .as("but all of it on another link")
                 .hasSize(2);
     }
@@ -50,7 +50,7 @@ class DeliveryGossipTest {
     void clients_of_a_lost_server_are_lost_until_they_come_back_somewhere() {
         first.joined(client(7), 1);
         tell();
-        ofSecond.lostPeer(1);
+        ofSecond.onPeerLost(1);
         assertThat(only(second).presence()).isEqualTo(Presence.LOST);
         second.joined(client(7), 2);
         assertThat(only(second).presence()).isEqualTo(Presence.CONNECTED);
@@ -59,10 +59,11 @@ class DeliveryGossipTest {
     /** As those of earlier versions are; the link's other listeners must hear of its end. */
     @Test
     void a_server_that_has_told_nothing_can_be_lost() {
-        ofSecond.lostPeer(1);
-        ofSecond.heardNews(
+        ofSecond.onPeerLost(1);
+        ofSecond.onMessage(
                 1,
-                DeliveryGossip.DeliveryPiece.receipt(client(7).id(), new DeliveryAck(Presence.LOST, 1, 1, 1, List.of()))
+                DeliveryGossip.DeliveryGossipCodec.receipt(
+                                client(7).id(), new DeliveryAck(Presence.LOST, 1, 1, 1, List.of()))
                         .getBytes());
         assertThat(second.of("shop")).isEmpty();
     }

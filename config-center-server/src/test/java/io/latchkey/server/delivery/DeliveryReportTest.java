@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.Refusal;
-import io.latchkey.server.delivery.DeliveryReport.Change;
-import io.latchkey.server.delivery.DeliveryReport.State;
-import io.latchkey.server.delivery.DeliveryReport.Wanted;
-import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
+import io.latchkey.server.delivery.DeliveryReport.DeliveryState;
+import io.latchkey.server.delivery.DeliveryReport.ExpectedValues;
+import io.latchkey.server.delivery.DeliveryReport.LastChange;
+import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,10 +23,12 @@ class DeliveryReportTest {
      * Only the folder db was changed; its key url has version 3, and client 7 has another value of it by gray release
      * 2.
      */
-    private static final Wanted WANTED = new Wanted() {
+    private static final ExpectedValues WANTED = new ExpectedValues() {
         @Override
-        public Change lastFor(ConfigSubscriber who) {
-            return who.prefix().equals("db") || who.prefix().isEmpty() ? new Change(CHANGED, CHANGED_MS) : Change.NONE;
+        public LastChange lastFor(ConfigSubscriber who) {
+            return who.prefix().equals("db") || who.prefix().isEmpty()
+                    ? new LastChange(CHANGED, CHANGED_MS)
+                    : LastChange.NONE;
         }
 
         @Override
@@ -44,116 +46,122 @@ class DeliveryReportTest {
 
         /** Gray releases were changed after what client 8 has. */
         @Override
-        public long grayZxid(Known known) {
+        public long grayZxid(SubscriberEntry known) {
             return known.who().client() == 8 ? CHANGED + 10 : 0;
         }
     };
 
-    private static Known client(int id, String prefix, Presence presence, long zxid, Refusal... refused) {
-        return new Known(who(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(refused)), 0);
+    private static SubscriberEntry client(
+            int id, String prefix, Presence presence, long zxid, RejectedValue... refused) {
+        return new SubscriberEntry(
+                who(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(refused)), 0);
     }
 
     private static ConfigSubscriber who(int id, String prefix, String instance) {
         return new ConfigSubscriber(id, 0, "shop", prefix, "app", instance, "10.0.0.1", Map.of());
     }
 
-    private static DeliveryReport.Client only(Known known) {
+    private static DeliveryReport.ClientStatus only(SubscriberEntry known) {
         return DeliveryReport.of(List.of(known), WANTED).clients().get(0);
     }
 
-    private static State of(Known known) {
+    private static DeliveryState of(SubscriberEntry known) {
         return only(known).state();
     }
 
     @Test
     void who_lacks_no_change_of_his_keys_is_up_to_date() {
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED))).isEqualTo(State.APPLIED);
-        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED - 1))).isEqualTo(State.PENDING);
-        assertThat(of(client(3, "web", Presence.CONNECTED, 5))).isEqualTo(State.APPLIED);
-        assertThat(of(client(4, "db", Presence.LOST, CHANGED))).isEqualTo(State.OFFLINE);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED))).isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED - 1))).isEqualTo(DeliveryState.PENDING);
+        assertThat(of(client(3, "web", Presence.CONNECTED, 5))).isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(4, "db", Presence.LOST, CHANGED))).isEqualTo(DeliveryState.OFFLINE);
     }
 
     @Test
     void a_refusal_counts_until_the_key_has_another_version() {
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "no URL"))))
-                .isEqualTo(State.REFUSED);
-        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 2, "no URL"))))
-                .isEqualTo(State.APPLIED);
-        assertThat(of(client(3, "db", Presence.CONNECTED, CHANGED, new Refusal("web/url", 1, "no URL"))))
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "no URL"))))
+                .isEqualTo(DeliveryState.REFUSED);
+        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 2, "no URL"))))
+                .isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(3, "db", Presence.CONNECTED, CHANGED, new RejectedValue("web/url", 1, "no URL"))))
                 .as("of a key that nobody asks for")
-                .isEqualTo(State.APPLIED);
+                .isEqualTo(DeliveryState.APPLIED);
     }
 
     @Test
     void who_needs_a_key_that_is_gone_refuses_its_deletion() {
-        Known known = client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", Refusal.GONE, "is missing"));
-        assertThat(of(known)).isEqualTo(State.REFUSED);
-        assertThat(only(known).refused()).containsExactly(new Refusal("db/url", 3, "is missing"));
+        SubscriberEntry known = client(
+                1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", RejectedValue.GONE, "is missing"));
+        assertThat(of(known)).isEqualTo(DeliveryState.REFUSED);
+        assertThat(only(known).refused()).containsExactly(new RejectedValue("db/url", 3, "is missing"));
     }
 
     @Test
     void the_worst_of_several_reasons_tells_the_state() {
-        Refusal overridden = new Refusal("db/url", 3, "overridden by the command line");
-        Refusal restart = new Refusal("db/pool", 1, "needs a restart: Pool is a record");
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden))).isEqualTo(State.OVERRIDDEN);
+        RejectedValue overridden = new RejectedValue("db/url", 3, "overridden by the command line");
+        RejectedValue restart = new RejectedValue("db/pool", 1, "needs a restart: Pool is a record");
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden))).isEqualTo(DeliveryState.OVERRIDDEN);
         assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden, restart)))
-                .isEqualTo(State.RESTART);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, restart, new Refusal("db/max", 1, "no Integer"))))
-                .isEqualTo(State.REFUSED);
+                .isEqualTo(DeliveryState.RESTART);
+        assertThat(of(client(
+                        1, "db", Presence.CONNECTED, CHANGED, restart, new RejectedValue("db/max", 1, "no Integer"))))
+                .isEqualTo(DeliveryState.REFUSED);
     }
 
-    private static Refusal note(DeliveryRemark kind, int version) {
-        return new Refusal("db/url", DeliveryRemark.mask(version), kind.encode("bean 'pool'"));
+    private static RejectedValue note(DeliveryRemark kind, int version) {
+        return new RejectedValue("db/url", DeliveryRemark.mask(version), kind.encode("bean 'pool'"));
     }
 
     @Test
     void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
-        Refusal note = note(DeliveryRemark.UNCONFIRMED, 3);
-        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note);
-        assertThat(of(known)).isEqualTo(State.UNCONFIRMED);
-        assertThat(only(known).unconfirmed()).containsExactly(new Refusal("db/url", 3, "bean 'pool'"));
+        RejectedValue note = note(DeliveryRemark.UNCONFIRMED, 3);
+        SubscriberEntry known = client(1, "db", Presence.CONNECTED, CHANGED, note);
+        assertThat(of(known)).isEqualTo(DeliveryState.UNCONFIRMED);
+        assertThat(only(known).unconfirmed()).containsExactly(new RejectedValue("db/url", 3, "bean 'pool'"));
         assertThat(only(known).refused()).isEmpty();
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, Refusal.GONE))))
-                .isEqualTo(State.UNCONFIRMED);
+        assertThat(of(client(
+                        1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, RejectedValue.GONE))))
+                .isEqualTo(DeliveryState.UNCONFIRMED);
         assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, 2))))
-                .isEqualTo(State.APPLIED);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(State.GRAY);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", 3, "unconfirmed: x"))))
+                .isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(DeliveryState.GRAY);
+        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "unconfirmed: x"))))
                 .as("a rejection whose reason merely looks like a note")
-                .isEqualTo(State.REFUSED);
+                .isEqualTo(DeliveryState.REFUSED);
     }
 
     @Test
     void an_unread_note_leaves_the_change_applied() {
-        Known known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
-        assertThat(of(known)).isEqualTo(State.APPLIED);
+        SubscriberEntry known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
+        assertThat(of(known)).isEqualTo(DeliveryState.APPLIED);
         assertThat(only(known).unread()).hasSize(1);
     }
 
     @Test
     void a_server_without_notes_never_matches_one_to_a_version() {
-        for (int version : new int[] {1, 3, Refusal.GONE, Refusal.versionByGray(2)}) {
-            assertThat(note(DeliveryRemark.UNCONFIRMED, version).isOf(version)).isFalse();
+        for (int version : new int[] {1, 3, RejectedValue.GONE, RejectedValue.grayVersion(2)}) {
+            assertThat(note(DeliveryRemark.UNCONFIRMED, version).refersTo(version))
+                    .isFalse();
         }
     }
 
     @Test
     void who_has_a_gray_value_does_not_have_the_published_one() {
-        Known known = client(7, "db", Presence.CONNECTED, CHANGED);
-        assertThat(of(known)).isEqualTo(State.GRAY);
+        SubscriberEntry known = client(7, "db", Presence.CONNECTED, CHANGED);
+        assertThat(of(known)).isEqualTo(DeliveryState.GRAY);
         assertThat(only(known).gray()).containsEntry("db/url", 2);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", -3, "no URL"))))
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
                 .as("it can't use the gray value")
-                .isEqualTo(State.REFUSED);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new Refusal("db/url", -4, "no URL"))))
+                .isEqualTo(DeliveryState.REFUSED);
+        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", -4, "no URL"))))
                 .as("it could not use that of another gray release")
-                .isEqualTo(State.GRAY);
+                .isEqualTo(DeliveryState.GRAY);
     }
 
     @Test
     void who_may_have_a_gray_value_that_is_over_is_pending() {
-        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 9))).isEqualTo(State.PENDING);
-        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 10))).isEqualTo(State.APPLIED);
+        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 9))).isEqualTo(DeliveryState.PENDING);
+        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 10))).isEqualTo(DeliveryState.APPLIED);
     }
 
     @Test
@@ -163,7 +171,7 @@ class DeliveryReportTest {
         assertThat(report.clients())
                 .extracting(each -> each.known().who().instance())
                 .containsExactly("i1", "i2");
-        assertThat(report.count(State.PENDING)).isEqualTo(1);
+        assertThat(report.count(DeliveryState.PENDING)).isEqualTo(1);
     }
 
     @Test
@@ -172,12 +180,12 @@ class DeliveryReportTest {
         DeliveryTable table = new DeliveryTable(now::get);
         ConfigSubscriber who = who(1, "db", "a");
         table.joined(who, 1);
-        table.taken(who, 50, 10, List.of());
+        table.acknowledge(who, 50, 10, List.of());
         now.set(CHANGED_MS + 30);
-        table.taken(who, CHANGED, 10, List.of());
+        table.acknowledge(who, CHANGED, 10, List.of());
         assertThat(only(table.of("shop").get(0)).sinceMs()).as("at once").isEqualTo(CHANGED_MS);
         now.set(90_000);
-        table.taken(who, CHANGED + 1, 10, List.of(), true);
+        table.acknowledge(who, CHANGED + 1, 10, List.of(), true);
         assertThat(only(table.of("shop").get(0)).sinceMs())
                 .as("it was frozen, and may have taken this change then too")
                 .isEqualTo(90_000);
@@ -191,16 +199,16 @@ class DeliveryReportTest {
         ConfigSubscriber other = who(2, "db", "shop-2");
         table.joined(killed, 1);
         table.joined(other, 2);
-        table.gone(killed, false);
-        table.gone(other, false);
+        table.unregister(killed, false);
+        table.unregister(other, false);
         assertThat(table.of("shop")).hasSize(2);
         ConfigSubscriber successor = who(3, "db", "shop-1");
         table.joined(successor, 3);
-        table.gone(successor, false);
+        table.unregister(successor, false);
         assertThat(table.of("shop")).as("of two that were lost, the last").hasSize(2);
         table.joined(successor, 4);
         assertThat(table.of("shop")).extracting(each -> each.who().client()).containsExactlyInAnyOrder(2L, 3L);
-        table.gone(successor, true);
+        table.unregister(successor, true);
         assertThat(table.of("shop"))
                 .as("nor does he come back when his successor has left")
                 .extracting(each -> each.who().client())
@@ -212,13 +220,13 @@ class DeliveryReportTest {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
         ConfigSubscriber who = who(1, "db", "a");
-        table.heard(2, who, new DeliveryAck(Presence.LOST, now.get(), CHANGED, 0, List.of()));
+        table.peerUpdate(2, who, new DeliveryAck(Presence.LOST, now.get(), CHANGED, 0, List.of()));
         now.addAndGet(5);
         table.joined(who, 1);
-        table.gone(who, true);
+        table.unregister(who, true);
         for (long passed = 0; passed <= DeliveryTable.LOST_MS; passed += 5_000) {
             now.addAndGet(5_000);
-            table.tidy();
+            table.evictExpired();
             assertThat(table.of("shop")).isEmpty();
         }
     }
@@ -228,10 +236,10 @@ class DeliveryReportTest {
         DeliveryTable table = new DeliveryTable(() -> 1_000);
         ConfigSubscriber who = who(1, "db", "a");
         table.joined(who, 1);
-        table.taken(who, CHANGED, 10, List.of());
-        table.owes(who);
-        assertThat(of(table.of("shop").get(0))).isEqualTo(State.PENDING);
-        table.taken(who, CHANGED + 7, 10, List.of());
-        assertThat(of(table.of("shop").get(0))).isEqualTo(State.APPLIED);
+        table.acknowledge(who, CHANGED, 10, List.of());
+        table.markPending(who);
+        assertThat(of(table.of("shop").get(0))).isEqualTo(DeliveryState.PENDING);
+        table.acknowledge(who, CHANGED + 7, 10, List.of());
+        assertThat(of(table.of("shop").get(0))).isEqualTo(DeliveryState.APPLIED);
     }
 }

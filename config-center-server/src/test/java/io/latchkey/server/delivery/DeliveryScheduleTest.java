@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,31 +88,31 @@ class DeliveryScheduleTest {
             clients.put(client, new Truth(server, who, Presence.CONNECTED, 0));
             if (before != null && before.server() != 0 && before.server() != server) {
                 now++;
-                tables.get(before.server()).gone(before.who(), false);
+                tables.get(before.server()).unregister(before.who(), false);
             }
         }
 
         private void go(int client, Truth is, boolean byItself) {
             if (is != null && is.presence() == Presence.CONNECTED) {
-                tables.get(is.server()).gone(is.who(), byItself);
+                tables.get(is.server()).unregister(is.who(), byItself);
                 clients.put(client, new Truth(0, is.who(), byItself ? Presence.LEFT : Presence.LOST, is.zxid()));
             }
         }
 
         private void acknowledge(int client, Truth is) {
             if (is != null && is.presence() == Presence.CONNECTED) {
-                tables.get(is.server()).taken(is.who(), ++zxid, 1, List.of());
+                tables.get(is.server()).acknowledge(is.who(), ++zxid, 1, List.of());
                 clients.put(client, new Truth(is.server(), is.who(), is.presence(), zxid));
             }
         }
 
         private void cut(int a, int b) {
             if (mistake != Mistake.KEEPS_WHO_IS_LOST) {
-                exchanges.get(b).lostPeer(a);
+                exchanges.get(b).onPeerLost(a);
             }
             if (mistake != Mistake.KEEPS_WHO_IS_LOST && mistake != Mistake.GOES_ON_AFTER_A_LOSS) {
                 links.merge(pair(a, b), 1L, Long::sum);
-                exchanges.get(a).lostPeer(b);
+                exchanges.get(a).onPeerLost(b);
             }
             assertThat(tables.get(b).of("shop"))
                     .as("whom server %s believes at server %s, which it can't reach", b, a)
@@ -120,9 +120,9 @@ class DeliveryScheduleTest {
         }
 
         private void tell(int from, int to) {
-            for (byte[] piece : exchanges.get(from).since(to, links.getOrDefault(pair(from, to), 0L))) {
+            for (byte[] piece : exchanges.get(from).pendingMessages(to, links.getOrDefault(pair(from, to), 0L))) {
                 if (mistake != Mistake.LOSES_A_PIECE || random.nextInt(5) != 0) {
-                    exchanges.get(to).heardNews(from, piece);
+                    exchanges.get(to).onMessage(from, piece);
                 }
             }
         }
@@ -142,10 +142,10 @@ class DeliveryScheduleTest {
         }
 
         private void check(int server, DeliveryTable table) {
-            Map<Long, Known> known = new HashMap<>();
+            Map<Long, SubscriberEntry> known = new HashMap<>();
             table.of("shop").forEach(each -> known.put(each.who().client(), each));
             clients.forEach((client, truth) -> {
-                Known told = known.remove((long) client);
+                SubscriberEntry told = known.remove((long) client);
                 if (truth.presence() == Presence.CONNECTED) {
                     assertThat(told)
                             .as("client %s at server %s", client, server)

@@ -41,7 +41,8 @@ class LegacyGrayReleasesTest {
     }
 
     private void promote(boolean force) {
-        GrayWrite write = new GrayWrite.Promote("shop", 1, false, new GrayWrite.Seen(Map.of(), force), key -> {});
+        GrayWrite write =
+                new GrayWrite.Promote("shop", 1, false, new GrayWrite.ExpectedVersions(Map.of(), force), key -> {});
         submit(new Request.Multi(write.plan(new ConfigTree(leader.tree())).requests()));
     }
 

@@ -112,7 +112,7 @@ final class SimulatedServer {
 
     private static final class NoHost implements SubscriptionDispatcher.Host {
         @Override
-        public void need() {
+        public void onFeedAdded() {
             // plays each transaction anyhow
         }
 
@@ -122,7 +122,7 @@ final class SimulatedServer {
         }
 
         @Override
-        public void show(long zxid) {
+        public void beforeExpose(long zxid) {
             // other readers do not matter here
         }
     }
@@ -158,11 +158,11 @@ final class SimulatedServer {
         }
 
         @Override
-        public Future<Optional<List<KeyChange>>> missed(DataTree tree, String namespace, long told, int max) {
+        public Future<Optional<List<KeyChange>>> missedChanges(DataTree tree, String namespace, long told, int max) {
             Promise<Optional<List<KeyChange>>> done = Promise.promise();
             working.add(() -> {
                 DataTree read = mistake == SubscriptionMutation.HISTORY_TOO_NEW ? tree() : tree;
-                Optional<List<KeyChange>> missed = history.after(new ConfigTree(read), namespace, told, max);
+                Optional<List<KeyChange>> missed = history.changesAfter(new ConfigTree(read), namespace, told, max);
                 boolean loses = mistake == SubscriptionMutation.HISTORY_INCOMPLETE;
                 done.complete(loses ? missed.map(all -> all.subList(Math.min(1, all.size()), all.size())) : missed);
             });

@@ -3,7 +3,7 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.delivery.ChangeSubscription.FeedReader;
+import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.zab.tree.DataTree;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A client that follows a part of the namespace, at one server after the other. It checks that it hears of each change
  * in the order of the commits, of none twice, and that whatever it shows to its application once was the present.
  */
-final class SimulatedSubscriber implements FeedReader {
+final class SimulatedSubscriber implements ChangeSubscriber {
     private final ChangeLog log;
     private final SubscriptionMutation mistake;
     private final String prefix;
@@ -95,9 +95,9 @@ final class SimulatedSubscriber implements FeedReader {
             ChangeLog.values(tree, prefix).forEach(parts::put);
             told = tree.zxid();
             show(tree.zxid());
-            feed().restarted(tree.zxid());
+            feed().onSnapshotSent(tree.zxid());
         } else if (feed != null) {
-            feed.onRoom();
+            feed.onDrain();
         }
     }
 
@@ -139,7 +139,7 @@ final class SimulatedSubscriber implements FeedReader {
     }
 
     @Override
-    public List<KeyChange> seen(List<KeyChange> changes, DataTree tree) {
+    public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
         List<KeyChange> seen = changes.stream()
                 .filter(change -> change.key().key().startsWith(prefix))
                 .toList();
@@ -147,7 +147,7 @@ final class SimulatedSubscriber implements FeedReader {
     }
 
     @Override
-    public void tell(ChangeSet changes) {
+    public void send(ChangeSet changes) {
         try {
             take(changes);
         } catch (AssertionError e) {
@@ -173,7 +173,7 @@ final class SimulatedSubscriber implements FeedReader {
     }
 
     @Override
-    public void restart(DataTree tree) {
+    public void sendSnapshot(DataTree tree) {
         held = -1;
         parts.clear();
         restart = tree;
@@ -187,19 +187,19 @@ final class SimulatedSubscriber implements FeedReader {
     }
 
     @Override
-    public void beat(long zxid) {
+    public void heartbeat(long zxid) {
         if (parts.isEmpty()) {
             show(zxid);
         }
     }
 
     @Override
-    public void waiting() {
+    public void onNotServing() {
         // until the server serves again
     }
 
     @Override
-    public void checkRights(DataTree tree, AccessPolicy rights) {
+    public void checkPermissions(DataTree tree, AccessPolicy rights) {
         // they never change
     }
 

@@ -50,7 +50,7 @@ class SubscriptionScheduleTest {
                 case 0, 1, 2 -> log.change(random);
                 case 3, 4, 5 -> server.play(1 + random.nextInt(4));
                 case 6, 7, 8 -> server.work(random);
-                case 9 -> server.hub().beat();
+                case 9 -> server.hub().heartbeat();
                 case 10 -> follower.fill();
                 case 11, 12, 13 -> follower.read();
                 case 14 -> follower.connect(server);
@@ -67,7 +67,7 @@ class SubscriptionScheduleTest {
             for (SimulatedServer server : servers) {
                 server.find(random);
                 server.play(log.size());
-                server.hub().beat();
+                server.hub().heartbeat();
                 server.finishWork();
             }
             followers.forEach(follower -> follower.comeBack(servers.get(0)));

@@ -41,8 +41,8 @@ class AccessTest extends AuthenticatedServerTestBase {
             assertThat(answer.body())
                     .as(endpoint.method() + " " + endpoint.template())
                     .doesNotContain("secret-url", "billing", "pbkdf2", "\"17\"", "\"orders\"");
-            if (endpoint.need().kind() == RequiredPermission.Kind.ALL
-                    || endpoint.need().kind() == RequiredPermission.Kind.SOME) {
+            if (endpoint.permission().kind() == RequiredPermission.Coverage.ALL
+                    || endpoint.permission().kind() == RequiredPermission.Coverage.SOME) {
                 assertThat(answer.statusCode()).as(endpoint.template()).isEqualTo(403);
             }
         }
@@ -52,7 +52,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     @Tag("access-10")
     void who_does_not_say_who_he_is_is_asked_to_sign_in() {
         for (Endpoint endpoint : ApiOperations.ALL) {
-            if (endpoint.need().kind() != RequiredPermission.Kind.NOTHING) {
+            if (endpoint.permission().kind() != RequiredPermission.Coverage.NOTHING) {
                 HttpResponse<String> answer = call(endpoint, "");
                 assertThat(answer.statusCode())
                         .as(endpoint.method() + " " + endpoint.template())

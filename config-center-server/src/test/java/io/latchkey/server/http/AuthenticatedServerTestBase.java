@@ -67,7 +67,7 @@ abstract class AuthenticatedServerTestBase {
     /** Ends tokens and browsers' sign-ins whose time is over, when told to and by the test's clocks. */
     static Runnable overdue(HttpTestClient server, long idleMs, LongSupplier wallMs, LongSupplier nanos) {
         CredentialReaper.Limits limits = new CredentialReaper.Limits(idleMs, TokenLifetimePolicy.USUAL.unseenDays());
-        return server.onLoop((view, loop) -> new CredentialReaper(view, limits, wallMs, nanos)::look);
+        return server.onLoop((view, loop) -> new CredentialReaper(view, limits, wallMs, nanos)::sweep);
     }
 
     static String basic(String name, String password) {

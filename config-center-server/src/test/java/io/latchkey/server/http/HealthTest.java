@@ -42,7 +42,7 @@ class HealthTest {
 
     @Test
     void what_parts_of_the_server_say_stands_there() {
-        server.parts.attention().lasts("audit", "cannot write the audit log");
+        server.parts.alerts().raise("audit", "cannot write the audit log");
         assertThat(attention()).isEqualTo("[\"cannot write the audit log\"]");
     }
 }

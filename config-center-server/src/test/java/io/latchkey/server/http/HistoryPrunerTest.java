@@ -35,7 +35,7 @@ class HistoryPrunerTest {
                 view,
                 loop,
                 () -> System.currentTimeMillis() + wallAheadMs,
-                () -> System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(steadyAheadMs))::look);
+                () -> System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(steadyAheadMs))::prune);
     }
 
     private static void fill(String namespace) {

@@ -71,8 +71,8 @@ class HttpReadTrackerTest {
 
     @Test
     void what_is_shown_never_goes_down() {
-        reads.show(7);
-        reads.show(5);
+        reads.beforeExpose(7);
+        reads.beforeExpose(5);
         assertThat(shown).hasValue(7);
     }
 

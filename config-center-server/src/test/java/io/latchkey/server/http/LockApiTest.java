@@ -355,7 +355,10 @@ class LockApiTest {
             return node != null && node.stat().version() == 1; // taken over
         });
         // longer than the place of the one who hung up is kept
-        refused(acquire("back", wish(lease()).put("waitMs", PendingLockRequest.KEPT_MS + 2_000)), 409, "held");
+        refused(
+                acquire("back", wish(lease()).put("waitMs", PendingLockRequest.RECONNECT_GRACE_MS + 2_000)),
+                409,
+                "held");
         held(release("back", first, hold.getString("token")));
         assertThat(join(again).getString("entry")).isEqualTo(entry);
     }

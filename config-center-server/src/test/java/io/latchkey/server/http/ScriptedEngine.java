@@ -50,9 +50,10 @@ final class ScriptedEngine implements ZabServer {
 
     /** @param more rules for writes, beside those that keep the history */
     ScriptedEngine(HistoryLimits history, WriteRule... more) {
-        preparer = new Preparer(
-                Stream.concat(Stream.of(more), Stream.of(new RevisionRule(history), new ReleaseRule(ReleaseStore.KEPT)))
-                        .toList());
+        preparer = new Preparer(Stream.concat(
+                        Stream.of(more),
+                        Stream.of(new RevisionRule(history), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
+                .toList());
     }
 
     /** One that leads already. */

@@ -85,7 +85,7 @@ final class StandaloneHttpServer extends HttpTestClient {
 
     /** Another member says how it is. */
     void hears(int member, JsonObject how) {
-        parts.cluster().status().heard(member, how.toBuffer().getBytes());
+        parts.cluster().status().onStatus(member, how.toBuffer().getBytes());
     }
 
     /** Writes to the tree what servers write there once a minute. */

@@ -32,12 +32,12 @@ class TrustedProxiesTest {
                 "10.0.0.5     | ''                              | 10.0.0.5"
             })
     void a_header_counts_as_far_as_trusted_proxies_have_written_it(String socket, String told, String sender) {
-        assertThat(PROXIES.sender(socket, List.of(told))).isEqualTo(sender);
+        assertThat(PROXIES.clientAddress(socket, List.of(told))).isEqualTo(sender);
     }
 
     @Test
     void without_proxies_only_the_socket_counts() {
-        assertThat(TrustedProxies.NONE.sender("127.0.0.1", List.of("203.0.113.9")))
+        assertThat(TrustedProxies.NONE.clientAddress("127.0.0.1", List.of("203.0.113.9")))
                 .isEqualTo("127.0.0.1");
     }
 

@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.http.AdminUi.UiModules;
+import io.latchkey.server.http.AdminUi.ModuleBundler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ class UiModulesTest {
         for (int i = 0; i < others.length; i += 2) {
             sources.put(others[i], others[i + 1]);
         }
-        return UiModules.link(sources, FIRSTS);
+        return ModuleBundler.link(sources, FIRSTS);
     }
 
     @Test

@@ -26,7 +26,7 @@ class WrongSchemeTest {
     @TempDir
     Path dir;
 
-    private final LogCapture log = new LogCapture(HttpApi.OtherScheme.class);
+    private final LogCapture log = new LogCapture(HttpApi.SchemeMismatchResponder.class);
 
     @AfterEach
     void stop() {

@@ -149,22 +149,22 @@ class DeadlockFinderTest {
         locks.join(BOB, "b");
         locks.join(ANN, "b");
         String last = locks.join(BOB, "a");
-        assertThat(deadlocks.see(found())).isEmpty();
-        assertThat(deadlocks.see(found())).hasSize(1);
-        assertThat(deadlocks.see(found())).isEmpty();
+        assertThat(deadlocks.update(found())).isEmpty();
+        assertThat(deadlocks.update(found())).hasSize(1);
+        assertThat(deadlocks.update(found())).isEmpty();
         assertThat(deadlocks.state().now()).hasSize(1);
-        assertThat(deadlocks.state().seen(path -> path.endsWith("a")).now())
+        assertThat(deadlocks.state().visibleTo(path -> path.endsWith("a")).now())
                 .as("for who may see one of the locks")
                 .isEmpty();
         assertThat(deadlocks.state().total()).isEqualTo(1);
         locks.delete(BOB, last);
-        deadlocks.see(found());
+        deadlocks.update(found());
         assertThat(deadlocks.state().now()).isEmpty();
         locks.join(BOB, "a");
-        assertThat(deadlocks.see(found()))
+        assertThat(deadlocks.update(found()))
                 .as("another circle, of another entry")
                 .isEmpty();
-        assertThat(deadlocks.see(found())).hasSize(1);
+        assertThat(deadlocks.update(found())).hasSize(1);
         assertThat(deadlocks.state().total()).isEqualTo(2);
     }
 
@@ -245,7 +245,7 @@ class DeadlockFinderTest {
 
     private void check(DeadlockRegistry deadlocks, long times) {
         for (long i = 0; i < times; i++) {
-            deadlocks.see(found());
+            deadlocks.update(found());
         }
     }
 

@@ -26,10 +26,10 @@ class KazooConflictDetectorTest {
         enter("/locks/curator", "_c_a-lock-0000000001", "_c_b__WRIT__0000000002");
         enter("/locks/both", "a__lock__0000000001", "_c_b-lock-0000000002");
         Set<String> all = Set.of("/locks/kazoo", "/locks/curator", "/locks/both");
-        assertThat(mixed.fresh(leader.tree(), all)).containsExactly("/locks/both");
-        assertThat(mixed.fresh(leader.tree(), all)).isEmpty();
+        assertThat(mixed.newlyMixed(leader.tree(), all)).containsExactly("/locks/both");
+        assertThat(mixed.newlyMixed(leader.tree(), all)).isEmpty();
         enter("/locks/later", "a__rlock__0000000001", "_c_b__READ__0000000002");
-        assertThat(mixed.fresh(leader.tree(), Set.of("/locks/both", "/locks/later")))
+        assertThat(mixed.newlyMixed(leader.tree(), Set.of("/locks/both", "/locks/later")))
                 .containsExactly("/locks/later");
     }
 }

@@ -2,10 +2,10 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.lock.LockInspector.Order;
+import io.latchkey.server.lock.LockInspector.SortOrder;
 import io.latchkey.server.lock.LockQueue.Entry;
-import io.latchkey.server.lock.LockQueue.Kind;
 import io.latchkey.server.lock.LockQueue.Mode;
+import io.latchkey.server.lock.LockQueue.QueueType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -22,7 +22,7 @@ class LockInspectorTest {
     }
 
     private List<LockQueue> queues() {
-        return LockInspector.of(leader.tree(), Order.NAME, 100, 100, path -> true)
+        return LockInspector.list(leader.tree(), SortOrder.NAME, 100, 100, path -> true)
                 .queues();
     }
 
@@ -38,8 +38,8 @@ class LockInspectorTest {
 
     @Test
     void an_empty_tree_has_no_locks() {
-        assertThat(LockInspector.of(DataTree.empty(), Order.NAME, 10, 10, path -> true))
-                .isEqualTo(new LockInspector.Found(List.of(), 0, true));
+        assertThat(LockInspector.list(DataTree.empty(), SortOrder.NAME, 10, 10, path -> true))
+                .isEqualTo(new LockInspector.QueueListing(List.of(), 0, true));
         assertThat(LockInspector.at(DataTree.empty(), "/locks/a", 10)).isNull();
     }
 
@@ -99,7 +99,11 @@ class LockInspectorTest {
         node("/app/x-lock-0000000001");
         assertThat(queues())
                 .extracting(queue -> queue.kind() + " " + queue.name())
-                .containsExactly(Kind.LOCK + " a", Kind.LOCK + " a/b", Kind.ELECTION + " a", Kind.OTHER + " /app");
+                .containsExactly(
+                        QueueType.LOCK + " a",
+                        QueueType.LOCK + " a/b",
+                        QueueType.ELECTION + " a",
+                        QueueType.OTHER + " /app");
     }
 
     @Test
@@ -110,10 +114,10 @@ class LockInspectorTest {
                 node("/locks/l" + i + "/x-lock-000000000" + j);
             }
         }
-        LockInspector.Found byName = LockInspector.of(leader.tree(), Order.NAME, 3, 2, path -> true);
+        LockInspector.QueueListing byName = LockInspector.list(leader.tree(), SortOrder.NAME, 3, 2, path -> true);
         assertThat(byName.total()).isEqualTo(5);
         assertThat(byName.queues()).extracting(LockQueue::name).containsExactly("l0", "l1", "l2");
-        LockInspector.Found byWaiting = LockInspector.of(leader.tree(), Order.WAITING, 2, 2, path -> true);
+        LockInspector.QueueListing byWaiting = LockInspector.list(leader.tree(), SortOrder.WAITING, 2, 2, path -> true);
         assertThat(byWaiting.queues()).extracting(LockQueue::name).containsExactly("l4", "l3");
         assertThat(byWaiting.queues().get(0).queue()).hasSize(2);
         assertThat(byWaiting.queues().get(0).waiting()).isEqualTo(4);

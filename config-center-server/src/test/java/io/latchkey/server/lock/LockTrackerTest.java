@@ -2,8 +2,8 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.lock.LockStats.End;
-import io.latchkey.server.lock.LockStats.Top;
+import io.latchkey.server.lock.LockStats.QueueLength;
+import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
@@ -24,7 +24,7 @@ class LockTrackerTest {
 
     private final TrackedLockTree locks = new TrackedLockTree(ANN, BOB, CAT);
 
-    private long ended(End end) {
+    private long ended(ReleaseCause end) {
         return locks.figures().ended().get(end);
     }
 
@@ -37,8 +37,8 @@ class LockTrackerTest {
         assertThat(locks.grantedMs(first))
                 .isEqualTo(locks.tree().node(first).stat().ctime());
         locks.delete(ANN, first);
-        assertThat(locks.figures().atOnce()).isEqualTo(1);
-        assertThat(locks.figures().afterWait()).isEqualTo(1);
+        assertThat(locks.figures().immediateGrants()).isEqualTo(1);
+        assertThat(locks.figures().grantsAfterWait()).isEqualTo(1);
         assertThat(locks.figures().waits().sumSeconds()).isEqualTo(0.041);
         assertThat(locks.figures().holds().sumSeconds()).isEqualTo(0.042);
         locks.idle(10);
@@ -54,17 +54,17 @@ class LockTrackerTest {
     @Test
     void it_is_told_how_holds_ended() {
         locks.delete(ANN, locks.join(ANN, "a"));
-        assertThat(ended(End.RELEASED)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
         locks.delete(BOB, locks.join(ANN, "a"));
-        assertThat(ended(End.REMOVED)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.REMOVED)).isEqualTo(1);
         locks.join(BOB, "a");
         locks.join(BOB, "b");
         locks.expire(BOB);
-        assertThat(ended(End.SESSION_EXPIRED)).isEqualTo(2);
+        assertThat(ended(ReleaseCause.SESSION_EXPIRED)).isEqualTo(2);
         locks.join(CAT, "a");
         locks.submit(CAT, new Request.CloseSession(CAT));
-        assertThat(ended(End.SESSION_CLOSED)).isEqualTo(1);
-        assertThat(ended(End.RELEASED)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.SESSION_CLOSED)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
         assertThat(locks.figures().withdrawn()).isZero();
     }
 
@@ -74,12 +74,12 @@ class LockTrackerTest {
         String entry = locks.join(ANN, "a");
         locks.submit(ANN, new Request.SetData(entry, why, -1));
         locks.delete(ANN, entry);
-        assertThat(ended(End.MAX_HOLD)).isEqualTo(1);
-        assertThat(ended(End.RELEASED)).isZero();
+        assertThat(ended(ReleaseCause.MAX_HOLD)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.RELEASED)).isZero();
         entry = locks.join(ANN, "a");
         locks.submit(ANN, new Request.SetData(entry, why, -1));
         locks.delete(BOB, entry);
-        assertThat(ended(End.REMOVED)).as("whatever it says").isEqualTo(1);
+        assertThat(ended(ReleaseCause.REMOVED)).as("whatever it says").isEqualTo(1);
     }
 
     @Test
@@ -87,7 +87,7 @@ class LockTrackerTest {
         locks.join(ANN, "a");
         locks.delete(BOB, locks.join(BOB, "a"));
         assertThat(locks.figures().withdrawn()).isEqualTo(1);
-        assertThat(ended(End.RELEASED)).isZero();
+        assertThat(ended(ReleaseCause.RELEASED)).isZero();
         assertThat(locks.figures().waiting()).isZero();
         assertThat(locks.figures().held()).isEqualTo(1);
     }
@@ -97,7 +97,8 @@ class LockTrackerTest {
         for (String lock : List.of("a", "b", "b", "b", "c", "c")) {
             locks.join(ANN, lock);
         }
-        assertThat(locks.figures().top()).containsExactly(new Top("/locks/b", 2), new Top("/locks/c", 1));
+        assertThat(locks.figures().top())
+                .containsExactly(new QueueLength("/locks/b", 2), new QueueLength("/locks/c", 1));
         assertThat(locks.figures().contended()).isEqualTo(2);
         for (int i = 0; i < 20; i++) {
             locks.submit(0, new Request.Create("/locks/l" + i, null, Acl.OPEN, CreateMode.PERSISTENT));
@@ -113,7 +114,7 @@ class LockTrackerTest {
         locks.tracker().reset(locks.tree());
         assertThat(locks.grantedMs(entry)).isNull();
         locks.delete(ANN, entry);
-        assertThat(ended(End.RELEASED)).isEqualTo(1);
+        assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
         assertThat(locks.figures().holds().count()).isZero();
     }
 
@@ -170,6 +171,6 @@ class LockTrackerTest {
         }
         LockStats end = locks.figures();
         long ended = end.ended().values().stream().mapToLong(n -> n).sum();
-        assertThat(end.atOnce() + end.afterWait()).isEqualTo(end.held() + ended);
+        assertThat(end.immediateGrants() + end.grantsAfterWait()).isEqualTo(end.held() + ended);
     }
 }

@@ -37,14 +37,14 @@ final class TrackedLockTree {
     }
 
     LockStats figures() {
-        return tracker.figures();
+        return tracker.stats();
     }
 
     /** What a tracker says that has only now seen the tree. */
     LockStats afresh() {
         LockTracker fresh = new LockTracker();
         fresh.reset(leader.tree());
-        return fresh.figures();
+        return fresh.stats();
     }
 
     Result submit(long session, Request request) {

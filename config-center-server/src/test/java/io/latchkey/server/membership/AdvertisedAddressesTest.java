@@ -14,7 +14,7 @@ class AdvertisedAddressesTest {
     private static List<String> read(String... servers) {
         String text = String.join("\n", servers) + "\nversion=10000002a";
         return new String(
-                        ClusterMembers.AddressesForClients.orNone(text.getBytes(StandardCharsets.UTF_8)),
+                        ClusterMembers.ClientAddresses.stripIfIncomplete(text.getBytes(StandardCharsets.UTF_8)),
                         StandardCharsets.UTF_8)
                 .lines()
                 .toList();

@@ -44,18 +44,18 @@ class ClusterCapacityTest {
                 },
                 room,
                 new FeatureLevels(1));
-        cluster.heard(2, status(own + 1));
+        cluster.onStatus(2, status(own + 1));
         assertThat(room.bytesMax(MEMBERS)).isEqualTo(own);
-        cluster.heard(3, status(own / 2));
-        cluster.heard(4, status(0)); // of an earlier release
-        cluster.heard(5, status(1)); // no member
+        cluster.onStatus(3, status(own / 2));
+        cluster.onStatus(4, status(0)); // of an earlier release
+        cluster.onStatus(5, status(1)); // no member
         assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
-        cluster.lost(3);
+        cluster.onLinkDown(3);
         assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
         assertThat(room.bytesMax(QuorumConfig.majorityOf(1, 2, 4)))
                 .as("after its removal")
                 .isEqualTo(own);
-        cluster.heard(3, status(own));
+        cluster.onStatus(3, status(own));
         assertThat(room.bytesMax(MEMBERS))
                 .as("after its restart with a larger heap")
                 .isEqualTo(own);
@@ -64,13 +64,13 @@ class ClusterCapacityTest {
     @Test
     void the_limit_of_a_member_survives_a_restart(@TempDir Path dir) {
         MemberReportedValuesFile.attach(dir.resolve("member-limits"), room.reported(), Runnable::run);
-        room.heard(3, 1_000);
+        room.recordLimit(3, 1_000);
 
         ClusterCapacity restarted = new ClusterCapacity(room.budget());
         MemberReportedValuesFile.attach(dir.resolve("member-limits"), restarted.reported(), Runnable::run);
         assertThat(restarted.bytesMax(MEMBERS)).isEqualTo(1_000);
-        restarted.heard(3, 2_000);
-        restarted.recall(Map.of(3, 1_000L));
+        restarted.recordLimit(3, 2_000);
+        restarted.recordFallbackLimits(Map.of(3, 1_000L));
         assertThat(restarted.bytesMax(MEMBERS))
                 .as("the member's own report takes precedence")
                 .isEqualTo(2_000);
@@ -83,8 +83,8 @@ class ClusterCapacityTest {
 
     @Test
     void people_hear_of_it_before_data_are_refused() {
-        assertThat(room.attention(tree(DATA_BYTES / 10), MEMBERS)).isNull();
-        assertThat(room.attention(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
+        assertThat(room.alert(tree(DATA_BYTES / 10), MEMBERS)).isNull();
+        assertThat(room.alert(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
                 .startsWith("data uses 7")
                 .contains(
                         "percent of the limit derived from this server's heap",
@@ -93,9 +93,9 @@ class ClusterCapacityTest {
                         "latchkey memory");
         DataTree full = tree((int) room.bytesMax(MEMBERS));
         assertThat(room.isFull(full, MEMBERS)).isTrue();
-        assertThat(room.attention(full, MEMBERS))
+        assertThat(room.alert(full, MEMBERS))
                 .contains("writes that add data are rejected; reads, locks and deletions continue");
-        room.heard(2, room.bytesMax(MEMBERS) / 2);
-        assertThat(room.attention(full, MEMBERS)).contains("the smallest heap (server 2)");
+        room.recordLimit(2, room.bytesMax(MEMBERS) / 2);
+        assertThat(room.alert(full, MEMBERS)).contains("the smallest heap (server 2)");
     }
 }

@@ -37,13 +37,13 @@ class FeatureLevelsTest {
 
         features.reported().put(3, 1);
         assertThat(features.supports(Feature.USERS, THREE)).isTrue();
-        assertThat(features.whyUnsupported(Feature.REVIEWS, THREE))
+        assertThat(features.unsupportedReason(Feature.REVIEWS, THREE))
                 .contains("level 2")
                 .endsWith("server 3");
         assertThat(features.level(QuorumConfig.majorityOf(1, 2))).isEqualTo(Feature.SUPPORTED_LEVEL);
 
         features.reported().put(3, Feature.SUPPORTED_LEVEL);
-        assertThat(features.whyUnsupported(Feature.UNDO_RETENTION, THREE)).isNull();
+        assertThat(features.unsupportedReason(Feature.UNDO_RETENTION, THREE)).isNull();
 
         features.reported().put(3, 2);
         assertThat(features.supports(Feature.UNDO_RETENTION, THREE)).isFalse();

@@ -7,32 +7,32 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ClockSkewTest {
-    private final ClusterStatus.Clocks clocks = new ClusterStatus.Clocks();
+    private final ClusterStatus.ClockSkew clocks = new ClusterStatus.ClockSkew();
 
     @Test
     void one_that_is_days_off_is_named_until_it_is_put_right() {
-        try (LogCapture log = new LogCapture(ClusterStatus.Clocks.class)) {
+        try (LogCapture log = new LogCapture(ClusterStatus.ClockSkew.class)) {
             clocks.compare(2, TimeUnit.HOURS.toMillis(75));
             clocks.compare(3, -TimeUnit.SECONDS.toMillis(11));
             clocks.compare(2, TimeUnit.HOURS.toMillis(75) + 1);
-            assertThat(clocks.attention())
+            assertThat(clocks.alerts())
                     .satisfiesExactly(
                             second -> assertThat(second)
                                     .startsWith("the clock of server 2 is 3 days and 3 hours ahead of this server's"),
                             third -> assertThat(third)
                                     .startsWith("the clock of server 3 is 11 seconds behind this server's"));
-            assertThat(clocks.differenceMs()).isEqualTo(TimeUnit.HOURS.toMillis(75) + 1);
+            assertThat(clocks.maxSkewMs()).isEqualTo(TimeUnit.HOURS.toMillis(75) + 1);
             assertThat(log.messages()).as("each once").hasSize(2);
         }
         clocks.compare(2, 40);
         clocks.forget(3);
-        assertThat(clocks.attention()).isEmpty();
-        assertThat(clocks.differenceMs()).isEqualTo(40);
+        assertThat(clocks.alerts()).isEmpty();
+        assertThat(clocks.maxSkewMs()).isEqualTo(40);
     }
 
     @Test
     void a_status_that_was_under_way_for_a_while_is_no_difference() {
-        clocks.compare(2, -ClusterStatus.Clocks.DIFFERENCE_MS_MAX);
-        assertThat(clocks.attention()).isEmpty();
+        clocks.compare(2, -ClusterStatus.ClockSkew.SKEW_MS_MAX);
+        assertThat(clocks.alerts()).isEmpty();
     }
 }

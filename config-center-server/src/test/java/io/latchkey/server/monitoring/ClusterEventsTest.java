@@ -3,8 +3,8 @@ package io.latchkey.server.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
-import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent.Kind;
-import io.latchkey.server.monitoring.ClusterEvents.Look;
+import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent.ClusterEventType;
+import io.latchkey.server.monitoring.ClusterEvents.Observation;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ class ClusterEventsTest {
     private long now;
 
     private void see(int leader, Set<Integer> members, Set<Integer> linked) {
-        events.see(new Look(++now, 1, leader, members, linked));
+        events.observe(new Observation(++now, 1, leader, members, linked));
     }
 
     private List<String> told() {
@@ -62,13 +62,13 @@ class ClusterEventsTest {
 
     @Test
     void the_oldest_go_first() {
-        for (int i = 0; i < ClusterEvents.KEPT + 10; i++) {
+        for (int i = 0; i < ClusterEvents.RETAINED_MAX + 10; i++) {
             see(1 + i % 2, THREE, Set.of(2, 3));
         }
-        assertThat(events.newest()).hasSize(ClusterEvents.KEPT);
+        assertThat(events.newest()).hasSize(ClusterEvents.RETAINED_MAX);
         assertThat(events.newest().get(0))
-                .extracting(ClusterEvents.Told::event)
-                .isEqualTo(new ClusterEvent(now, Kind.LEADER, 2, 1));
+                .extracting(ClusterEvents.ReportedEvent::event)
+                .isEqualTo(new ClusterEvent(now, ClusterEventType.LEADER, 2, 1));
     }
 
     /** One more server, and a link to it. */
@@ -82,11 +82,11 @@ class ClusterEventsTest {
         }
 
         private void see(int leader, Integer... linked) {
-            seen.see(new Look(++now, id, leader, THREE, Set.of(linked)));
+            seen.observe(new Observation(++now, id, leader, THREE, Set.of(linked)));
         }
 
         private void tell(Other other, int link) {
-            exchange.since(other.id, link).forEach(piece -> other.exchange.heardNews(id, piece));
+            exchange.pendingMessages(other.id, link).forEach(piece -> other.exchange.onMessage(id, piece));
         }
 
         private List<String> told() {
@@ -111,7 +111,9 @@ class ClusterEventsTest {
                 .containsExactly(
                         "DOWN 3 [1, 2]", "LEADER 2 [1, 2]", "STARTED 2 [2]", "LEADER 3 [1, 2]", "STARTED 1 [1]");
         one.tell(two, 1); // what it has heard itself
-        assertThat(one.exchange.since(2, 1)).as("nothing is told twice").isEmpty();
+        assertThat(one.exchange.pendingMessages(2, 1))
+                .as("nothing is told twice")
+                .isEmpty();
 
         Other three = new Other(3); // its memory is empty
         three.see(2, 1, 2);
@@ -127,14 +129,14 @@ class ClusterEventsTest {
     void many_events_come_in_pieces_and_what_is_cut_off_does_no_harm() {
         Other one = new Other(1);
         Other two = new Other(2);
-        for (int i = 0; i < 2 * ClusterEvents.KEPT; i++) {
+        for (int i = 0; i < 2 * ClusterEvents.RETAINED_MAX; i++) {
             one.see(1 + i % 2, 2, 3);
         }
-        List<byte[]> pieces = one.exchange.since(2, 1);
+        List<byte[]> pieces = one.exchange.pendingMessages(2, 1);
         assertThat(pieces).hasSizeGreaterThan(2).allMatch(piece -> piece.length <= PeerStatus.BYTES_MAX);
-        two.exchange.heardNews(1, Arrays.copyOf(pieces.get(0), 20));
+        two.exchange.onMessage(1, Arrays.copyOf(pieces.get(0), 20));
         assertThat(two.seen.newest()).hasSize(1);
-        pieces.forEach(piece -> two.exchange.heardNews(1, piece));
-        assertThat(two.seen.newest()).hasSize(ClusterEvents.KEPT);
+        pieces.forEach(piece -> two.exchange.onMessage(1, piece));
+        assertThat(two.seen.newest()).hasSize(ClusterEvents.RETAINED_MAX);
     }
 }

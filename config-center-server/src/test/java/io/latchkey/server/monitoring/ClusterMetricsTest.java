@@ -2,15 +2,15 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.ClusterHistory.ClusterFigures;
-import io.latchkey.server.monitoring.ClusterHistory.ClusterFigures.Sample;
+import io.latchkey.server.monitoring.ClusterHistory.MetricHistory;
+import io.latchkey.server.monitoring.ClusterHistory.MetricHistory.Sample;
 import io.latchkey.zab.core.Zxid;
 import org.junit.jupiter.api.Test;
 
 class ClusterMetricsTest {
     private static final long BEGIN = 1_000_000;
 
-    private final ClusterFigures figures = new ClusterFigures();
+    private final MetricHistory figures = new MetricHistory();
 
     @Test
     void commits_are_counted_a_second_and_each_epoch_begins_anew() {
@@ -19,7 +19,7 @@ class ClusterMetricsTest {
         figures.sample(BEGIN + 10_000, Zxid.of(1, 600), 4, 7);
         figures.sample(BEGIN + 20_000, Zxid.of(2, 30), 5, 8);
         assertThat(figures.samples()).containsExactly(new Sample(50, 4, 7), new Sample(3, 5, 8));
-        assertThat(figures.toMs()).isEqualTo(BEGIN + 20_000);
+        assertThat(figures.lastSampleMs()).isEqualTo(BEGIN + 20_000);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.PresenceGossip.Kind;
+import io.latchkey.server.monitoring.PresenceGossip.PresenceType;
 import io.latchkey.server.peer.PeerGossip;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,26 +13,26 @@ class EditPresenceTrackerTest {
     private long nanos = 1;
     private final EditPresenceTracker here = new EditPresenceTracker(() -> nanos);
     private final EditPresenceTracker there = new EditPresenceTracker(() -> nanos);
-    private final PeerGossip fromHere =
-            new PresenceGossip(PeerGossip.NONE, Kind.EDITORS, here.elsewhere(), here::here, () -> nanos);
-    private final PeerGossip toThere =
-            new PresenceGossip(PeerGossip.NONE, Kind.EDITORS, there.elsewhere(), there::here, () -> nanos);
+    private final PeerGossip fromHere = new PresenceGossip(
+            PeerGossip.NONE, PresenceType.EDITORS, here.remoteEditors(), here::localEditors, () -> nanos);
+    private final PeerGossip toThere = new PresenceGossip(
+            PeerGossip.NONE, PresenceType.EDITORS, there.remoteEditors(), there::localEditors, () -> nanos);
 
     private void pass(int seconds) {
         nanos += TimeUnit.SECONDS.toNanos(seconds);
-        fromHere.since(2, 1).forEach(piece -> toThere.heardNews(1, piece));
+        fromHere.pendingMessages(2, 1).forEach(piece -> toThere.onMessage(1, piece));
     }
 
     @Test
     void two_who_have_a_key_open_hear_of_each_other_at_any_server() {
         here.open(1, KEY, "ann");
         here.open(2, KEY, "li");
-        assertThat(here.besides(1, KEY)).containsExactly("li");
-        assertThat(here.besides(2, KEY)).containsExactly("ann");
+        assertThat(here.otherEditors(1, KEY)).containsExactly("li");
+        assertThat(here.otherEditors(2, KEY)).containsExactly("ann");
         pass(1);
-        assertThat(there.besides(3, KEY)).containsExactly("ann", "li");
-        assertThat(there.besides(3, "shop/other")).isEmpty();
-        assertThat(there.besides(1, KEY))
+        assertThat(there.otherEditors(3, KEY)).containsExactly("ann", "li");
+        assertThat(there.otherEditors(3, "shop/other")).isEmpty();
+        assertThat(there.otherEditors(1, KEY))
                 .as("a window that asks another server now")
                 .containsExactly("li");
     }
@@ -46,18 +46,18 @@ class EditPresenceTrackerTest {
         here.close(1, KEY); // comes late
         here.close(2, KEY);
         pass(1);
-        assertThat(here.besides(3, KEY)).isEmpty();
-        assertThat(there.besides(3, KEY)).isEmpty();
-        assertThat(there.besides(3, "shop/other")).containsExactly("ann");
+        assertThat(here.otherEditors(3, KEY)).isEmpty();
+        assertThat(there.otherEditors(3, KEY)).isEmpty();
+        assertThat(there.otherEditors(3, "shop/other")).containsExactly("ann");
     }
 
     @Test
     void who_is_silent_for_a_minute_has_gone() {
         here.open(1, KEY, "ann");
         pass(60);
-        assertThat(there.besides(3, KEY)).containsExactly("ann");
+        assertThat(there.otherEditors(3, KEY)).containsExactly("ann");
         pass(1);
-        assertThat(here.besides(3, KEY)).isEmpty();
-        assertThat(there.besides(3, KEY)).isEmpty();
+        assertThat(here.otherEditors(3, KEY)).isEmpty();
+        assertThat(there.otherEditors(3, KEY)).isEmpty();
     }
 }

@@ -61,9 +61,9 @@ class ServerStatusEncodingTest {
         Lag lag = new Lag(5_000, 12);
         ServerStatus leader =
                 new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of());
-        cluster.heard(2, leader.encode());
+        cluster.onStatus(2, leader.encode());
         assertThat(cluster.lag(own)).isEqualTo(lag);
-        cluster.lost(2);
+        cluster.onLinkDown(2);
         assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
     }
 

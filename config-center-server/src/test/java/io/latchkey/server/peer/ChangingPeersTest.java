@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,27 +42,27 @@ class ChangingPeersTest extends PeerSocketTestBase {
     /** Members that serve, as far as anybody here can tell. */
     private static final class Serving implements PeerStatus {
         @Override
-        public boolean serves() {
+        public boolean isServing() {
             return true;
         }
 
         @Override
-        public byte[] own() {
+        public byte[] localStatus() {
             return new byte[0];
         }
 
         @Override
-        public void heard(int peer, byte[] status) {}
+        public void onStatus(int peer, byte[] status) {}
 
         @Override
-        public void lost(int peer) {}
+        public void onLinkDown(int peer) {}
     }
 
     @Test
     void a_server_that_lists_one_member_gets_to_know_the_others() throws Exception {
         RecordingListener two = new RecordingListener();
         RecordingListener three = new RecordingListener();
-        start(config(2, TRUST, 2, 3), two).exchange(new Serving());
+        start(config(2, TRUST, 2, 3), two).startStatusExchange(new Serving());
         start(config(3, TRUST, 2, 3), three);
         two.expect("up 3");
         three.expect("up 2");
@@ -176,17 +176,17 @@ class ChangingPeersTest extends PeerSocketTestBase {
                     FakePeer dialing = impostor(2)) {
                 // server 2 is in the middle of greeting server 1
                 assertThat(dialed.hear()).isInstanceOf(HandshakeMessage.Hello.class);
-                dialing.say(FakePeer.hello(ProtocolVersions.SPOKEN, 1, 2, false));
+                dialing.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 1, 2, false));
                 assertThat(dialing.hear())
-                        .isEqualTo(new HandshakeMessage.Refused(Refusal.LINKED, ProtocolVersions.SPOKEN));
+                        .isEqualTo(new HandshakeMessage.Rejected(RejectReason.LINKED, ProtocolVersions.SUPPORTED));
                 dialed.say(new HandshakeMessage.Welcome(
-                        ProtocolVersions.SPOKEN.max(), 1, 2, new byte[HandshakeMessage.NONCE_BYTES], new byte[0]));
+                        ProtocolVersions.SUPPORTED.max(), 1, 2, new byte[HandshakeMessage.NONCE_BYTES], new byte[0]));
                 assertThat(dialed.hear()).isInstanceOf(HandshakeMessage.Ready.class);
                 two.expect("up 1");
                 try (FakePeer again = impostor(2)) {
-                    again.say(FakePeer.hello(ProtocolVersions.SPOKEN, 1, 2, false));
+                    again.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 1, 2, false));
                     assertThat(again.hear())
-                            .isEqualTo(new HandshakeMessage.Refused(Refusal.LINKED, ProtocolVersions.SPOKEN));
+                            .isEqualTo(new HandshakeMessage.Rejected(RejectReason.LINKED, ProtocolVersions.SUPPORTED));
                 }
             }
         }
@@ -217,8 +217,9 @@ class ChangingPeersTest extends PeerSocketTestBase {
         RecordingListener one = new RecordingListener();
         start(config(1, PeerCredentials.NONE, 1, 2), one);
         try (FakePeer stranger = impostor(2)) {
-            stranger.say(FakePeer.hello(ProtocolVersions.SPOKEN, 1, 2, false));
-            assertThat(stranger.hear()).isEqualTo(new HandshakeMessage.Refused(Refusal.IDS, ProtocolVersions.SPOKEN));
+            stranger.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 1, 2, false));
+            assertThat(stranger.hear())
+                    .isEqualTo(new HandshakeMessage.Rejected(RejectReason.IDS, ProtocolVersions.SUPPORTED));
         }
         two.expectNothing();
     }

@@ -15,24 +15,24 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
     /** Says that it is alive. */
     private static final PeerStatus TALKS = new PeerStatus() {
         @Override
-        public byte[] own() {
+        public byte[] localStatus() {
             return bytes("well");
         }
 
         @Override
-        public void heard(int peer, byte[] status) {
+        public void onStatus(int peer, byte[] status) {
             // that is enough
         }
 
         @Override
-        public void lost(int peer) {
+        public void onLinkDown(int peer) {
             // nobody asks
         }
     };
 
     private VertxPeerTransport talking(PeerConfig config) throws Exception {
         VertxPeerTransport transport = start(config, new RecordingListener());
-        transport.exchange(TALKS);
+        transport.startStatusExchange(TALKS);
         return transport;
     }
 
@@ -44,16 +44,15 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
         PeerConfig usual = config(2, PeerCredentials.NONE);
         EnsembleConfig elsewhere = new EnsembleConfig(Map.of(1, address(1), 2, address(4), 3, address(3)));
         talking(new PeerConfig(
-                2, elsewhere, "127.0.0.1", usual.trust(), FRAME_MAX, usual.unsentBytesMax(), usual.timing()));
-        Waiting.until("the server with a lower id tells", () -> !one.attention().isEmpty());
-        Waiting.until(
-                "the server with a higher id tells", () -> !three.attention().isEmpty());
-        assertThat(one.attention())
+                2, elsewhere, "127.0.0.1", usual.credentials(), FRAME_MAX, usual.unsentBytesMax(), usual.timing()));
+        Waiting.until("the server with a lower id tells", () -> !one.alerts().isEmpty());
+        Waiting.until("the server with a higher id tells", () -> !three.alerts().isEmpty());
+        assertThat(one.alerts())
                 .singleElement()
                 .asString()
                 .startsWith("two servers use ID 2, at 127.0.0.1:")
                 .endsWith("; each server must have a unique ID");
-        assertThat(three.attention()).singleElement().asString().startsWith("two servers use ID 2");
+        assertThat(three.alerts()).singleElement().asString().startsWith("two servers use ID 2");
     }
 
     private final AtomicLong nanos = new AtomicLong();
@@ -65,30 +64,30 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
     @Test
     void a_server_that_comes_twice_is_still_one() {
         for (int i = 0; i < 5; i++) {
-            namesakes.meet(1, "b:1", "a:1");
-            namesakes.meet(1, "b:2", "a:1");
+            namesakes.recordConflict(1, "b:1", "a:1");
+            namesakes.recordConflict(1, "b:2", "a:1");
             nanos.addAndGet(TimeUnit.MINUTES.toNanos(2));
         }
         for (int i = 0; i < 5; i++) { // its end of the link is gone, so nothing is heard over it
-            namesakes.turnedAway(3, "c:" + i);
+            namesakes.rejected(3, "c:" + i);
         }
         namesakes.lost(3);
         namesakes.alive(3, "c:9");
-        assertThat(namesakes.found()).isEmpty();
+        assertThat(namesakes.alerts()).isEmpty();
     }
 
     @Test
     void who_is_refused_for_long_is_told_why() {
         for (int i = 0; i < 19; i++) {
-            namesakes.refusedBy(3);
+            namesakes.rejectedBy(3);
         }
         namesakes.linkedTo(3);
-        namesakes.refusedBy(3);
-        assertThat(namesakes.found()).isEmpty();
+        namesakes.rejectedBy(3);
+        assertThat(namesakes.alerts()).isEmpty();
         for (int i = 0; i < 19; i++) {
-            namesakes.refusedBy(3);
+            namesakes.rejectedBy(3);
         }
-        assertThat(namesakes.found())
+        assertThat(namesakes.alerts())
                 .containsExactly("server 3 rejects this server because it is connected to another server with ID 2;"
                         + " each server must have a unique ID");
     }

@@ -50,7 +50,7 @@ final class FakePeer implements AutoCloseable {
     }
 
     void enter(int from, int to) throws IOException, ProtocolException {
-        say(hello(ProtocolVersions.SPOKEN, from, to, false));
+        say(hello(ProtocolVersions.SUPPORTED, from, to, false));
         assertThat(hear()).isInstanceOf(HandshakeMessage.Welcome.class);
         say(new HandshakeMessage.Ready(new byte[0]));
     }

@@ -56,7 +56,7 @@ class MutualTlsTest extends PeerSocketTestBase {
         one.expect("up 3");
         three.expect("up 1");
         try (FakePeer inClear = impostor(1)) {
-            inClear.say(FakePeer.hello(ProtocolVersions.SPOKEN, 2, 1, false));
+            inClear.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
             assertThat(closedWithoutGreeting(inClear)).isTrue();
         }
         one.expectNothing();
@@ -141,7 +141,7 @@ class MutualTlsTest extends PeerSocketTestBase {
         RecordingListener two = new RecordingListener();
         start(config(2, elsewhere, 1, 2), two);
         try (FakePeer inClear = impostor(1)) {
-            inClear.say(FakePeer.hello(ProtocolVersions.SPOKEN, 2, 1, false));
+            inClear.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
             assertThat(closedWithoutGreeting(inClear)).isTrue();
         }
         one.expectNothing();

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.latchkey.server.common.RateLimitedLogger;
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ class PeerFormatsTest {
     }
 
     private static HandshakeMessage.Hello hello() {
-        return new HandshakeMessage.Hello(ProtocolVersions.SPOKEN, 2, 1, true, nonce(1), "blue-1.x");
+        return new HandshakeMessage.Hello(ProtocolVersions.SUPPORTED, 2, 1, true, nonce(1), "blue-1.x");
     }
 
     private static HandshakeMessage.Welcome welcome() {
@@ -41,7 +41,7 @@ class PeerFormatsTest {
         for (HandshakeMessage message : List.of(
                 hello(),
                 welcome(),
-                new HandshakeMessage.Refused(Refusal.CLUSTER, new ProtocolVersions(2, 7)),
+                new HandshakeMessage.Rejected(RejectReason.CLUSTER, new ProtocolVersions(2, 7)),
                 new HandshakeMessage.Ready(new byte[PeerSecret.PROOF_BYTES]),
                 new HandshakeMessage.Ready(new byte[0]))) {
             assertThat(HandshakeCodec.decode(HandshakeCodec.encode(message)))
@@ -54,7 +54,7 @@ class PeerFormatsTest {
     void the_longest_cluster_name_fits_and_a_wrong_one_does_not_get_in() throws ProtocolException {
         String longest = "x".repeat(PeerCredentials.CLUSTER_CHARS_MAX);
         HandshakeMessage.Hello hello =
-                new HandshakeMessage.Hello(ProtocolVersions.SPOKEN, 254, 253, false, nonce(3), longest);
+                new HandshakeMessage.Hello(ProtocolVersions.SUPPORTED, 254, 253, false, nonce(3), longest);
         HandshakeMessage.Hello back = (HandshakeMessage.Hello) HandshakeCodec.decode(HandshakeCodec.encode(hello));
         assertThat(back.cluster()).isEqualTo(longest);
         byte[] escape = HandshakeCodec.encode(hello);
@@ -67,8 +67,8 @@ class PeerFormatsTest {
     @Test
     void damaged_greetings_are_refused_and_never_more_than_that() {
         Random random = new Random(1);
-        for (HandshakeMessage message :
-                List.of(hello(), welcome(), new HandshakeMessage.Refused(Refusal.IDS, ProtocolVersions.SPOKEN))) {
+        for (HandshakeMessage message : List.of(
+                hello(), welcome(), new HandshakeMessage.Rejected(RejectReason.IDS, ProtocolVersions.SUPPORTED))) {
             byte[] whole = HandshakeCodec.encode(message);
             for (int length = 0; length < whole.length; length++) {
                 byte[] cut = Arrays.copyOf(whole, length);
@@ -125,11 +125,11 @@ class PeerFormatsTest {
         ByteBuf stream = Unpooled.buffer();
         List<byte[]> frames = List.of(new byte[0], new byte[] {1}, new byte[300]);
         for (byte[] frame : frames) {
-            stream.writeInt(frame.length + out.bytes()).writeBytes(frame).writeBytes(out.seal(frame, false));
+            stream.writeInt(frame.length + out.bytes()).writeBytes(frame).writeBytes(out.sign(frame, false));
         }
         for (int part = 1; part <= stream.readableBytes(); part++) {
             FrameDecoder decoder = new FrameDecoder(0);
-            decoder.limit(300, 0, FrameMac.with(nonce(9)));
+            decoder.configure(300, 0, FrameMac.with(nonce(9)));
             List<byte[]> seen = new ArrayList<>();
             for (int at = 0; at < stream.readableBytes(); at += part) {
                 decoder.feed(stream.slice(at, Math.min(part, stream.readableBytes() - at)), collecting(seen));
@@ -137,7 +137,7 @@ class PeerFormatsTest {
             assertThat(seen).usingRecursiveComparison().isEqualTo(frames);
         }
         FrameDecoder decoder = new FrameDecoder(0);
-        decoder.limit(300, 0, FrameMac.with(nonce(9)));
+        decoder.configure(300, 0, FrameMac.with(nonce(9)));
         assertThatThrownBy(() -> decoder.feed(Unpooled.buffer().writeInt(3), collecting(new ArrayList<>())))
                 .hasMessageContaining("no authentication code");
     }
@@ -151,7 +151,7 @@ class PeerFormatsTest {
             }
 
             @Override
-            public boolean open() {
+            public boolean isOpen() {
                 return true;
             }
         };
@@ -173,15 +173,15 @@ class PeerFormatsTest {
         byte[] second = "second".getBytes(StandardCharsets.UTF_8);
         byte[] key = nonce(9);
         FrameMac out = FrameMac.with(key);
-        byte[] one = out.seal(first, false);
-        byte[] two = out.seal(second, false);
+        byte[] one = out.sign(first, false);
+        byte[] two = out.sign(second, false);
         FrameMac in = FrameMac.with(key);
-        in.check(first, false, one);
-        in.check(second, false, two);
+        in.verify(first, false, one);
+        in.verify(second, false, two);
 
         refused(FrameMac.with(key), second, false, two);
         FrameMac repeated = FrameMac.with(key);
-        repeated.check(first, false, one);
+        repeated.verify(first, false, one);
         refused(repeated, first, false, one);
         byte[] changed = first.clone();
         changed[0] ^= 1;
@@ -192,7 +192,7 @@ class PeerFormatsTest {
     }
 
     private static void refused(FrameMac seal, byte[] frame, boolean isStatus, byte[] checkValue) {
-        assertThatThrownBy(() -> seal.check(frame, isStatus, checkValue)).isInstanceOf(ProtocolException.class);
+        assertThatThrownBy(() -> seal.verify(frame, isStatus, checkValue)).isInstanceOf(ProtocolException.class);
     }
 
     @Test
@@ -202,18 +202,18 @@ class PeerFormatsTest {
                 new PeerSecret("secret", hello(), new HandshakeMessage.Welcome(2, 1, 2, nonce(4), new byte[0]));
         assertThat(one.acceptorProof()).isNotEqualTo(one.dialerProof()).isNotEqualTo(other.acceptorProof());
         byte[] frame = nonce(0);
-        assertThat(one.fromDialer().seal(frame, false))
-                .isNotEqualTo(one.fromAcceptor().seal(frame, false));
-        assertThat(one.fromDialer().seal(frame, false))
-                .isEqualTo(one.fromDialer().seal(frame, false));
+        assertThat(one.fromDialer().sign(frame, false))
+                .isNotEqualTo(one.fromAcceptor().sign(frame, false));
+        assertThat(one.fromDialer().sign(frame, false))
+                .isEqualTo(one.fromDialer().sign(frame, false));
     }
 
     @Test
     void addresses_that_name_the_same_place_differently_agree() {
         PeerAddress any = new PeerAddress("0.0.0.0", 5);
-        assertThat(any.agreesWith(PeerAddress.parse("A.example:5"))).isTrue();
-        assertThat(any.agreesWith(PeerAddress.parse("A.example:6"))).isFalse();
-        assertThat(PeerAddress.parse("localhost:6").agreesWith(PeerAddress.parse("127.0.0.1:6")))
+        assertThat(any.isCompatibleWith(PeerAddress.parse("A.example:5"))).isTrue();
+        assertThat(any.isCompatibleWith(PeerAddress.parse("A.example:6"))).isFalse();
+        assertThat(PeerAddress.parse("localhost:6").isCompatibleWith(PeerAddress.parse("127.0.0.1:6")))
                 .isTrue();
         assertThat(PeerAddress.parse("[::1]:7")).isEqualTo(new PeerAddress("::1", 7));
         for (String wrong : List.of("", "a", ":1", "::1:2888", "a:0", "a:x", "a b:1")) {
@@ -235,7 +235,7 @@ class PeerFormatsTest {
         log.warn("b", "other");
         now[0] = 10_000_000_000L;
         log.warn("a", "fourth");
-        log.forget("a");
+        log.reset("a");
         log.warn("a", "fifth");
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)

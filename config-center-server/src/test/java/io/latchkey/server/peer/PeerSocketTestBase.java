@@ -83,9 +83,15 @@ abstract class PeerSocketTestBase {
     static PeerConfig withHandshake(int ms, PeerConfig c) {
         PeerConfig.Timing t = c.timing();
         PeerConfig.Timing timing =
-                new PeerConfig.Timing(t.retryMin(), t.retryMax(), t.connect(), ms, t.farewell(), t.status());
+                new PeerConfig.Timing(t.retryMin(), t.retryMax(), t.connect(), ms, t.linger(), t.status());
         return new PeerConfig(
-                c.self(), c.ensemble(), c.bindAddress(), c.trust(), c.frameBytesMax(), c.unsentBytesMax(), timing);
+                c.self(),
+                c.ensemble(),
+                c.bindAddress(),
+                c.credentials(),
+                c.frameBytesMax(),
+                c.unsentBytesMax(),
+                timing);
     }
 
     VertxPeerTransport open(PeerConfig config) throws Exception {

@@ -2,7 +2,7 @@ package io.latchkey.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.peer.HandshakeMessage.Refusal;
+import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +16,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
 
     private static HandshakeMessage.Hello hello(String cluster, boolean secret) {
         return new HandshakeMessage.Hello(
-                ProtocolVersions.SPOKEN, 2, 1, secret, new byte[HandshakeMessage.NONCE_BYTES], cluster);
+                ProtocolVersions.SUPPORTED, 2, 1, secret, new byte[HandshakeMessage.NONCE_BYTES], cluster);
     }
 
     @Test
@@ -33,9 +33,9 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
                     .isTrue();
             // neither a guess nor the acceptor's own proof sent back is taken
             wrong.say(new HandshakeMessage.Ready(welcome.proof()));
-            expectRefused(wrong, Refusal.PROOF);
+            expectRefused(wrong, RejectReason.PROOF);
         }
-        assertRefused(hello("blue", false), Refusal.SECRET);
+        assertRefused(hello("blue", false), RejectReason.SECRET);
         one.expectNothing();
     }
 
@@ -48,7 +48,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
                 try (FakePeer impostor = new FakePeer(pretender.accept())) {
                     assertThat(impostor.hear()).isInstanceOf(HandshakeMessage.Hello.class);
                     impostor.say(new HandshakeMessage.Welcome(
-                            ProtocolVersions.SPOKEN.max(), 1, 2, new byte[HandshakeMessage.NONCE_BYTES], proof));
+                            ProtocolVersions.SUPPORTED.max(), 1, 2, new byte[HandshakeMessage.NONCE_BYTES], proof));
                     impostor.expectClosed();
                 }
             }
@@ -78,7 +78,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             assertThat(liar.hear()).isInstanceOf(HandshakeMessage.Welcome.class);
             liar.say(new HandshakeMessage.Ready(new byte[PeerSecret.PROOF_BYTES]));
             liar.say(vote);
-            expectRefused(liar, Refusal.PROOF);
+            expectRefused(liar, RejectReason.PROOF);
             liar.expectClosed();
         }
         try (FakePeer bloated = impostor(1)) {
@@ -102,7 +102,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             recorded.say(ready);
             one.expect("up 2");
             byte[] vote = bytes("a vote");
-            byte[] seal = secret.fromDialer().seal(vote, false);
+            byte[] seal = secret.fromDialer().sign(vote, false);
             sealed = ByteBuffer.allocate(vote.length + seal.length)
                     .put(vote)
                     .put(seal)
@@ -118,7 +118,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             assertThat(replay.hear()).isInstanceOf(HandshakeMessage.Welcome.class);
             replay.say(ready);
             replay.say(sealed);
-            expectRefused(replay, Refusal.PROOF);
+            expectRefused(replay, RejectReason.PROOF);
         }
         one.expectNothing();
     }
@@ -127,14 +127,14 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
     void another_cluster_is_refused_even_with_the_same_secret() throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, RIGHT, one);
-        assertRefused(hello("green", true), Refusal.CLUSTER);
-        assertRefused(hello("", true), Refusal.CLUSTER);
+        assertRefused(hello("green", true), RejectReason.CLUSTER);
+        assertRefused(hello("", true), RejectReason.CLUSTER);
         // two that were wired together by mistake
         RecordingListener two = new RecordingListener();
         start(2, new PeerCredentials("green", "right", null, false), two);
         try (FakePeer green = impostor(2)) {
             green.say(new HandshakeMessage.Hello(
-                    ProtocolVersions.SPOKEN, 3, 2, true, new byte[HandshakeMessage.NONCE_BYTES], "green"));
+                    ProtocolVersions.SUPPORTED, 3, 2, true, new byte[HandshakeMessage.NONCE_BYTES], "green"));
             assertThat(green.hear()).isInstanceOf(HandshakeMessage.Welcome.class);
         }
         one.expectNothing();
@@ -145,21 +145,22 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
     void ids_that_cannot_be_right_are_refused() throws Exception {
         RecordingListener two = new RecordingListener();
         start(2, PeerCredentials.NONE, two);
-        assertRefused(2, FakePeer.hello(ProtocolVersions.SPOKEN, 3, 1, false), Refusal.IDS);
-        assertRefused(2, FakePeer.hello(ProtocolVersions.SPOKEN, 2, 2, false), Refusal.IDS);
-        assertRefused(2, FakePeer.hello(ProtocolVersions.SPOKEN, 0, 2, false), Refusal.IDS);
-        assertRefused(2, FakePeer.hello(ProtocolVersions.SPOKEN, 255, 2, false), Refusal.IDS);
+        assertRefused(2, FakePeer.hello(ProtocolVersions.SUPPORTED, 3, 1, false), RejectReason.IDS);
+        assertRefused(2, FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 2, false), RejectReason.IDS);
+        assertRefused(2, FakePeer.hello(ProtocolVersions.SUPPORTED, 0, 2, false), RejectReason.IDS);
+        assertRefused(2, FakePeer.hello(ProtocolVersions.SUPPORTED, 255, 2, false), RejectReason.IDS);
         // where nobody has to prove anything, only those that are known come in
-        assertRefused(2, FakePeer.hello(ProtocolVersions.SPOKEN, 4, 2, false), Refusal.IDS);
+        assertRefused(2, FakePeer.hello(ProtocolVersions.SUPPORTED, 4, 2, false), RejectReason.IDS);
         two.expectNothing();
     }
 
     @Test
     void the_newest_version_that_both_speak_is_chosen() throws Exception {
         start(1, PeerCredentials.NONE, new RecordingListener());
-        int newest = ProtocolVersions.SPOKEN.max();
-        assertRefused(1, FakePeer.hello(new ProtocolVersions(newest + 1, newest + 3), 2, 1, false), Refusal.VERSION);
-        assertRefused(1, FakePeer.hello(new ProtocolVersions(1, 1), 2, 1, false), Refusal.VERSION);
+        int newest = ProtocolVersions.SUPPORTED.max();
+        assertRefused(
+                1, FakePeer.hello(new ProtocolVersions(newest + 1, newest + 3), 2, 1, false), RejectReason.VERSION);
+        assertRefused(1, FakePeer.hello(new ProtocolVersions(1, 1), 2, 1, false), RejectReason.VERSION);
         try (FakePeer newer = impostor(1)) {
             newer.say(FakePeer.hello(new ProtocolVersions(newest, newest + 3), 2, 1, false));
             assertThat(((HandshakeMessage.Welcome) newer.hear()).version()).isEqualTo(newest);
@@ -172,11 +173,11 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
                 .isZero();
     }
 
-    private void assertRefused(HandshakeMessage.Hello hello, Refusal why) throws IOException, ProtocolException {
+    private void assertRefused(HandshakeMessage.Hello hello, RejectReason why) throws IOException, ProtocolException {
         assertRefused(1, hello, why);
     }
 
-    private void assertRefused(int to, HandshakeMessage.Hello hello, Refusal why)
+    private void assertRefused(int to, HandshakeMessage.Hello hello, RejectReason why)
             throws IOException, ProtocolException {
         try (FakePeer impostor = impostor(to)) {
             impostor.say(hello);
@@ -185,7 +186,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
         }
     }
 
-    private static void expectRefused(FakePeer impostor, Refusal why) throws IOException, ProtocolException {
-        assertThat(impostor.hear()).isEqualTo(new HandshakeMessage.Refused(why, ProtocolVersions.SPOKEN));
+    private static void expectRefused(FakePeer impostor, RejectReason why) throws IOException, ProtocolException {
+        assertThat(impostor.hear()).isEqualTo(new HandshakeMessage.Rejected(why, ProtocolVersions.SUPPORTED));
     }
 }

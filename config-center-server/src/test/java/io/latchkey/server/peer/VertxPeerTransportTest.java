@@ -85,8 +85,8 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
         VertxPeerTransport second = start(2, trust, two);
         NewsStand paper = new NewsStand("{from one");
         NewsStand rival = new NewsStand("{from two");
-        first.exchange(paper);
-        second.exchange(rival);
+        first.startStatusExchange(paper);
+        second.startStatusExchange(rival);
         long toTwo = one.expect("up 2").link();
         two.expect("up 1");
         first.send(2, toTwo, List.of(bytes("for the engine")));
@@ -107,17 +107,17 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
         }
 
         @Override
-        public byte[] own() {
+        public byte[] localStatus() {
             return own;
         }
 
         @Override
-        public void heard(int peer, byte[] status) {
+        public void onStatus(int peer, byte[] status) {
             heard.add(peer + " " + new String(status, StandardCharsets.UTF_8));
         }
 
         @Override
-        public void lost(int peer) {
+        public void onLinkDown(int peer) {
             heard.add(peer + " lost");
         }
 

@@ -85,8 +85,8 @@ class SettingsLoaderTest {
         assertThat(config.http().address()).isEqualTo("127.0.0.1");
         assertThat(config.http().port()).isEqualTo(8080);
         assertThat(config.http().adminKey()).isNull();
-        assertThat(config.http().clientsOf()).isEqualTo(CompatConfig.NONE);
-        assertThat(config.http().beside()).isEqualTo(RemoteClusters.NONE);
+        assertThat(config.http().compat()).isEqualTo(CompatConfig.NONE);
+        assertThat(config.http().remoteClusters()).isEqualTo(RemoteClusters.NONE);
         assertThat(config.settings().get(Settings.HTTP_ENABLED)).isTrue();
         assertThat(config.settings().get(Settings.HTTP_ADMIN_KEY_REQUIRED)).isTrue();
         assertThat(config.settings().find(Settings.HTTP_HEALTH_PORT)).isNull();
@@ -137,7 +137,7 @@ class SettingsLoaderTest {
                 .containsEntry(1, new PeerAddress("a.example", 2888))
                 .containsEntry(3, new PeerAddress("::1", 2890));
         assertThat(config.peers().bindAddress()).isEqualTo("0.0.0.0");
-        assertThat(config.peers().trust())
+        assertThat(config.peers().credentials())
                 .isEqualTo(new PeerCredentials("blue", "a secret of many characters", null, false));
         assertThat(config.clients().fourLetterWords()).containsExactlyInAnyOrder("srvr", "ruok");
     }
@@ -261,7 +261,7 @@ class SettingsLoaderTest {
         Path secret = file("secret", "from a file, long enough\n");
         ServerConfig config = yaml("peers: {servers: {1: 'localhost:1', 2: '[::1]:1'}, secretFile: '" + secret + "'}");
         assertThat(config.peers()).isNotNull();
-        assertThat(config.peers().trust().secret()).isEqualTo("from a file, long enough");
+        assertThat(config.peers().credentials().secret()).isEqualTo("from a file, long enough");
         assertThat(problemsOfYaml("peers: {servers: {1: 'a:1', 2: 'b:1'}, secretFile: /none/such}"))
                 .contains("peers.secretFile in latchkey.yaml, line 1: cannot read /none/such: file not found");
     }
@@ -301,7 +301,7 @@ class SettingsLoaderTest {
         Path secret = file("marked", "\uFEFFhush hush hush hush\r\n");
         ServerConfig config = yaml("peers: {servers: {1: 'localhost:1', 2: '[::1]:1'}, secretFile: " + secret + "}");
         assertThat(config.peers()).isNotNull();
-        assertThat(config.peers().trust().secret()).isEqualTo("\uFEFFhush hush hush hush");
+        assertThat(config.peers().credentials().secret()).isEqualTo("\uFEFFhush hush hush hush");
     }
 
     @Test
@@ -358,7 +358,7 @@ class SettingsLoaderTest {
         String servers = "peers: {servers: {1: 'a:1', 2: 'b:1'}, cluster: blue, ";
         ServerConfig config = yaml(servers + "tlsCertificate: %1$s, tlsKey: %1$s, tlsAuthority: %1$s}".formatted(pem));
         assertThat(config.peers()).isNotNull();
-        assertThat(config.peers().trust())
+        assertThat(config.peers().credentials())
                 .isEqualTo(new PeerCredentials("blue", null, new PeerCredentials.Tls(pem, pem, pem), false));
         assertThat(problemsOfYaml(servers + "tlsCertificate: " + pem + "}")).contains("peer TLS requires");
         assertThat(problemsOfYaml(servers + "tlsKey: /none/such}"))
@@ -481,7 +481,7 @@ class SettingsLoaderTest {
                 """);
         assertThat(config.servers().get(1).weight()).isEqualTo(2);
         assertThat(config.servers().get(3).observer()).isTrue();
-        assertThat(config.servers().get(3).member(3).address()).isEqualTo("localhost:2890:3890;2183");
+        assertThat(config.servers().get(3).toMember(3).address()).isEqualTo("localhost:2890:3890;2183");
     }
 
     @Test

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
     private final AtomicLong nanos = new AtomicLong(-5);
 
-    private int admitted(ZkServer.Admission admission, int tries) {
+    private int admitted(ZkServer.ConnectionLimiter admission, int tries) {
         int admitted = 0;
         for (int i = 0; i < tries; i++) {
             if (admission.admit("10.0.0.1") == null) {
-                admission.settled();
+                admission.onHalfOpenEnded();
                 admitted++;
             }
         }
@@ -21,18 +21,19 @@ class AdmissionTest {
 
     @Test
     void of_new_connections_only_so_many_come_in_a_second() {
-        ZkServer.Admission admission = new ZkServer.Admission(Integer.MAX_VALUE, 0, 10, 100, nanos::get);
+        ZkServer.ConnectionLimiter admission =
+                new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 100, nanos::get);
         assertThat(admitted(admission, 500)).isEqualTo(100);
         nanos.addAndGet(500_000_000);
         assertThat(admitted(admission, 500)).isEqualTo(50);
         nanos.addAndGet(60_000_000_000L);
         assertThat(admitted(admission, 500)).as("a pause saves up one second").isEqualTo(100);
-        assertThat(admission.refused()).isEqualTo(400 + 450 + 400);
+        assertThat(admission.rejected()).isEqualTo(400 + 450 + 400);
     }
 
     @Test
     void of_one_address_only_so_many_stay_and_the_refusal_has_zookeepers_words() {
-        ZkServer.Admission admission = new ZkServer.Admission(Integer.MAX_VALUE, 2, 10, 0, nanos::get);
+        ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 2, 10, 0, nanos::get);
         assertThat(admitted(admission, 2)).isEqualTo(2);
         assertThat(admission.admit("10.0.0.1")).startsWith("Too many connections from 10.0.0.1 - max is 2");
         assertThat(admission.admit("10.0.0.2")).isNull();
@@ -40,18 +41,18 @@ class AdmissionTest {
 
     @Test
     void of_all_clients_only_so_many_stay_as_the_heap_has_room_for() {
-        ZkServer.Admission admission = new ZkServer.Admission(3, 0, 10, 0, nanos::get);
+        ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(3, 0, 10, 0, nanos::get);
         assertThat(admitted(admission, 5)).isEqualTo(3);
         assertThat(admission.admit("10.0.0.9"))
                 .contains("Too many clients for this heap - max is 3")
                 .contains("jvm.options");
-        admission.gone("10.0.0.1");
+        admission.onClosed("10.0.0.1");
         assertThat(admission.admit("10.0.0.9")).isNull();
     }
 
     @Test
     void without_a_limit_all_come() {
-        assertThat(admitted(new ZkServer.Admission(Integer.MAX_VALUE, 0, 10, 0, nanos::get), 5_000))
+        assertThat(admitted(new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 0, nanos::get), 5_000))
                 .isEqualTo(5_000);
     }
 }

@@ -24,7 +24,7 @@ class ClientAuthenticatorTest {
     void who_signs_in_by_sasl_has_a_name_though_he_is_no_user() {
         Caller bob = new Caller(List.of(PLACE, BOB), false);
         assertThat(ClientAuthenticator.nameOf(bob)).isEqualTo("sasl:bob");
-        assertThat(ClientAuthenticator.nameOf(ClientPortAuthorizer.signedIn(bob, Identity.user("ann"))))
+        assertThat(ClientAuthenticator.nameOf(ClientPortAuthorizer.withIdentity(bob, Identity.user("ann"))))
                 .isEqualTo("ann");
     }
 }

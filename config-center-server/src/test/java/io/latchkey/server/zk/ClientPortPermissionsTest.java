@@ -68,7 +68,7 @@ class ClientPortPermissionsTest {
 
     /** The text of a new token with these rules. */
     private static String token(String rules) {
-        TokenFormat token = TokenFormat.make(RANDOM);
+        TokenFormat token = TokenFormat.generate(RANDOM);
         create("/latchkey/access/roles/of-" + token.id(), "{\"rules\":[" + rules + "]}");
         create(
                 "/latchkey/access/tokens/" + token.id(),
@@ -109,7 +109,7 @@ class ClientPortPermissionsTest {
     void a_token_that_is_none_gets_nothing() throws Exception {
         try (RawClient client = new RawClient(node.port())) {
             client.connectExtended(0, 0, new byte[16], 1);
-            String revoked = TokenFormat.make(RANDOM).text();
+            String revoked = TokenFormat.generate(RANDOM).text();
             assertThat(client.call(OpCode.AUTH, auth(revoked)).err()).isEqualTo(ErrorCode.AUTH_FAILED.code());
             client.expectClosed();
         }

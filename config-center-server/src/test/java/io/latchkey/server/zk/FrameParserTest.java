@@ -41,13 +41,13 @@ class FrameParserTest {
             while (random.nextInt(8) > 0 && parser.next(reader)) {
                 takeOne(received);
             }
-            parser.settle();
+            parser.compact();
         }
         while (parser.next(reader)) {
             takeOne(received);
         }
         assertThat(received).isEqualTo(sent);
-        assertThat(parser.waiting()).isZero();
+        assertThat(parser.bufferedBytes()).isZero();
     }
 
     private void takeOne(List<Integer> received) {
@@ -86,7 +86,7 @@ class FrameParserTest {
         long before = allocator.metric().usedHeapMemory();
         parser.add(Unpooled.buffer().writeInt(1_000).writeByte(1));
         assertThat(parser.next(reader)).isFalse();
-        parser.settle();
+        parser.compact();
 
         assertThat(allocator.metric().usedHeapMemory() - before).isLessThan(64);
         parser.release();

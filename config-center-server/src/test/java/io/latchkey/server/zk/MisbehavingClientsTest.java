@@ -105,7 +105,7 @@ class MisbehavingClientsTest {
             try (RawClient c = new RawClient(node.port())) {
                 c.expectClosed();
             }
-            assertThat(node.server().refusals()).isEqualTo(1);
+            assertThat(node.server().rejections()).isEqualTo(1);
             a.call(OpCode.CLOSE_SESSION);
             a.expectClosed();
             work(b, 1);

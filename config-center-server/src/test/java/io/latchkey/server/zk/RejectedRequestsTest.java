@@ -39,7 +39,7 @@ class RejectedRequestsTest {
                 client.expectClosed();
             }
         }
-        assertThat(node.server().refusals()).isEqualTo(5);
+        assertThat(node.server().rejections()).isEqualTo(5);
         assertThat(log.messages())
                 .singleElement()
                 .asString()

@@ -138,7 +138,7 @@ class ReplyCodecTest {
 
             assertThat(written(w -> w.acl(1, 2, ours, stat)))
                     .isEqualTo(frame(new ReplyHeader(1, 2, 0), new GetACLResponse(acl, theirs(stat))));
-            assertThat(written(w -> w.who(1, 2, ids)))
+            assertThat(written(w -> w.whoAmI(1, 2, ids)))
                     .isEqualTo(frame(new ReplyHeader(1, 2, 0), new WhoAmIResponse(infos)));
         }
     }

@@ -279,7 +279,7 @@ class RequestCodecTest {
             for (int length = 0; length < whole.length; length++) {
                 assertThat(decode(s.type(), Arrays.copyOf(whole, length)))
                         .as("%s, %d of %d bytes", s.record().getClass(), length, whole.length)
-                        .isEqualTo(new ClientRequest.Refusal(ErrorCode.MARSHALLING_ERROR, false));
+                        .isEqualTo(new ClientRequest.RejectedRequest(ErrorCode.MARSHALLING_ERROR, false));
             }
         }
     }
@@ -306,7 +306,7 @@ class RequestCodecTest {
         body.readBytes(bytes);
 
         assertThat(decode(OpCode.CREATE.type(), bytes))
-                .isEqualTo(new ClientRequest.Refusal(ErrorCode.MARSHALLING_ERROR, false));
+                .isEqualTo(new ClientRequest.RejectedRequest(ErrorCode.MARSHALLING_ERROR, false));
     }
 
     @Test
@@ -329,7 +329,7 @@ class RequestCodecTest {
 
     @Test
     void reads_in_a_multi_and_writes_in_a_multi_of_reads_are_malformed() {
-        ClientRequest malformed = new ClientRequest.Refusal(ErrorCode.MARSHALLING_ERROR, false);
+        ClientRequest malformed = new ClientRequest.RejectedRequest(ErrorCode.MARSHALLING_ERROR, false);
 
         assertThat(decode(OpCode.MULTI, new MultiOperationRecord(List.of(Op.getData("/a")))))
                 .isEqualTo(malformed);
@@ -339,7 +339,7 @@ class RequestCodecTest {
 
     @Test
     void what_is_no_request_of_clients_closes_the_connection() {
-        ClientRequest unknown = new ClientRequest.Refusal(ErrorCode.UNIMPLEMENTED, true);
+        ClientRequest unknown = new ClientRequest.RejectedRequest(ErrorCode.UNIMPLEMENTED, true);
         for (int type : new int[] {-1, -10, -12, 0, 10, 13, 20, 23, 99, 108, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             assertThat(decode(type, new byte[64])).as("type %d", type).isEqualTo(unknown);
         }

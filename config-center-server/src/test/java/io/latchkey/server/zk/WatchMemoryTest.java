@@ -15,7 +15,7 @@ class WatchMemoryTest {
 
     private record Watcher(long sessionId) implements WatchingConnection {
         @Override
-        public boolean mayKnow(EventType type, String path) {
+        public boolean canSeeEvent(EventType type, String path) {
             return true;
         }
 
@@ -29,14 +29,14 @@ class WatchMemoryTest {
     void a_leaking_client_is_stopped_and_others_can_still_watch() {
         Watcher leaking = new Watcher(1);
         int watches = 0;
-        while (table.problem("/leak/" + watches, leaking) == null) {
+        while (table.admissionError("/leak/" + watches, leaking) == null) {
             table.addNodeWatch("/leak/" + watches, leaking);
             assertThat(++watches).isLessThan(100_000);
         }
 
         assertThat(ledger.watches.used()).isBetween(ledger.watches.limit() * 3 / 4, ledger.watches.limit());
-        assertThat(ledger.attention()).anyMatch(warning -> warning.startsWith("watches"));
-        assertThat(table.problem("/locks/predecessor", new Watcher(2))).isNull();
+        assertThat(ledger.alerts()).anyMatch(warning -> warning.startsWith("watches"));
+        assertThat(table.admissionError("/locks/predecessor", new Watcher(2))).isNull();
 
         table.remove("/leak/0", leaking, WatchSelection.ANY);
         table.removeAll(leaking);

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The enabled adapters on one event loop. */
 public final class CompatAdapters implements CompatAdapter {
-    private final List<CompatAdapter> rooms = new ArrayList<>();
+    private final List<CompatAdapter> adapters = new ArrayList<>();
     private final ConfigContentService contents;
     private final MisconfiguredClients misconfigured;
 
     /** The service provider that the server loads. */
-    public static final class Found implements Provider {
+    public static final class ServiceProvider implements Provider {
         @Override
-        public ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies) {
+        public AdapterFactory serve(Set<OtherCenter> served, HttpDependencies dependencies) {
             if (served.isEmpty()) {
                 return (vertx, loop, nacosPort) -> new MisconfiguredClients(served);
             }
@@ -43,7 +43,7 @@ public final class CompatAdapters implements CompatAdapter {
 
     private CompatAdapters(Vertx vertx, HttpLoopContext loop, ConfigContentService contents, SharedPort nacosPort) {
         this.contents = contents;
-        CompatConfig centers = loop.config().clientsOf();
+        CompatConfig centers = loop.config().compat();
         misconfigured = new MisconfiguredClients(centers.served());
         centers.served().stream()
                 .sorted()
@@ -52,12 +52,12 @@ public final class CompatAdapters implements CompatAdapter {
                     case APOLLO -> new ApolloAdapter(contents, loop, centers.apolloKey());
                     case NACOS -> new NacosAdapter(vertx, contents, loop, nacosPort);
                 })
-                .forEach(rooms::add);
+                .forEach(adapters::add);
     }
 
     @Override
     public List<Endpoint> endpoints() {
-        return rooms.stream().flatMap(room -> room.endpoints().stream()).toList();
+        return adapters.stream().flatMap(room -> room.endpoints().stream()).toList();
     }
 
     @Override
@@ -74,12 +74,12 @@ public final class CompatAdapters implements CompatAdapter {
 
     @Override
     public Future<?> open() {
-        return Future.join(rooms.stream().map(CompatAdapter::open).toList())
-                .recover(problem -> Future.failedFuture(new PortClosed(problem)));
+        return Future.join(adapters.stream().map(CompatAdapter::open).toList())
+                .recover(problem -> Future.failedFuture(new PortUnavailableException(problem)));
     }
 
     @Override
     public Future<?> close() {
-        return Future.join(rooms.stream().map(CompatAdapter::close).toList()).onComplete(done -> contents.close());
+        return Future.join(adapters.stream().map(CompatAdapter::close).toList()).onComplete(done -> contents.close());
     }
 }

@@ -56,11 +56,11 @@ final class MisconfiguredClients implements CompatAdapter {
                         + " Nacos server"
                 : served.contains(center)
                         ? "unknown URL; configure the client with " + right
-                        : "this server does not serve clients of " + center.word() + ": set http.clientsOf: ["
-                                + center.word() + "] on all servers, and " + right;
+                        : "this server does not serve clients of " + center.externalName() + ": set http.clientsOf: ["
+                                + center.externalName() + "] on all servers, and " + right;
         found.warn(
-                center.word(),
-                "unsupported request from the " + center.word() + " client at "
+                center.externalName(),
+                "unsupported request from the " + center.externalName() + " client at "
                         + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
         return ProblemException.notFound(detail);
     }

@@ -50,11 +50,11 @@ public record AccessRoutes(HttpLoopContext loop) {
     private static final String WITH_TOKENS = "withTokens";
 
     public List<Endpoint> endpoints() {
-        RequiredPermission administer = RequiredPermission.ensemble(Action.ADMINISTER);
+        RequiredPermission administer = RequiredPermission.cluster(Action.ADMINISTER);
         return List.of(
                 Endpoint.of(GET, USERS, administer, this::listUsers).forAdministrators(),
                 Endpoint.of(PUT, USERS + "/{user}", administer, this::putUser, WITH_TOKENS)
-                        .taking(RequestBodyType.JSON)
+                        .withBody(RequestBodyType.JSON)
                         .forAdministrators(),
                 Endpoint.of(DELETE, USERS + "/{user}", administer, this::removeUser, WITH_TOKENS)
                         .forAdministrators(),
@@ -62,7 +62,7 @@ public record AccessRoutes(HttpLoopContext loop) {
                         .forAdministrators(),
                 Endpoint.of(GET, ROLES, RequiredPermission.SIGNED_IN, this::listRoles),
                 Endpoint.of(PUT, ROLES + "/{role}", administer, this::putRole)
-                        .taking(RequestBodyType.JSON)
+                        .withBody(RequestBodyType.JSON)
                         .forAdministrators(),
                 Endpoint.of(DELETE, ROLES + "/{role}", administer, this::removeRole)
                         .forAdministrators(),
@@ -82,17 +82,17 @@ public record AccessRoutes(HttpLoopContext loop) {
 
     /** @param name restricts the result to the users linked to this person, or null for all */
     private ApiResponse users(DataTree tree, @Nullable String name) {
-        AccessPolicy rights = loop.rights(tree);
-        LinkedIdentities persons = LinkedIdentities.of(tree, rights);
+        AccessPolicy policy = loop.policy(tree);
+        LinkedIdentities persons = LinkedIdentities.of(tree, policy);
         JsonArray users = ApiJson.array(
-                rights.users().stream().filter(user -> name == null || persons.areSame(name, user.name())),
-                user -> json(user, rights, persons, tree));
+                policy.users().stream().filter(user -> name == null || persons.areSame(name, user.name())),
+                user -> json(user, policy, persons, tree));
         return ApiResponse.ok(new JsonObject().put("users", users));
     }
 
-    private static JsonObject json(User user, AccessPolicy rights, LinkedIdentities persons, DataTree tree) {
+    private static JsonObject json(User user, AccessPolicy policy, LinkedIdentities persons, DataTree tree) {
         JsonArray tokens = ApiJson.array(
-                rights.tokensMadeBy(user.name()),
+                policy.tokensCreatedBy(user.name()),
                 token -> new JsonObject().put("id", token.id()).put("name", token.name()));
         ProviderAccount account = user.account();
         return new JsonObject()
@@ -103,13 +103,13 @@ public record AccessRoutes(HttpLoopContext loop) {
                 .put("sasl", user.saslSecret() != null)
                 .put("provider", account == null ? null : account.issuer())
                 .put("tokens", tokens)
-                .put(SAME_AS, persons.said(user.name()))
-                .put("samePerson", others(persons, user.name()))
+                .put(SAME_AS, persons.explicitLink(user.name()))
+                .put("samePerson", linkedNames(persons, user.name()))
                 .put(BodyFields.VERSION, AccessStore.versionOfUser(tree, user.name()));
     }
 
     /** Returns the other user names of the same person. */
-    private static JsonArray others(LinkedIdentities persons, String user) {
+    private static JsonArray linkedNames(LinkedIdentities persons, String user) {
         return new JsonArray(
                 persons.names(user).stream().filter(name -> !name.equals(user)).toList());
     }
@@ -119,8 +119,8 @@ public record AccessRoutes(HttpLoopContext loop) {
         String name = name(request, "user");
         JsonObject body = request.json(USER_FIELDS);
         String password = body.containsKey("password") ? BodyFields.text(body, "password") : null;
-        if (password != null && !PasswordHash.isPassword(password)) {
-            throw ProblemException.badRequest(PasswordHash.PASSWORD);
+        if (password != null && !PasswordHash.isValidPassword(password)) {
+            throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
         List<String> roles = body.containsKey("roles") ? BodyFields.texts(body, "roles") : null;
         Boolean disabled = body.containsKey("disabled") ? BodyFields.isTrue(body, "disabled") : null;
@@ -130,34 +130,34 @@ public record AccessRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest("\"sasl\": true requires a new \"password\"");
         }
         String secret = sasl && password != null ? SaslDigest.secret(name, password) : null;
-        loop.serving();
-        requireNewServers();
-        AuthenticatedCaller visitor = request.visitor();
+        loop.requireServing();
+        requireFeatureLevel();
+        AuthenticatedCaller caller = request.caller();
         Future<@Nullable String> hash = password == null
                 ? Future.succeededFuture()
-                : loop.passwords().make(password).map(made -> made);
+                : loop.passwords().hashPassword(password).map(made -> made);
         boolean withTokens = request.isTrue(WITH_TOKENS);
-        int seen = BodyFields.seen(body);
-        request.answer(hash.compose(made -> loop.changeAccess(request, change -> {
-                    change.requireSeenUser(name, seen);
-                    User before = change.rights().user(name);
+        int seen = BodyFields.expectedVersion(body);
+        request.respond(hash.compose(made -> loop.changeAccess(request, change -> {
+                    change.requireUserVersion(name, seen);
+                    User before = change.policy().user(name);
                     User there = before == null ? new User(name, null, null, List.of(), false) : before;
                     User now = there.with(
                             roles != null ? roles : there.roles(), disabled != null ? disabled : there.disabled());
-                    PrivilegeEscalationGuard.require(visitor, change.rights(), now.roles());
-                    requireNoPerson(there, made != null || !now.roles().equals(there.roles()));
+                    PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), now.roles());
+                    requireNotOidcUser(there, made != null || !now.roles().equals(there.roles()));
                     change.put(made == null ? now : now.withPassword(made, secret));
                     if (samePerson != null) {
-                        change.samePerson(name, samePerson, visitor.who());
+                        change.linkUsers(name, samePerson, caller.who());
                     }
                     if (withTokens) {
                         change.removeTokensOf(name);
                     }
                 }))
                 .map(tree -> {
-                    AccessPolicy rights = loop.rights(tree);
-                    User now = Objects.requireNonNull(rights.user(name));
-                    return ApiResponse.ok(json(now, rights, LinkedIdentities.of(tree, rights), tree));
+                    AccessPolicy policy = loop.policy(tree);
+                    User now = Objects.requireNonNull(policy.user(name));
+                    return ApiResponse.ok(json(now, policy, LinkedIdentities.of(tree, policy), tree));
                 }));
     }
 
@@ -167,7 +167,7 @@ public record AccessRoutes(HttpLoopContext loop) {
     }
 
     /** Rejects an attempt to create a user whose name already belongs to an SSO user, which the caller may not know. */
-    private static void requireNoPerson(User user, boolean changes) {
+    private static void requireNotOidcUser(User user, boolean changes) {
         ProviderAccount account = user.account();
         if (account != null && changes) {
             throw AccessChangeException.conflict("'" + user.name() + "' is an SSO user of " + account.issuer()
@@ -177,8 +177,8 @@ public record AccessRoutes(HttpLoopContext loop) {
     }
 
     /** Existing users must stay manageable, so only the first one depends on the feature level. */
-    private void requireNewServers() {
-        if (loop.rights(loop.latest()).isOpen()) {
+    private void requireFeatureLevel() {
+        if (loop.policy(loop.latest()).isOpen()) {
             loop.require(Feature.USERS);
         }
     }
@@ -186,7 +186,7 @@ public record AccessRoutes(HttpLoopContext loop) {
     private void removeUser(ApiRequest request) {
         String name = name(request, "user");
         boolean withTokens = request.isTrue(WITH_TOKENS);
-        request.answer(loop.changeAccess(request, change -> {
+        request.respond(loop.changeAccess(request, change -> {
                     change.removeUser(name);
                     if (withTokens) {
                         change.removeTokensOf(name);
@@ -201,7 +201,7 @@ public record AccessRoutes(HttpLoopContext loop) {
         JsonObject body = request.json(Set.of(WITH_TOKENS, "disable"));
         boolean withTokens = BodyFields.isTrue(body, WITH_TOKENS);
         boolean disable = BodyFields.isTrue(body, "disable");
-        request.answer(loop.changeAccess(request, change -> {
+        request.respond(loop.changeAccess(request, change -> {
                     Set<String> names = change.signOut(name, disable);
                     if (withTokens) {
                         names.forEach(change::removeTokensOf);
@@ -211,19 +211,19 @@ public record AccessRoutes(HttpLoopContext loop) {
     }
 
     static String name(ApiRequest request, String of) {
-        String name = request.part(of);
-        if (!User.isName(name)) {
-            throw ProblemException.badName("invalid " + of + " name '" + name + "': " + User.NAME);
+        String name = request.pathParam(of);
+        if (!User.isValidName(name)) {
+            throw ProblemException.badName("invalid " + of + " name '" + name + "': " + User.NAME_RULE);
         }
         return name;
     }
 
     private void listRoles(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
+        AuthenticatedCaller caller = request.caller();
         loop.read(request, tree -> {
-            AccessPolicy rights = loop.rights(tree);
+            AccessPolicy policy = loop.policy(tree);
             JsonArray roles = ApiJson.array(
-                    rights.roles().stream().filter(role -> rights.shows(visitor.who(), role)),
+                    policy.roles().stream().filter(role -> policy.canViewRole(caller.who(), role)),
                     role -> json(role, tree));
             return ApiResponse.ok(new JsonObject().put("roles", roles));
         });
@@ -243,14 +243,14 @@ public record AccessRoutes(HttpLoopContext loop) {
     private void putRole(ApiRequest request) {
         String name = name(request, "role");
         JsonObject body = request.json(Set.of("rules", BodyFields.VERSION));
-        List<Permission> rules = BodyFields.parsed(() ->
+        List<Permission> rules = BodyFields.parseOrReject(() ->
                 BodyFields.texts(body, "rules").stream().map(Permission::parse).toList());
-        AuthenticatedCaller visitor = request.visitor();
+        AuthenticatedCaller caller = request.caller();
         Role role = new Role(name, rules);
-        int seen = BodyFields.seen(body);
-        request.answer(loop.changeAccess(request, change -> {
-                    change.requireSeenRole(name, seen);
-                    PrivilegeEscalationGuard.requireRules(visitor, change.rights(), role);
+        int seen = BodyFields.expectedVersion(body);
+        request.respond(loop.changeAccess(request, change -> {
+                    change.requireRoleVersion(name, seen);
+                    PrivilegeEscalationGuard.requireRules(caller, change.policy(), role);
                     change.put(role);
                 })
                 .map(tree -> ApiResponse.ok(json(role, tree))));
@@ -258,13 +258,13 @@ public record AccessRoutes(HttpLoopContext loop) {
 
     private void removeRole(ApiRequest request) {
         String name = name(request, "role");
-        AuthenticatedCaller visitor = request.visitor();
-        request.answer(loop.changeAccess(request, change -> {
+        AuthenticatedCaller caller = request.caller();
+        request.respond(loop.changeAccess(request, change -> {
                     change.removeRole(name);
                     if (name.equals(Role.ANONYMOUS)) {
-                        PrivilegeEscalationGuard.requireEverything(
-                                visitor,
-                                change.rights(),
+                        PrivilegeEscalationGuard.requireFullAdmin(
+                                caller,
+                                change.policy(),
                                 "without its rules, role " + name + " grants almost all permissions to every client");
                     }
                 })
@@ -273,32 +273,32 @@ public record AccessRoutes(HttpLoopContext loop) {
 
     /** Explains whether an action is allowed and by which rule. Only administrators may query other identities. */
     private void explain(ApiRequest request) {
-        Action verb = BodyFields.parsed(
+        Action verb = BodyFields.parseOrReject(
                 () -> Permission.parse(required(request, "verb")).verb());
-        Resource target = BodyFields.parsed(() -> Resource.parse(verb, required(request, "target")));
+        Resource target = BodyFields.parseOrReject(() -> Resource.parse(verb, required(request, "target")));
         String who = request.query("who");
-        AuthenticatedCaller visitor = request.visitor();
+        AuthenticatedCaller caller = request.caller();
         loop.read(request, tree -> {
-            AccessPolicy rights = loop.rights(tree);
-            Identity asked = visitor.who();
-            if (who != null && !who.equals(asked.toString())) {
+            AccessPolicy policy = loop.policy(tree);
+            Identity requested = caller.who();
+            if (who != null && !who.equals(requested.toString())) {
                 request.require(Action.ADMINISTER, Resource.ENSEMBLE);
-                asked = rights.user(who) != null ? Identity.user(who) : Identity.token(who);
-                if (!rights.isValid(asked, loop.wallClockMs())) {
+                requested = policy.user(who) != null ? Identity.user(who) : Identity.token(who);
+                if (!policy.isValid(requested, loop.wallClockMs())) {
                     throw ProblemException.notFound(
-                            rights.user(who) != null
+                            policy.user(who) != null
                                     ? "user '" + who + "' is disabled"
                                     : "'" + who + "' is neither a user nor the ID of a valid access token");
                 }
             }
-            Decision decision = rights.decide(asked, verb, target);
+            Decision decision = policy.decide(requested, verb, target);
             return ApiResponse.ok(new JsonObject()
-                    .put("who", asked.toString())
-                    .put("verb", verb.word())
+                    .put("who", requested.toString())
+                    .put("verb", verb.externalName())
                     .put("target", target.toString())
                     .put("allowed", decision.allowed())
-                    .put("some", rights.reaches(asked, verb, target))
-                    .put("because", decision.because()));
+                    .put("some", policy.allowsAnyUnder(requested, verb, target))
+                    .put("because", decision.reason()));
         });
     }
 

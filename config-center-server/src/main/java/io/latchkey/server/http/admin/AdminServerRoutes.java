@@ -28,11 +28,11 @@ public record AdminServerRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, COMMANDS, RequiredPermission.ensemble(Action.READ), this::listCommands),
+                Endpoint.of(GET, COMMANDS, RequiredPermission.cluster(Action.READ), this::listCommands),
                 Endpoint.of(
                         GET,
                         COMMANDS + "/{command}",
-                        RequiredPermission.ensemble(Action.ADMINISTER),
+                        RequiredPermission.cluster(Action.ADMINISTER),
                         this::runCommand,
                         AdminCommands.TRACE_MASK));
     }
@@ -42,7 +42,7 @@ public record AdminServerRoutes(HttpLoopContext loop) {
         String links = AdminCommands.names().stream()
                 .map(name -> "<a href=\"" + COMMANDS + "/" + name + "\">" + name + "</a>\n<br/>\n")
                 .collect(Collectors.joining());
-        request.answer(new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), Buffer.buffer(links)));
+        request.respond(new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), Buffer.buffer(links)));
     }
 
     /** Some commands reset statistics or change tracing, so cross-site browser requests must not run them. */
@@ -56,7 +56,7 @@ public record AdminServerRoutes(HttpLoopContext loop) {
             ALL_PATHS.forEach(target -> request.require(Action.READ, target));
         }
         loop.latest();
-        request.answer(AdminCommands.run(
+        request.respond(AdminCommands.run(
                         request.command(),
                         request.query(AdminCommands.TRACE_MASK),
                         loop.dependencies().report().apply(loop.view()))

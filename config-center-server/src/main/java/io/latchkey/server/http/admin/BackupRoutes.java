@@ -39,20 +39,20 @@ public record BackupRoutes(HttpLoopContext loop) {
     /** The name of the lock that allows one backup at a time, and of the writer thread. */
     private static final String NAME = "latchkey-backup";
 
-    private static final long TURN_MS = 100;
-    private static final int PIECE_BYTES = 1 << 18;
+    private static final long LOCK_TIMEOUT_MS = 100;
+    private static final int CHUNK_BYTES = 1 << 18;
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/api/v1/cluster/backup", RequiredPermission.ensemble(Action.ADMINISTER), this::send)
+                Endpoint.of(GET, "/api/v1/cluster/backup", RequiredPermission.cluster(Action.ADMINISTER), this::send)
                         .forAdministrators());
     }
 
     /** Sends a backup, which any server can do. It contains everything committed before the request. */
     private void send(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
-        PrivilegeEscalationGuard.requireEverything(visitor, visitor.rights(), "a backup contains all data");
-        loop.serving();
+        AuthenticatedCaller caller = request.caller();
+        PrivilegeEscalationGuard.requireFullAdmin(caller, caller.policy(), "a backup contains all data");
+        loop.requireServing();
         HttpServerResponse response = request.context().response();
         Vertx vertx = request.context().vertx();
         if (request.context().request().method().equals(HttpMethod.HEAD)) {
@@ -60,14 +60,14 @@ public record BackupRoutes(HttpLoopContext loop) {
             return;
         }
         loop.view()
-                .onThisLoop(vertx.sharedData().getLocalLockWithTimeout(NAME, TURN_MS))
+                .onThisLoop(vertx.sharedData().getLocalLockWithTimeout(NAME, LOCK_TIMEOUT_MS))
                 .onFailure(busy -> Responses.fail(
                         request.context(),
                         ProblemException.overloaded(
                                 "another backup is in progress on this server; retry when it has finished")))
                 .onSuccess(turn -> AuditEventRecorder.add(
-                                loop.view(), visitor.provenance(), "back up", "everything", "begun")
-                        .compose(told -> loop.timed(loop.view().sync()))
+                                loop.view(), caller.attribution(), "back up", "everything", "begun")
+                        .compose(notified -> loop.withTimeout(loop.view().sync()))
                         .onFailure(e -> {
                             turn.release();
                             Responses.fail(request.context(), ProblemException.of(e, false));
@@ -85,10 +85,10 @@ public record BackupRoutes(HttpLoopContext loop) {
         WorkerExecutor thread = request.context().vertx().createSharedWorkerExecutor(NAME, 1, 1, TimeUnit.DAYS);
         thread.executeBlocking(() -> {
                     ResponseOutput client = new ResponseOutput(response);
-                    OutputStream pieces = new BufferedOutputStream(client, PIECE_BYTES);
+                    OutputStream pieces = new BufferedOutputStream(client, CHUNK_BYTES);
                     Backup.write(tree, pieces);
                     pieces.flush();
-                    client.awaitTaken();
+                    client.awaitDrained();
                     return tree;
                 })
                 .onComplete(done -> {
@@ -97,14 +97,14 @@ public record BackupRoutes(HttpLoopContext loop) {
                     if (done.succeeded()) {
                         response.end();
                         loop.view()
-                                .submit(Backup.taken(loop.view().tree()))
+                                .submit(Backup.completionMarker(loop.view().tree()))
                                 .onFailure(e -> log.warn("cannot record the time of this backup: {}", e.toString()));
                         AuditEventRecorder.add(
-                                loop.view(), request.visitor().provenance(), "back up", "everything", "done");
+                                loop.view(), request.caller().attribution(), "back up", "everything", "done");
                     } else {
                         RequestTrace.of(request.context())
-                                .during(() -> log.warn("backup aborted: {}", String.valueOf(done.cause())));
-                        Responses.breakOff(response);
+                                .runWith(() -> log.warn("backup aborted: {}", String.valueOf(done.cause())));
+                        Responses.abort(response);
                     }
                 });
     }
@@ -114,7 +114,7 @@ public record BackupRoutes(HttpLoopContext loop) {
      * most two chunks are in memory. Does not end the response.
      */
     private static final class ResponseOutput extends OutputStream {
-        private static final long PATIENCE_SECONDS = 60;
+        private static final long WRITE_TIMEOUT_SECONDS = 60;
 
         private final HttpServerResponse response;
         private Future<Void> before = Future.succeededFuture();
@@ -130,16 +130,16 @@ public record BackupRoutes(HttpLoopContext loop) {
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
-            awaitTaken();
+            awaitDrained();
             before = response.write(Buffer.buffer(length).appendBytes(bytes, from, length));
         }
 
         /** Blocks until the client has consumed the written data. */
-        void awaitTaken() throws IOException {
+        void awaitDrained() throws IOException {
             try {
-                before.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                before.toCompletionStage().toCompletableFuture().get(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (TimeoutException e) {
-                throw new IOException("the client has not read any data for " + PATIENCE_SECONDS + " s", e);
+                throw new IOException("the client has not read any data for " + WRITE_TIMEOUT_SECONDS + " s", e);
             } catch (ExecutionException e) {
                 throw new IOException("the client disconnected", e);
             } catch (InterruptedException e) {

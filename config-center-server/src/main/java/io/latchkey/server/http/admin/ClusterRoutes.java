@@ -20,8 +20,8 @@ import io.latchkey.server.membership.Feature;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.RemotePresenceTable.At;
-import io.latchkey.server.monitoring.RemotePresenceTable.Present;
+import io.latchkey.server.monitoring.RemotePresenceTable.LocatedPresence;
+import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.monitoring.ServerStatus.Lag;
 import io.latchkey.server.security.authz.Action;
@@ -58,14 +58,14 @@ public record ClusterRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, "/api/v1/cluster", RequiredPermission.ensemble(Action.READ), this::cluster)
+                Endpoint.of(GET, "/api/v1/cluster", RequiredPermission.cluster(Action.READ), this::cluster)
                         .asEssential(),
                 Endpoint.of(GET, "/api/v1/ports", RequiredPermission.NOTHING, this::ports),
-                Endpoint.read(SESSIONS, RequiredPermission.ensemble(Action.READ), this::listSessions),
+                Endpoint.read(SESSIONS, RequiredPermission.cluster(Action.READ), this::listSessions),
                 Endpoint.of(
                                 DELETE,
                                 SESSIONS + "/{session}",
-                                RequiredPermission.ensemble(Action.ADMINISTER),
+                                RequiredPermission.cluster(Action.ADMINISTER),
                                 this::endSession)
                         .forAdministrators());
     }
@@ -74,7 +74,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
     private void ports(ApiRequest request) {
         Map<String, String> settings =
                 loop.dependencies().report().apply(loop.view()).settings();
-        request.answer(ApiResponse.ok(new JsonObject()
+        request.respond(ApiResponse.ok(new JsonObject()
                 .put("client", Integer.valueOf(settings.getOrDefault("clientPort", "-1")))
                 .put("clientTls", Integer.valueOf(settings.getOrDefault("secureClientPort", "-1")))));
     }
@@ -101,23 +101,23 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("pending", status.pending())
                 .put("divergences", status.past().divergences())
                 .put("lastDivergence", status.past().lastDivergence())
-                .put("attention", HealthRoutes.attention(loop, status))
+                .put("attention", HealthRoutes.alerts(loop, status))
                 .put("sessions", tree.sessions().size())
                 .put("nodes", tree.nodeCount())
                 .put("dataBytes", tree.dataBytes())
-                .put("room", room(tree))
+                .put("room", capacity(tree))
                 .put(
                         "featureLevel",
                         cluster.status().features().level(cluster.membership().of(tree)))
                 .put("supportedFeatureLevel", Feature.SUPPORTED_LEVEL)
                 .put("membersVersion", cluster.membership().version(tree))
                 .put("servers", ServerList.of(status, cluster.membership().of(tree), cluster.status()));
-        request.answer(ApiResponse.ok(json));
+        request.respond(ApiResponse.ok(json));
     }
 
     /** Returns the remaining capacity of this server's heap. */
-    private JsonObject room(DataTree tree) {
-        ClusterCapacity room = loop.cluster().status().room();
+    private JsonObject capacity(DataTree tree) {
+        ClusterCapacity room = loop.cluster().status().capacity();
         HttpUsage http = loop.dependencies().usage();
         Map<String, Object> shares = new LinkedHashMap<>(room.budget().shares());
         room.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
@@ -137,20 +137,20 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     private void listSessions(ApiRequest request) {
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             Map<Long, ClientConnection> connected = new HashMap<>();
             for (ClientConnection connection : loop.dependencies().clients().get()) {
                 connected.put(connection.sessionId(), connection);
             }
             Map<Long, List<ConfigSubscriber>> following =
-                    loop.dependencies().deliveries().ownBySession();
+                    loop.dependencies().deliveries().localBySession();
             JsonArray array = new JsonArray();
             tree.sessions().stream()
                     .sorted(Comparator.comparingLong(Session::id))
                     .limit(SESSIONS_MAX)
                     .forEach(session -> {
                         List<ConfigSubscriber> feeds = following.getOrDefault(session.id(), List.of());
-                        array.add(session(request.visitor(), tree, session, connected.get(session.id()), feeds));
+                        array.add(session(request.caller(), tree, session, connected.get(session.id()), feeds));
                     });
             return ApiResponse.ok(
                     new JsonObject().put("total", tree.sessions().size()).put("sessions", array));
@@ -158,21 +158,22 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     private JsonObject session(
-            AuthenticatedCaller visitor,
+            AuthenticatedCaller caller,
             DataTree tree,
             Session session,
             @Nullable ClientConnection connection,
             List<ConfigSubscriber> feeds) {
-        At place = connection == null
-                ? loop.cluster().sessions().of(session.id())
-                : new At(loop.view().state().serverId(), new Present(connection.address(), connection.user()));
+        LocatedPresence place = connection == null
+                ? loop.cluster().sessions().find(session.id())
+                : new LocatedPresence(
+                        loop.view().state().serverId(), new PresenceEntry(connection.address(), connection.user()));
         Collection<String> ephemerals = tree.ephemerals(session.id());
         JsonArray paths = new JsonArray();
         JsonArray holds = new JsonArray();
         JsonArray waits = new JsonArray();
         String owner = "";
         for (String path : ephemerals) {
-            if (paths.size() >= EACH_MAX || !visitor.reads(path)) {
+            if (paths.size() >= EACH_MAX || !caller.canRead(path)) {
                 continue;
             }
             paths.add(path);
@@ -188,7 +189,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         JsonArray reads = new JsonArray();
         feeds.stream()
                 .map(each -> each.namespace() + "/" + each.prefix())
-                .filter(name -> visitor.reads("/config/" + name.replaceAll("/$", "")))
+                .filter(name -> caller.canRead("/config/" + name.replaceAll("/$", "")))
                 .sorted()
                 .limit(EACH_MAX)
                 .forEach(reads::add);
@@ -206,7 +207,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("ephemerals", paths);
     }
 
-    private static JsonObject json(At place) {
+    private static JsonObject json(LocatedPresence place) {
         String user = place.present().who();
         return new JsonObject()
                 .put("server", place.server())
@@ -215,13 +216,13 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     private void endSession(ApiRequest request) {
-        long id = sessionId(request.part("session"));
-        loop.serving();
+        long id = sessionId(request.pathParam("session"));
+        loop.requireServing();
         if (loop.view().tree().session(id) == null) {
             throw ProblemException.notFound(
                     "session " + ApiJson.session(id) + " not found; it has expired or was closed");
         }
-        request.answer(loop.submit(new Submission(0, 0, request.visitor().caller(), null, new Request.CloseSession(id)))
+        request.respond(loop.submit(new Submission(0, 0, request.caller().caller(), null, new Request.CloseSession(id)))
                 .map(committed -> ApiResponse.noContent()));
     }
 
@@ -274,22 +275,23 @@ public record ClusterRoutes(HttpLoopContext loop) {
                     state.role().name(),
                     state.serving() ? UP : SYNCHRONIZING,
                     status.disk().hangs() ? null : status.lastZxid());
-            statuses.forEach((id, said) -> list.tellDisk(id, said.readOnly(), said.diskHangs()));
-            list.tellDisk(state.serverId(), status.disk().low(), status.disk().hangs());
+            statuses.forEach((id, said) -> list.addDiskStatus(id, said.readOnly(), said.diskHangs()));
+            list.addDiskStatus(
+                    state.serverId(), status.disk().low(), status.disk().hangs());
             Map<Integer, Lag> lags = cluster.lags(status);
             if (lags != null) {
-                list.servers.forEach((id, server) -> tellLag(server, lags.getOrDefault(id, Lag.NONE)));
+                list.servers.forEach((id, server) -> addLag(server, lags.getOrDefault(id, Lag.NONE)));
             }
             JsonArray array = new JsonArray();
             list.servers.values().forEach(array::add);
             return array;
         }
 
-        static JsonObject tellLag(JsonObject server, Lag lag) {
+        static JsonObject addLag(JsonObject server, Lag lag) {
             return server.put("behindSeconds", lag.ms() / 1_000).put("behindTransactions", lag.transactions());
         }
 
-        private void tellDisk(int id, boolean readOnly, boolean hangs) {
+        private void addDiskStatus(int id, boolean readOnly, boolean hangs) {
             JsonObject server = servers.get(id);
             if (server != null) {
                 server.put("readOnly", readOnly).put("diskHangs", hangs);

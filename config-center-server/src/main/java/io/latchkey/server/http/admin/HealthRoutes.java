@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The liveness and readiness probes, and the warnings that the verbose readiness probe lists. */
 public record HealthRoutes(HttpLoopContext loop) {
-    private static final long BEHIND_MS_MAX = 5_000;
+    private static final long LAG_MS_MAX = 5_000;
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -42,11 +42,11 @@ public record HealthRoutes(HttpLoopContext loop) {
     }
 
     private void live(ApiRequest request) {
-        request.answer(ApiResponse.ok(new JsonObject().put("live", true)));
+        request.respond(ApiResponse.ok(new JsonObject().put("live", true)));
     }
 
     /** Returns the alerts that need an operator. Restarting this server would not resolve them. */
-    static JsonArray attention(HttpLoopContext loop, EngineStatus status) {
+    static JsonArray alerts(HttpLoopContext loop, EngineStatus status) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
         Set<String> attention = new LinkedHashSet<>();
@@ -58,22 +58,22 @@ public record HealthRoutes(HttpLoopContext loop) {
                                 : null,
                         hungDisk(status),
                         cluster.status()
-                                .room()
-                                .attention(tree, cluster.membership().of(tree)))
+                                .capacity()
+                                .alert(tree, cluster.membership().of(tree)))
                 .filter(Objects::nonNull)
                 .forEach(attention::add);
-        attention.addAll(NamespaceQuota.of(cluster.dataBytesMax(tree)).attention(tree));
-        attention.addAll(loop.dependencies().ledger().attention());
-        attention.addAll(unconnected(loop));
-        attention.addAll(behind(loop, status));
-        attention.addAll(cluster.status().clocks().attention());
+        attention.addAll(NamespaceQuota.of(cluster.dataBytesMax(tree)).alerts(tree));
+        attention.addAll(loop.dependencies().ledger().alerts());
+        attention.addAll(disconnectedServers(loop));
+        attention.addAll(laggingServers(loop, status));
+        attention.addAll(cluster.status().clockSkew().alerts());
         for (Deadlock deadlock : loop.locks().deadlocks().now()) {
             attention.add(deadlock.summary());
         }
         for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
-            Stream.ofNullable(port.attention()).forEach(attention::add); // Ports may share a certificate.
+            Stream.ofNullable(port.alert()).forEach(attention::add); // Ports may share a certificate.
         }
-        attention.addAll(loop.dependencies().attention().now());
+        attention.addAll(loop.dependencies().alerts().active());
         return new JsonArray(List.copyOf(attention));
     }
 
@@ -91,18 +91,18 @@ public record HealthRoutes(HttpLoopContext loop) {
     }
 
     /** Reports lagging servers. A stalled process keeps its links open for a while. */
-    private static List<String> behind(HttpLoopContext loop, EngineStatus status) {
+    private static List<String> laggingServers(HttpLoopContext loop, EngineStatus status) {
         Map<Integer, Lag> lags = loop.cluster().status().lags(status);
         return lags == null
                 ? List.of()
                 : lags.entrySet().stream()
-                        .filter(each -> each.getValue().ms() > BEHIND_MS_MAX)
+                        .filter(each -> each.getValue().ms() > LAG_MS_MAX)
                         .map(each -> "server " + each.getKey() + " has not acknowledged a write for "
                                 + each.getValue().ms() / 1_000 + " s; check its process, disk and network")
                         .toList();
     }
 
-    private static List<String> unconnected(HttpLoopContext loop) {
+    private static List<String> disconnectedServers(HttpLoopContext loop) {
         ClusterView cluster = loop.cluster();
         Set<Integer> connected = cluster.status().all().keySet();
         return cluster.membership().of(loop.view().tree()).ids().stream()
@@ -116,7 +116,7 @@ public record HealthRoutes(HttpLoopContext loop) {
         loop.latest();
         ServerState state = loop.view().state();
         JsonObject json = new JsonObject().put("ready", state.serving());
-        if (request.query("verbose") != null && request.visitor().may(Action.READ, Resource.ENSEMBLE)) {
+        if (request.query("verbose") != null && request.caller().isAllowed(Action.READ, Resource.ENSEMBLE)) {
             EngineStatus status = loop.engine().status();
             json.put("readOnly", status.disk().low())
                     .put("diskFreeBytes", status.disk().freeBytes())
@@ -126,8 +126,8 @@ public record HealthRoutes(HttpLoopContext loop) {
                     .put("phase", state.phase().name())
                     .put("leader", state.leader())
                     .put("lastDivergence", status.past().lastDivergence())
-                    .put("attention", attention(loop, status));
+                    .put("attention", alerts(loop, status));
         }
-        request.answer(new ApiResponse(state.serving() ? 200 : 503, Map.of(), json));
+        request.respond(new ApiResponse(state.serving() ? 200 : 503, Map.of(), json));
     }
 }

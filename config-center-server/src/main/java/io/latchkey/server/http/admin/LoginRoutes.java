@@ -55,19 +55,19 @@ public final class LoginRoutes {
                 Endpoint.of(POST, ACCESS + "/sign-in", RequiredPermission.NOTHING, this::signIn),
                 Endpoint.of(POST, ACCESS + "/sign-out", RequiredPermission.NOTHING, this::signOut),
                 Endpoint.of(PUT, ACCESS + "/me/password", RequiredPermission.SIGNED_IN, this::changePassword)
-                        .taking(RequestBodyType.JSON));
+                        .withBody(RequestBodyType.JSON));
     }
 
     private void me(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
-        JsonArray roles = ApiJson.array(visitor.rights().rolesOf(visitor.who()), Role::name);
-        boolean known = visitor.isSignedIn();
-        request.answer(ApiResponse.ok(new JsonObject()
-                .put("signInRequired", !visitor.rights().isOpen())
+        AuthenticatedCaller caller = request.caller();
+        JsonArray roles = ApiJson.array(caller.policy().rolesOf(caller.who()), Role::name);
+        boolean known = caller.isAuthenticated();
+        request.respond(ApiResponse.ok(new JsonObject()
+                .put("signInRequired", !caller.policy().isOpen())
                 .put("provider", loop.dependencies().provider() != null)
                 .put("signedIn", known)
-                .put("name", known ? visitor.who().toString() : null)
-                .put("kind", visitor.who().kind().name())
+                .put("name", known ? caller.who().toString() : null)
+                .put("kind", caller.who().kind().name())
                 .put("roles", roles)));
     }
 
@@ -75,20 +75,20 @@ public final class LoginRoutes {
         JsonObject body = request.json(SIGN_IN_FIELDS);
         String name = BodyFields.text(body, "user");
         String password = BodyFields.text(body, "password");
-        loop.serving();
-        if (loop.rights(loop.latest()).isOpen()) {
+        loop.requireServing();
+        if (loop.policy(loop.latest()).isOpen()) {
             throw ProblemException.conflict(
                     "authentication is disabled because no user exists; create the first user with 'latchkey users add"
                             + " NAME --role admin'");
         }
-        String address = request.visitor().address();
-        String secret = TokenFormat.secret(loop.passwords().random());
-        request.answer(credentials
+        String address = request.caller().address();
+        String secret = TokenFormat.generateSecret(loop.passwords().random());
+        request.respond(credentials
                 .password(name, password, address)
-                .compose(proof -> loop.accessWriter()
-                        .perform(request.visitor().provenance().by(name), change -> {
-                            change.require(proof);
-                            User user = change.rights().user(name);
+                .compose(authentication -> loop.accessWriter()
+                        .perform(request.caller().attribution().withIdentity(name), change -> {
+                            change.requireValidCredential(authentication);
+                            User user = change.policy().user(name);
                             if (user == null) {
                                 throw AccessChangeException.conflict("the user has been removed");
                             }
@@ -108,7 +108,7 @@ public final class LoginRoutes {
         return Cookie.cookie(HttpAuthenticator.COOKIE, secret)
                 .setPath("/")
                 .setHttpOnly(true)
-                .setSecure(loop.config().proxies().encrypted(request.context().request()))
+                .setSecure(loop.config().proxies().isSecure(request.context().request()))
                 .setSameSite(CookieSameSite.STRICT)
                 .setMaxAge(TimeUnit.MILLISECONDS.toSeconds(lifeMs));
     }
@@ -116,12 +116,12 @@ public final class LoginRoutes {
     private void signOut(ApiRequest request) {
         Cookie cookie = request.context().request().getCookie(HttpAuthenticator.COOKIE);
         if (cookie == null) {
-            request.answer(ApiResponse.noContent());
+            request.respond(ApiResponse.noContent());
             return;
         }
-        loop.serving();
-        request.answer(loop.accessWriter()
-                .perform(request.visitor().provenance(), change -> change.removeSession(cookie.getValue()))
+        loop.requireServing();
+        request.respond(loop.accessWriter()
+                .perform(request.caller().attribution(), change -> change.removeSession(cookie.getValue()))
                 .map(tree -> {
                     request.context().response().addCookie(cookie(loop, request, "", 0));
                     return ApiResponse.noContent();
@@ -129,39 +129,40 @@ public final class LoginRoutes {
     }
 
     /** Distinguishes a wrong old password from an expired session. */
-    private static Future<Authentication> wrongOldPassword(Throwable why) {
-        boolean wrong = why instanceof ProblemException refusal && refusal.status() == 401;
+    private static Future<Authentication> wrongOldPassword(Throwable reason) {
+        boolean wrong = reason instanceof ProblemException rejection && rejection.status() == 401;
         return Future.failedFuture(
                 wrong
                         ? ProblemException.wrongPassword(
                                 "the current password is incorrect; the password was not changed")
-                        : why);
+                        : reason);
     }
 
     /** @param old the authentication with the old password, which may have been changed concurrently */
-    private record Renewal(Authentication old, String hash) {}
+    private record PasswordChange(Authentication old, String hash) {}
 
     /** Changes the password and ends everything established with the old one, except application tokens. */
     private void changePassword(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
-        if (visitor.who().kind() != Identity.Kind.USER) {
+        AuthenticatedCaller caller = request.caller();
+        if (caller.who().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("only a signed-in user can change a password");
         }
         JsonObject body = request.json(PASSWORD_FIELDS);
         String old = BodyFields.text(body, "old");
         String fresh = BodyFields.text(body, "new");
-        if (!PasswordHash.isPassword(fresh)) {
-            throw ProblemException.badRequest(PasswordHash.PASSWORD);
+        if (!PasswordHash.isValidPassword(fresh)) {
+            throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
-        loop.serving();
-        String name = visitor.who().name();
-        request.answer(credentials
-                .password(name, old, visitor.address())
+        loop.requireServing();
+        String name = caller.who().name();
+        request.respond(credentials
+                .password(name, old, caller.address())
                 .recover(LoginRoutes::wrongOldPassword)
-                .compose(proof -> loop.passwords().make(fresh).map(hash -> new Renewal(proof, hash)))
-                .compose(renewal -> loop.accessWriter().perform(visitor.provenance(), change -> {
-                    change.require(renewal.old());
-                    User user = change.rights().user(name);
+                .compose(authentication ->
+                        loop.passwords().hashPassword(fresh).map(hash -> new PasswordChange(authentication, hash)))
+                .compose(renewal -> loop.accessWriter().perform(caller.attribution(), change -> {
+                    change.requireValidCredential(renewal.old());
+                    User user = change.policy().user(name);
                     if (user == null) {
                         throw AccessChangeException.conflict("the user has been removed");
                     }

@@ -51,18 +51,18 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(MEMBERS, RequiredPermission.ensemble(Action.READ), this::list),
-                Endpoint.of(POST, MEMBERS, RequiredPermission.ensemble(Action.ADMINISTER), this::addAndRemove)
+                Endpoint.read(MEMBERS, RequiredPermission.cluster(Action.READ), this::list),
+                Endpoint.of(POST, MEMBERS, RequiredPermission.cluster(Action.ADMINISTER), this::addAndRemove)
                         .forAdministrators(),
-                Endpoint.of(PUT, MEMBERS, RequiredPermission.ensemble(Action.ADMINISTER), this::replaceAll)
-                        .taking(RequestBodyType.JSON)
+                Endpoint.of(PUT, MEMBERS, RequiredPermission.cluster(Action.ADMINISTER), this::replaceAll)
+                        .withBody(RequestBodyType.JSON)
                         .forAdministrators(),
-                Endpoint.of(PUT, MEMBER, RequiredPermission.ensemble(Action.ADMINISTER), this::put)
-                        .taking(RequestBodyType.JSON)
+                Endpoint.of(PUT, MEMBER, RequiredPermission.cluster(Action.ADMINISTER), this::put)
+                        .withBody(RequestBodyType.JSON)
                         .forAdministrators(),
-                Endpoint.of(DELETE, MEMBER, RequiredPermission.ensemble(Action.ADMINISTER), this::remove)
+                Endpoint.of(DELETE, MEMBER, RequiredPermission.cluster(Action.ADMINISTER), this::remove)
                         .forAdministrators(),
-                Endpoint.of(POST, LEADER, RequiredPermission.ensemble(Action.ADMINISTER), this::transfer)
+                Endpoint.of(POST, LEADER, RequiredPermission.cluster(Action.ADMINISTER), this::transfer)
                         .forAdministrators());
     }
 
@@ -120,36 +120,36 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     /** Responds once the change is complete, so that removed servers can then be shut down. */
     private void change(ApiRequest request, UnaryOperator<QuorumConfig> wish) {
-        loop.serving();
+        loop.requireServing();
         DataTree tree = loop.view().tree();
         QuorumConfig now = loop.cluster().membership().of(tree);
         if (now.isJoint()) {
             throw inProgress();
         }
         expectVersion(request, tree);
-        QuorumConfig next = BodyFields.parsed(() -> wish.apply(now));
+        QuorumConfig next = BodyFields.parseOrReject(() -> wish.apply(now));
         Request reconfigure = new Request.Reconfigure(
                 QuorumFormat.encode(next), loop.cluster().membership().zxid(tree));
-        Caller by = request.visitor().caller();
-        Future<ApiResponse> reply = loop.timed(loop.view().submit(new Submission(0, 0, by, null, reconfigure)))
+        Caller by = request.caller().caller();
+        Future<ApiResponse> reply = loop.withTimeout(loop.view().submit(new Submission(0, 0, by, null, reconfigure)))
                 .compose(committed -> {
                     if (committed.result() instanceof Result.Failed failed) {
-                        throw refused(failed, now, next);
+                        throw rejection(failed, now, next);
                     }
-                    AuditEventRecorder.changedMembers(loop.view(), by, committed.tree());
-                    return loop.awaited(() ->
-                            loop.cluster().membership().settled(loop.view().tree()));
+                    AuditEventRecorder.recordMembershipChange(loop.view(), by, committed.tree());
+                    return loop.awaitCondition(() ->
+                            loop.cluster().membership().isSettled(loop.view().tree()));
                 })
                 .map(settled -> members(loop.view().tree()));
-        request.answer(reply);
+        request.respond(reply);
     }
 
     private Future<?> audit(ApiRequest request, String result) {
-        return AuditEventRecorder.add(loop.view(), request.visitor().provenance(), "transfer", "leadership", result);
+        return AuditEventRecorder.add(loop.view(), request.caller().attribution(), "transfer", "leadership", result);
     }
 
     private void expectVersion(ApiRequest request, DataTree tree) {
-        String match = request.list("If-Match");
+        String match = request.listHeader("If-Match");
         if (match == null) {
             return;
         }
@@ -162,19 +162,19 @@ public record MemberRoutes(HttpLoopContext loop) {
         }
     }
 
-    private ProblemException refused(Result.Failed failed, QuorumConfig now, QuorumConfig next) {
+    private ProblemException rejection(Result.Failed failed, QuorumConfig now, QuorumConfig next) {
         return switch (failed.why()) {
             case BAD_VERSION ->
                 ProblemException.conflict("the membership was changed concurrently; read the members again and retry");
             case RECONFIG_IN_PROGRESS -> inProgress();
             case NEW_CONFIG_NO_QUORUM ->
-                ProblemException.membersNotReady(notReady(loop.engine().status(), now, next));
+                ProblemException.membersNotReady(notReadyReason(loop.engine().status(), now, next));
             default -> ProblemException.conflict("the leader rejected the membership change: " + failed.why());
         };
     }
 
     /** Returns why the change cannot be made yet, and what to do. */
-    private static String notReady(EngineStatus status, QuorumConfig now, QuorumConfig next) {
+    private static String notReadyReason(EngineStatus status, QuorumConfig now, QuorumConfig next) {
         List<Integer> joining = new ArrayList<>();
         for (Member member : next.members()) {
             Member before = now.member(member.id());
@@ -202,21 +202,21 @@ public record MemberRoutes(HttpLoopContext loop) {
     /** Responds once another server leads and this one is serving under it. */
     private void transfer(ApiRequest request) {
         int successor = successor(request.json());
-        loop.serving();
+        loop.requireServing();
         int before = loop.view().state().leader();
         if (successor == before) {
-            request.answer(leader());
+            request.respond(leader());
             return;
         }
         Request transfer = new Request.TransferLeadership(successor);
         // Audit first, because this server may go down with the old leader.
-        request.answer(audit(request, "begun")
-                .compose(told -> loop.timed(loop.view().submit(Submission.ofServer(transfer))))
+        request.respond(audit(request, "begun")
+                .compose(notified -> loop.withTimeout(loop.view().submit(Submission.ofServer(transfer))))
                 .compose(committed -> {
                     if (committed.result() instanceof Result.Failed) {
-                        throw ProblemException.conflict(whyNotLedBy(successor));
+                        throw ProblemException.conflict(transferFailureReason(successor));
                     }
-                    return loop.awaited(() -> handedOver(before));
+                    return loop.awaitCondition(() -> hasLeaderChanged(before));
                 })
                 .map(done -> {
                     audit(request, "done");
@@ -225,7 +225,7 @@ public record MemberRoutes(HttpLoopContext loop) {
     }
 
     /** @param successor the requested leader, or 0 for any other server */
-    private String whyNotLedBy(int successor) {
+    private String transferFailureReason(int successor) {
         List<Integer> members =
                 loop.cluster().membership().of(loop.view().tree()).ids();
         if (successor != 0 && !members.contains(successor)) {
@@ -240,7 +240,7 @@ public record MemberRoutes(HttpLoopContext loop) {
     }
 
     /** Returns whether another server now leads. Returns false while this server is still serving without a leader. */
-    private boolean handedOver(int before) {
+    private boolean hasLeaderChanged(int before) {
         ServerState state = loop.view().state();
         return state.inBroadcast() && state.leader() != before;
     }

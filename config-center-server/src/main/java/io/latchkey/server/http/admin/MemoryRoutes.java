@@ -49,37 +49,39 @@ public record MemoryRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(GET, MEMORY, RequiredPermission.ensemble(Action.READ), this::show)
+                Endpoint.of(GET, MEMORY, RequiredPermission.cluster(Action.READ), this::show)
                         .asEssential(),
-                Endpoint.of(POST, MEMORY + "/free", RequiredPermission.inside(Action.ADMINISTER), this::free)
+                Endpoint.of(POST, MEMORY + "/free", RequiredPermission.checkedByHandler(Action.ADMINISTER), this::free)
                         .forAdministrators()
                         .asEssential());
     }
 
     private void show(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
-        loop.survey(request, tree -> {
+        AuthenticatedCaller caller = request.caller();
+        loop.readInBackground(request, tree -> {
             long limit = loop.cluster().dataBytesMax(tree);
             long inNamespaces = tree.namespaceUses().values().stream()
                     .mapToLong(NamespaceUse::memoryBytes)
                     .sum();
             return ApiResponse.ok(new JsonObject()
                     .put("serverId", loop.engine().status().state().serverId())
-                    .put("heapBytes", loop.cluster().status().room().budget().heapBytes())
+                    .put(
+                            "heapBytes",
+                            loop.cluster().status().capacity().budget().heapBytes())
                     .put("dataBytes", tree.memoryBytes())
                     .put("dataBytesMax", limit)
                     .put("namespaceBytes", inNamespaces)
                     .put("sessionScopedBytes", tree.sessionScopedBytes())
-                    .put("namespaces", namespaces(tree, visitor, NamespaceQuota.of(limit)))
-                    .put("znodes", znodes(tree, visitor))
+                    .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit)))
+                    .put("znodes", znodes(tree, caller))
                     .put("accounts", ApiJson.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
         });
     }
 
-    private static JsonArray namespaces(DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
+    private static JsonArray namespaces(DataTree tree, AuthenticatedCaller caller, NamespaceQuota room) {
         JsonArray listed = new JsonArray();
         tree.namespaceUses().keySet().stream()
-                .filter(name -> visitor.seesSomeOf(Resource.namespace(name)))
+                .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
                 .sorted(Comparator.comparingLong(
                                 (String name) -> -tree.namespaceUse(name).memoryBytes())
                         .thenComparing(Comparator.naturalOrder()))
@@ -89,7 +91,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     listed.add(new JsonObject()
                             .put("namespace", name)
                             .put("bytes", memory.total())
-                            .put("percentOfLimit", (long) (100 * room.used(tree, name)))
+                            .put("percentOfLimit", (long) (100 * room.usedFraction(tree, name)))
                             .put("currentBytes", memory.current())
                             .put("oldVersionBytes", memory.oldVersions())
                             .put("deletedBytes", memory.deleted())
@@ -100,19 +102,21 @@ public record MemoryRoutes(HttpLoopContext loop) {
     }
 
     /** The top-level znodes, without what is charged to namespaces. */
-    private static JsonArray znodes(DataTree tree, AuthenticatedCaller visitor) {
-        record Use(String path, long bytes) {}
+    private static JsonArray znodes(DataTree tree, AuthenticatedCaller caller) {
+        record MemoryUsage(String path, long bytes) {}
         long inNamespaces = tree.namespaceUses().values().stream()
                 .mapToLong(NamespaceUse::memoryBytes)
                 .sum();
         long system =
                 NamespaceMemory.bytes(tree, ConfigKey.ROOT) + NamespaceMemory.bytes(tree, "/latchkey") - inNamespaces;
-        Comparator<Use> bySize = Comparator.comparingLong(Use::bytes).thenComparing(Use::path);
-        PriorityQueue<Use> largest = new PriorityQueue<>(bySize);
+        Comparator<MemoryUsage> bySize =
+                Comparator.comparingLong(MemoryUsage::bytes).thenComparing(MemoryUsage::path);
+        PriorityQueue<MemoryUsage> largest = new PriorityQueue<>(bySize);
         for (String name : Objects.requireNonNull(tree.node(ZPath.ROOT)).childNames()) {
             String path = ZPath.ROOT + name;
-            if (!path.equals(ConfigKey.ROOT) && visitor.reads(path)) {
-                largest.add(new Use(path, path.equals("/latchkey") ? system : NamespaceMemory.bytes(tree, path)));
+            if (!path.equals(ConfigKey.ROOT) && caller.canRead(path)) {
+                largest.add(
+                        new MemoryUsage(path, path.equals("/latchkey") ? system : NamespaceMemory.bytes(tree, path)));
             }
             if (largest.size() > LISTED_MAX) {
                 largest.remove();
@@ -136,16 +140,16 @@ public record MemoryRoutes(HttpLoopContext loop) {
         JsonObject body = BodyFields.of(request, FREE_FIELDS);
         boolean all = !body.containsKey("namespace");
         String namespace = all ? "" : BodyFields.text(body, "namespace");
-        String problem = all ? null : ConfigKey.namespaceProblem(namespace);
+        String problem = all ? null : ConfigKey.namespaceValidationError(namespace);
         if (problem != null) {
             throw ProblemException.badName("'" + namespace + "' is not a valid namespace name: " + problem);
         }
         boolean oldVersions = BodyFields.isTrue(body, "oldVersions");
         boolean dryRun = BodyFields.isTrue(body, "dryRun");
         request.require(Action.ADMINISTER, Resource.namespace(namespace));
-        loop.serving();
+        loop.requireServing();
         Vertx vertx = request.context().vertx();
-        request.answer(loop.timed(loop.view().sync())
+        request.respond(loop.withTimeout(loop.view().sync())
                 .compose(tree -> {
                     if (!all && !tree.namespaceUses().containsKey(namespace)) {
                         throw ProblemException.notFound("nothing is stored for namespace '" + namespace + "'");
@@ -155,7 +159,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                 })
                 .compose(found -> dryRun || found.namespaces().isEmpty()
                         ? Future.succeededFuture(found)
-                        : purge(request.visitor(), all ? "all namespaces" : "config:" + namespace, found, oldVersions)
+                        : purge(request.caller(), all ? "all namespaces" : "config:" + namespace, found, oldVersions)
                                 .map(found))
                 .map(found -> ApiResponse.ok(new JsonObject()
                         .put("dryRun", dryRun)
@@ -186,34 +190,34 @@ public record MemoryRoutes(HttpLoopContext loop) {
         }
     }
 
-    private Future<Void> purge(AuthenticatedCaller visitor, String target, Purgeable found, boolean oldVersions) {
+    private Future<Void> purge(AuthenticatedCaller caller, String target, Purgeable found, boolean oldVersions) {
         String action = oldVersions ? "purge history" : "purge deleted keys";
         Promise<Void> done = Promise.promise();
         Deque<String> remaining = new ArrayDeque<>(found.namespaces());
-        AuditEventRecorder.add(loop.view(), visitor.provenance(), action, target, "begun")
-                .onSuccess(recorded -> purgeNext(visitor, remaining, oldVersions, done))
+        AuditEventRecorder.add(loop.view(), caller.attribution(), action, target, "begun")
+                .onSuccess(recorded -> purgeNext(caller, remaining, oldVersions, done))
                 .onFailure(done::fail);
         return done.future()
-                .onSuccess(purged -> AuditEventRecorder.add(loop.view(), visitor.provenance(), action, target, "done"));
+                .onSuccess(purged -> AuditEventRecorder.add(loop.view(), caller.attribution(), action, target, "done"));
     }
 
     /** Runs one transaction at a time, so that other writes are not delayed. */
     private void purgeNext(
-            AuthenticatedCaller visitor, Deque<String> remaining, boolean oldVersions, Promise<Void> done) {
+            AuthenticatedCaller caller, Deque<String> remaining, boolean oldVersions, Promise<Void> done) {
         String namespace = remaining.peek();
         if (namespace == null) {
             done.complete();
             return;
         }
-        loop.timed(new ConfigWriter(loop.view())
-                        .perform(new HistoryPurge(namespace, oldVersions), null, visitor.caller()))
+        loop.withTimeout(new ConfigWriter(loop.view())
+                        .perform(new HistoryPurge(namespace, oldVersions), null, caller.caller()))
                 .onFailure(done::fail)
                 .onSuccess(step -> {
-                    loop.reads().show(step.after().tree().zxid());
+                    loop.reads().beforeExpose(step.after().tree().zxid());
                     if (step.after().tree().zxid() == step.before().tree().zxid()) {
                         remaining.remove();
                     }
-                    purgeNext(visitor, remaining, oldVersions, done);
+                    purgeNext(caller, remaining, oldVersions, done);
                 });
     }
 }

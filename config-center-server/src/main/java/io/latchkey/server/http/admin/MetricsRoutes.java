@@ -48,7 +48,7 @@ public final class MetricsRoutes {
     }
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.of(GET, "/metrics", RequiredPermission.ensemble(Action.READ), this::metrics)
+        return List.of(Endpoint.of(GET, "/metrics", RequiredPermission.cluster(Action.READ), this::metrics)
                 .asEssential());
     }
 
@@ -85,7 +85,7 @@ public final class MetricsRoutes {
                 .counter(
                         "latchkey_client_refusals_total",
                         "Rejected client connections and requests. The log contains the reasons.",
-                        loop.dependencies().refusals().getAsLong())
+                        loop.dependencies().rejections().getAsLong())
                 .gauge("latchkey_znodes", "Number of znodes.", tree.nodeCount())
                 .gauge("latchkey_ephemerals", "Number of ephemeral znodes.", tree.ephemeralCount())
                 .gauge("latchkey_data_bytes", "Total size of znode paths and data, in bytes.", tree.dataBytes())
@@ -101,7 +101,7 @@ public final class MetricsRoutes {
                         "latchkey_memory_full",
                         "1 if writes that add data are rejected because the data limit is reached.",
                         cluster.status()
-                                .room()
+                                .capacity()
                                 .isFull(tree, cluster.membership().of(tree)));
         // Otherwise free space has not been measured yet, or the data is in memory.
         if (disk.freeBytes() < Long.MAX_VALUE) {
@@ -120,28 +120,28 @@ public final class MetricsRoutes {
         text.gauge(
                 "latchkey_clock_difference_seconds",
                 "Largest clock skew between this server and another server.",
-                TimeUnit.MILLISECONDS.toSeconds(cluster.status().clocks().differenceMs()));
-        ActiveAlerts attention = loop.dependencies().attention();
+                TimeUnit.MILLISECONDS.toSeconds(cluster.status().clockSkew().maxSkewMs()));
+        ActiveAlerts attention = loop.dependencies().alerts();
         text.gauge(
                         "latchkey_attention",
                         "Number of active warnings. /readyz?verbose lists them.",
-                        HealthRoutes.attention(loop, status).size())
+                        HealthRoutes.alerts(loop, status).size())
                 .gauge(
                         "latchkey_audit_file_failing",
                         "1 if the audit log cannot be written to http.auditFile.",
-                        attention.has(ActiveAlerts.AUDIT_FILE))
+                        attention.isActive(ActiveAlerts.AUDIT_FILE))
                 .gauge(
                         "latchkey_audit_syslog_failing",
                         "1 if the audit log cannot be sent to http.auditSyslog.",
-                        attention.has(ActiveAlerts.AUDIT_SYSLOG))
+                        attention.isActive(ActiveAlerts.AUDIT_SYSLOG))
                 .gauge(
                         "latchkey_data_set_aside",
                         "1 if this server has quarantined corrupt data.",
-                        attention.has(ActiveAlerts.DAMAGED))
+                        attention.isActive(ActiveAlerts.DAMAGED))
                 .gauge(
                         "latchkey_last_backup_timestamp_seconds",
                         "Unix time of the most recent backup from any server, or 0 if there is none.",
-                        TimeUnit.MILLISECONDS.toSeconds(Backup.lastMs(tree)));
+                        TimeUnit.MILLISECONDS.toSeconds(Backup.lastBackupMs(tree)));
         ServerTls tls = loop.config().tls();
         if (tls != null) {
             text.gauge(
@@ -157,14 +157,14 @@ public final class MetricsRoutes {
                     certificatesSeries.add(Map.of("port", port), its.expires().getEpochSecond()));
         }
         NamespaceQuota room = NamespaceQuota.of(cluster.dataBytesMax(tree));
-        writeNamespaces(text, tree, request.visitor(), room);
+        writeNamespaces(text, tree, request.caller(), room);
         writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()
-                .figures()
-                .seen(request.visitor()::reads)
+                .stats()
+                .visibleTo(request.caller()::canRead)
                 .write(text, loop.locks().deadlocks());
-        request.answer(WorkerPool.MONITORING
-                .run(request.context().vertx(), () -> text.text() + meters().text())
+        request.respond(WorkerPool.MONITORING
+                .run(request.context().vertx(), () -> text.text() + meters().scrape())
                 .map(all ->
                         new ApiResponse(200, Map.of("Content-Type", MetricsReport.CONTENT_TYPE), Buffer.buffer(all))));
     }
@@ -185,10 +185,11 @@ public final class MetricsRoutes {
 
     /** Writes per-namespace metrics, limited to the largest namespaces if there are very many. */
     private static void writeNamespaces(
-            MetricsReport text, DataTree tree, AuthenticatedCaller visitor, NamespaceQuota room) {
+            MetricsReport text, DataTree tree, AuthenticatedCaller caller, NamespaceQuota room) {
         SortedMap<String, NamespaceUse> uses = new TreeMap<>();
         tree.namespaceUses().entrySet().stream()
-                .filter(entry -> entry.getValue().nodes() > 0 && visitor.seesSomeOf(Resource.namespace(entry.getKey())))
+                .filter(entry ->
+                        entry.getValue().nodes() > 0 && caller.canReadAnyUnder(Resource.namespace(entry.getKey())))
                 .sorted(Comparator.comparingLong(entry -> -entry.getValue().memoryBytes()))
                 .limit(NAMESPACES_MAX)
                 .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
@@ -203,7 +204,7 @@ public final class MetricsRoutes {
                 "Fraction of the default memory limit used by a namespace that has no explicit limit.");
         for (String name : uses.keySet()) {
             if (!NamespaceQuota.hasExplicitLimit(tree, name)) {
-                memorySeries.add(namespaceLabels(name), room.used(tree, name));
+                memorySeries.add(namespaceLabels(name), room.usedFraction(tree, name));
             }
         }
     }

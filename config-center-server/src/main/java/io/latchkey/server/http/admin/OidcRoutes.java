@@ -39,7 +39,7 @@ public final class OidcRoutes {
     private static final String COOKIE = "latchkey-sign-in";
     private static final long COOKIE_SECONDS = 600;
     /** The parameters that providers are known to add to the callback URL. They may add others. */
-    private static final String[] SAID = {
+    private static final String[] CALLBACK_PARAMETERS = {
         "code",
         "state",
         "error",
@@ -57,15 +57,16 @@ public final class OidcRoutes {
      * A page is used instead of a redirect, because browsers do not send same-site cookies after a cross-site redirect.
      * The URL is relative, because a proxy may add a path prefix.
      */
-    private static final Buffer MOVE_ON = Buffer.buffer("<!doctype html><meta charset=\"utf-8\">"
+    private static final Buffer CONTINUE_PAGE = Buffer.buffer("<!doctype html><meta charset=\"utf-8\">"
             + "<meta http-equiv=\"refresh\" content=\"0;url=../../../\"><title>Latchkey</title>"
             + "<a href=\"../../../\">Signed in</a>");
 
     private static final Logger log = LoggerFactory.getLogger(OidcRoutes.class);
     private static final int NAME_MAX = 100;
 
-    private static final Set<OidcProvider.Refused.Kind> FOR_ADMINISTRATORS =
-            Set.of(OidcProvider.Refused.Kind.SET_UP_WRONGLY, OidcProvider.Refused.Kind.UNREACHABLE);
+    private static final Set<OidcProvider.SignInException.FailureType> FOR_ADMINISTRATORS = Set.of(
+            OidcProvider.SignInException.FailureType.SET_UP_WRONGLY,
+            OidcProvider.SignInException.FailureType.UNREACHABLE);
 
     private final RateLimitedLogger quietLog = new RateLimitedLogger(log, System::nanoTime);
     private final HttpLoopContext loop;
@@ -77,8 +78,8 @@ public final class OidcRoutes {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.of(GET, "/api/v1/access/provider", RequiredPermission.NOTHING, this::begin),
-                Endpoint.of(GET, OidcConfig.CALLBACK, RequiredPermission.NOTHING, this::end, SAID)
-                        .ignoringOthers());
+                Endpoint.of(GET, OidcConfig.CALLBACK, RequiredPermission.NOTHING, this::callback, CALLBACK_PARAMETERS)
+                        .ignoringUnknownQuery());
     }
 
     private OidcProvider provider() {
@@ -90,7 +91,7 @@ public final class OidcRoutes {
     }
 
     private void begin(ApiRequest request) {
-        answer(request, () -> {
+        respond(request, () -> {
             OidcProvider provider = provider();
             return request.context()
                     .vertx()
@@ -103,18 +104,18 @@ public final class OidcRoutes {
     }
 
     /** Responds to a rejection with an HTML page for browsers, and with the usual problem document otherwise. */
-    private void answer(ApiRequest request, Supplier<Future<ApiResponse>> work) {
+    private void respond(ApiRequest request, Supplier<Future<ApiResponse>> work) {
         Future<ApiResponse> reply = Future.succeededFuture().compose(begun -> work.get());
-        request.answer(reply.recover(why -> {
-            OidcProvider.Refused refused = why instanceof OidcProvider.Refused known ? known : null;
+        request.respond(reply.recover(reason -> {
+            OidcProvider.SignInException refused = reason instanceof OidcProvider.SignInException known ? known : null;
             ProblemException problem = refused == null
-                    ? ProblemException.of(why, true)
-                    : ProblemException.signIn(String.valueOf(refused.getMessage()));
+                    ? ProblemException.of(reason, true)
+                    : ProblemException.unauthenticated(String.valueOf(refused.getMessage()));
             if (refused != null && FOR_ADMINISTRATORS.contains(refused.kind())) {
                 quietLog.warn(refused.kind().name(), "SSO sign-in failed: " + problem.detail());
             }
             HttpServerRequest from = request.context().request();
-            return SignInPage.isWantedBy(from)
+            return SignInPage.isAcceptedBy(from)
                     ? Future.succeededFuture(SignInPage.reply(from, refused == null ? null : refused.kind(), problem))
                     : Future.failedFuture(problem);
         }));
@@ -124,33 +125,34 @@ public final class OidcRoutes {
         return Cookie.cookie(COOKIE, value)
                 .setPath("/")
                 .setHttpOnly(true)
-                .setSecure(loop.config().proxies().encrypted(request.context().request()))
+                .setSecure(loop.config().proxies().isSecure(request.context().request()))
                 .setSameSite(CookieSameSite.LAX)
                 .setMaxAge(seconds);
     }
 
-    private void end(ApiRequest request) {
-        answer(request, () -> {
+    private void callback(ApiRequest request) {
+        respond(request, () -> {
             OidcProvider provider = provider();
-            loop.serving();
-            String secret = TokenFormat.secret(loop.passwords().random());
+            loop.requireServing();
+            String secret = TokenFormat.generateSecret(loop.passwords().random());
             return request.context()
                     .vertx()
-                    .executeBlocking(() -> person(request, provider), false)
-                    .recover(refused -> expel(request, refused))
+                    .executeBlocking(() -> authenticate(request, provider), false)
+                    .recover(refused -> deprovision(request, refused))
                     .compose(who -> signIn(request, who, secret))
                     .map(done -> {
                         request.context().response().addCookie(cookie(request, "", 0));
                         request.context()
                                 .response()
                                 .addCookie(LoginRoutes.cookie(loop, request, secret, LoginRoutes.SESSION_MS));
-                        return new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), MOVE_ON);
+                        return new ApiResponse(200, Map.of("Content-Type", "text/html; charset=utf-8"), CONTINUE_PAGE);
                     });
         });
     }
 
     /** Blocks. */
-    private OidcProvider.Person person(ApiRequest request, OidcProvider provider) throws OidcProvider.Refused {
+    private OidcProvider.AuthenticatedUser authenticate(ApiRequest request, OidcProvider provider)
+            throws OidcProvider.SignInException {
         Cookie cookie = request.context().request().getCookie(COOKIE);
         String begun = cookie == null ? "" : cookie.getValue();
         String state = Objects.requireNonNullElse(request.query("state"), "");
@@ -158,20 +160,22 @@ public final class OidcRoutes {
         if (error != null) {
             throw provider.declined(begun, state, error, request.query("error_description"), loop.wallClockMs());
         }
-        return provider.end(begun, state, Objects.requireNonNullElse(request.query("code"), ""), loop.wallClockMs());
+        return provider.complete(
+                begun, state, Objects.requireNonNullElse(request.query("code"), ""), loop.wallClockMs());
     }
 
     /**
      * Immediately revokes the access of a user who has left the mapped groups. Fails with the original sign-in error.
      */
-    private Future<OidcProvider.Person> expel(ApiRequest request, Throwable refused) {
-        OidcProvider.Person left = refused instanceof OidcProvider.Refused why ? why.person() : null;
+    private Future<OidcProvider.AuthenticatedUser> deprovision(ApiRequest request, Throwable refused) {
+        OidcProvider.AuthenticatedUser left =
+                refused instanceof OidcProvider.SignInException reason ? reason.person() : null;
         if (left == null) {
             return Future.failedFuture(refused);
         }
-        RequestAttribution provider = request.visitor().provenance().by(left.issuer());
+        RequestAttribution provider = request.caller().attribution().withIdentity(left.issuer());
         return loop.accessWriter()
-                .perform(provider, change -> change.expel(new ProviderAccount(left.issuer(), left.subject())))
+                .perform(provider, change -> change.deprovision(new ProviderAccount(left.issuer(), left.subject())))
                 .transform(done -> {
                     if (done.failed()) {
                         log.warn(
@@ -183,25 +187,25 @@ public final class OidcRoutes {
                 });
     }
 
-    private Future<?> signIn(ApiRequest request, OidcProvider.Person who, String secret) {
-        String wanted = name(who.name());
-        RequestAttribution by = request.visitor().provenance();
+    private Future<?> signIn(ApiRequest request, OidcProvider.AuthenticatedUser who, String secret) {
+        String wanted = toUserName(who.name());
+        RequestAttribution by = request.caller().attribution();
         ProviderAccount account = new ProviderAccount(who.issuer(), who.subject());
         long today = TimeUnit.MILLISECONDS.toDays(loop.wallClockMs());
         OidcUser person = new OidcUser(account, who.names(), today);
         // Attribute the change to the provider, because the local user name may differ from the reported one.
         return loop.accessWriter()
-                .perform(by.by(who.issuer()), change -> {
-                    if (change.rights().isOpen()) {
+                .perform(by.withIdentity(who.issuer()), change -> {
+                    if (change.policy().isOpen()) {
                         throw AccessChangeException.conflict(
                                 "no user exists yet; an administrator must create the first user before SSO can be used");
                     }
-                    change.person(person, wanted, who.roles());
+                    change.provisionOidcUser(person, wanted, who.roles());
                 })
                 .map(tree ->
-                        Objects.requireNonNull(loop.rights(tree).user(account)).name())
-                .compose(name -> loop.accessWriter().perform(by.by(name), change -> {
-                    User user = change.rights().user(account);
+                        Objects.requireNonNull(loop.policy(tree).user(account)).name())
+                .compose(name -> loop.accessWriter().perform(by.withIdentity(name), change -> {
+                    User user = change.policy().user(account);
                     if (user == null || user.disabled()) {
                         throw AccessChangeException.conflict("the user was removed or disabled during sign-in");
                     }
@@ -210,19 +214,19 @@ public final class OidcRoutes {
     }
 
     /** Converts a directory name such as {@code o'neil} or {@code DOMAIN\\ann} to a valid user name. */
-    private static String name(String told) {
-        String name = told.replaceAll("[^\\p{L}\\p{N}._@+-]+", "-").replaceFirst("^[._@+-]+", "");
+    private static String toUserName(String notified) {
+        String name = notified.replaceAll("[^\\p{L}\\p{N}._@+-]+", "-").replaceFirst("^[._@+-]+", "");
         String cut = name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name;
-        if (!User.isName(cut)) {
-            throw ProblemException.signIn(
-                    "the identity provider returned an invalid user name '" + told + "': " + User.NAME);
+        if (!User.isValidName(cut)) {
+            throw ProblemException.unauthenticated(
+                    "the identity provider returned an invalid user name '" + notified + "': " + User.NAME_RULE);
         }
         return cut;
     }
 
     /** The HTML page that explains why an SSO sign-in failed and what to do next. */
     private static final class SignInPage {
-        private static final Words ENGLISH = new Words(
+        private static final PageText ENGLISH = new PageText(
                 "en",
                 "Sign-in failed",
                 "Sign in again",
@@ -237,7 +241,7 @@ public final class OidcRoutes {
                 "Single sign-on is misconfigured. Send this page to a Latchkey administrator.",
                 "Latchkey could not sign you in. Send this page to a Latchkey administrator.",
                 "Latchkey is temporarily unavailable. Try again in a few seconds.");
-        private static final Words CHINESE = new Words(
+        private static final PageText CHINESE = new PageText(
                 "zh",
                 "登录未成功",
                 "重新登录",
@@ -251,7 +255,7 @@ public final class OidcRoutes {
                 "Latchkey 无法为您登录。请将此页面转给 Latchkey 管理员。",
                 "Latchkey 暂时不可用，请几秒钟后重试。");
 
-        private record Words(
+        private record PageText(
                 String language,
                 String title,
                 String again,
@@ -264,9 +268,9 @@ public final class OidcRoutes {
                 String setUpWrongly,
                 String refused,
                 String notReady) {
-            String what(OidcProvider.Refused.@Nullable Kind kind, ProblemException problem) {
+            String what(OidcProvider.SignInException.@Nullable FailureType kind, ProblemException problem) {
                 if (kind == null) {
-                    return problem.temporary() ? notReady : refused;
+                    return problem.isRetryable() ? notReady : refused;
                 }
                 return switch (kind) {
                     case BEGIN_AGAIN -> beginAgain;
@@ -281,15 +285,17 @@ public final class OidcRoutes {
         private SignInPage() {}
 
         /** Returns whether the request is a browser navigation. Other clients get a JSON problem document. */
-        static boolean isWantedBy(HttpServerRequest request) {
+        static boolean isAcceptedBy(HttpServerRequest request) {
             String accepted = request.getHeader("Accept");
             return accepted != null && accepted.contains("text/html");
         }
 
         /** @param kind the failure type, or null if the failure is unrelated to the provider */
         static ApiResponse reply(
-                HttpServerRequest request, OidcProvider.Refused.@Nullable Kind kind, ProblemException problem) {
-            Words words = prefersChinese(request.getHeader("Accept-Language")) ? CHINESE : ENGLISH;
+                HttpServerRequest request,
+                OidcProvider.SignInException.@Nullable FailureType kind,
+                ProblemException problem) {
+            PageText words = prefersChinese(request.getHeader("Accept-Language")) ? CHINESE : ENGLISH;
             String page = """
                     <!doctype html>
                     <html lang="%s">

@@ -16,27 +16,27 @@ public final class PrivilegeEscalationGuard {
     private PrivilegeEscalationGuard() {}
 
     /** @throws ProblemException if one of these roles allows something that the visitor may not do */
-    static void require(AuthenticatedCaller visitor, AccessPolicy rights, List<String> roles) {
+    static void requireGrantable(AuthenticatedCaller caller, AccessPolicy policy, List<String> roles) {
         for (String name : roles) {
-            Role role = rights.role(name);
-            if (role == null || !rights.shows(visitor.who(), role)) {
+            Role role = policy.role(name);
+            if (role == null || !policy.canViewRole(caller.who(), role)) {
                 // Use one message for both cases, so that role names cannot be probed.
                 throw AccessChangeException.conflict(
                         "role '" + name + "' does not exist or you cannot grant it; available roles: "
-                                + rights.roles().stream()
-                                        .filter(other -> rights.shows(visitor.who(), other))
+                                + policy.roles().stream()
+                                        .filter(other -> policy.canViewRole(caller.who(), other))
                                         .map(Role::name)
                                         .collect(Collectors.joining(", ")));
             }
-            requireRules(visitor, rights, role);
+            requireRules(caller, policy, role);
         }
     }
 
-    static void requireRules(AuthenticatedCaller visitor, AccessPolicy rights, Role role) {
+    static void requireRules(AuthenticatedCaller caller, AccessPolicy policy, Role role) {
         for (Permission rule : role.rules()) {
-            if (!has(visitor, rights, rule)) {
+            if (!has(caller, policy, rule)) {
                 throw ProblemException.notAllowed("permission denied: role " + role.name() + " includes '" + rule
-                        + "', and " + visitor.who() + " cannot grant a permission without holding it");
+                        + "', and " + caller.who() + " cannot grant a permission without holding it");
             }
         }
     }
@@ -44,25 +44,24 @@ public final class PrivilegeEscalationGuard {
     /**
      * Requires the caller to have every permission of the {@code admin} role.
      *
-     * @param why the reason, for the error message
+     * @param reason the reason, for the error message
      */
-    public static void requireEverything(AuthenticatedCaller visitor, AccessPolicy rights, String why) {
-        for (Permission rule : Objects.requireNonNull(rights.role(Role.ADMIN)).rules()) {
-            if (!has(visitor, rights, rule)) {
-                throw ProblemException.notAllowed("permission denied: " + why
+    public static void requireFullAdmin(AuthenticatedCaller caller, AccessPolicy policy, String reason) {
+        for (Permission rule : Objects.requireNonNull(policy.role(Role.ADMIN)).rules()) {
+            if (!has(caller, policy, rule)) {
+                throw ProblemException.notAllowed("permission denied: " + reason
                         + ", so this operation requires all permissions of role " + Role.ADMIN + "; "
-                        + rights.decide(visitor.who(), rule.verb(), rule.scope())
-                                .because());
+                        + policy.decide(caller.who(), rule.verb(), rule.scope()).reason());
             }
         }
     }
 
-    private static boolean has(AuthenticatedCaller visitor, AccessPolicy rights, Permission rule) {
-        if (visitor.who().kind() == Identity.Kind.ANYBODY) {
+    private static boolean has(AuthenticatedCaller caller, AccessPolicy policy, Permission rule) {
+        if (caller.who().kind() == Identity.IdentityType.ANYBODY) {
             return true; // The admin key creates the first user.
         }
         return rule.parts().stream()
                 .allMatch(part ->
-                        rights.decide(visitor.who(), part.verb(), part.scope()).allowed());
+                        policy.decide(caller.who(), part.verb(), part.scope()).allowed());
     }
 }

@@ -21,7 +21,7 @@ import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.monitoring.ClusterEvents;
 import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
 import io.latchkey.server.monitoring.ClusterHistory;
-import io.latchkey.server.monitoring.ClusterHistory.ClusterFigures;
+import io.latchkey.server.monitoring.ClusterHistory.MetricHistory;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -46,21 +46,22 @@ public final class TimelineRoutes {
     private static final String A_TIME = "a Unix time in milliseconds";
 
     private final HttpLoopContext loop;
-    private final ClusterHistory past;
+    private final ClusterHistory history;
 
     public TimelineRoutes(HttpLoopContext loop) {
         this.loop = loop;
-        this.past = loop.dependencies().past();
+        this.history = loop.dependencies().clusterHistory();
     }
 
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.read("/api/v1/cluster/timeline", RequiredPermission.SIGNED_IN, this::timeline, "limit"),
-                Endpoint.of(GET, "/api/v1/cluster/figures", RequiredPermission.ensemble(Action.READ), this::figures),
+                Endpoint.of(
+                        GET, "/api/v1/cluster/figures", RequiredPermission.cluster(Action.READ), this::recentMetrics),
                 Endpoint.of(
                                 GET,
                                 "/api/v1/access/audit",
-                                RequiredPermission.ensemble(Action.ADMINISTER),
+                                RequiredPermission.cluster(Action.ADMINISTER),
                                 this::audit,
                                 "since",
                                 "until",
@@ -74,49 +75,49 @@ public final class TimelineRoutes {
 
     private void timeline(ApiRequest request) {
         int limit = request.query("limit", EVENTS, 1, EVENTS_MAX);
-        AuthenticatedCaller visitor = request.visitor();
-        loop.survey(request, tree -> {
+        AuthenticatedCaller caller = request.caller();
+        loop.readInBackground(request, tree -> {
             List<JsonObject> events = new ArrayList<>();
-            JsonObject answer = new JsonObject();
-            if (visitor.may(Action.READ, Resource.ENSEMBLE)) {
-                List<ClusterEvents.Told> servers = past.events().newest();
-                servers.stream().limit(limit).forEach(told -> events.add(json(told)));
+            JsonObject response = new JsonObject();
+            if (caller.isAllowed(Action.READ, Resource.ENSEMBLE)) {
+                List<ClusterEvents.ReportedEvent> servers = history.events().newest();
+                servers.stream().limit(limit).forEach(notified -> events.add(json(notified)));
                 if (!servers.isEmpty()) {
-                    answer.put(
+                    response.put(
                             "serversSinceMs",
                             servers.get(servers.size() - 1).event().timeMs());
                 }
             }
             ForcedReleases.newest(tree, limit).stream()
-                    .filter(done -> visitor.may(
+                    .filter(done -> caller.isAllowed(
                             Action.READ, Resource.path(done.what().order().path())))
                     .forEach(done -> events.add(json(done)));
             new ConfigTree(tree)
                     .namespaces().stream()
-                            .filter(name -> visitor.seesSomeOf(Resource.namespace(name)))
+                            .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
                             .sorted(Comparator.comparingLong((String name) ->
                                             ReleaseStore.of(tree, name).newestMs())
                                     .reversed())
                             .limit(limit)
-                            .flatMap(name -> releases(visitor, tree, name, limit))
+                            .flatMap(name -> releases(caller, tree, name, limit))
                             .forEach(events::add);
             events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
                     .reversed());
-            return ApiResponse.ok(answer.put(
+            return ApiResponse.ok(response.put(
                     "events", new JsonArray(events.subList(0, Math.min(limit, events.size())))));
         });
     }
 
-    private static JsonObject json(ClusterEvents.Told told) {
-        ClusterEvent event = told.event();
+    private static JsonObject json(ClusterEvents.ReportedEvent notified) {
+        ClusterEvent event = notified.event();
         return new JsonObject()
                 .put(TIME, event.timeMs())
                 .put("kind", event.kind().name().toLowerCase(Locale.ROOT))
                 .put("server", event.server())
-                .put("seenBy", new JsonArray(List.copyOf(told.seenBy())));
+                .put("seenBy", new JsonArray(List.copyOf(notified.seenBy())));
     }
 
-    private static JsonObject json(ForcedRelease.Done done) {
+    private static JsonObject json(ForcedRelease.Completed done) {
         ForcedRelease what = done.what();
         return new JsonObject()
                 .put(TIME, done.timeMs())
@@ -130,17 +131,16 @@ public final class TimelineRoutes {
     }
 
     /** Lists releases with a few key names that the caller may read. Releases without any are omitted. */
-    private static Stream<JsonObject> releases(
-            AuthenticatedCaller visitor, DataTree tree, String namespace, int limit) {
+    private static Stream<JsonObject> releases(AuthenticatedCaller caller, DataTree tree, String namespace, int limit) {
         ReleaseStore releases = ReleaseStore.of(tree, namespace);
         return releases
                 .before(
                         releases.newest() + 1,
                         limit,
-                        release -> !readable(visitor, namespace, release).isEmpty())
+                        release -> !readable(caller, namespace, release).isEmpty())
                 .stream()
                 .map(release -> {
-                    List<String> keys = readable(visitor, namespace, release);
+                    List<String> keys = readable(caller, namespace, release);
                     return new JsonObject()
                             .put(TIME, release.timeMs())
                             .put("kind", "release")
@@ -153,22 +153,22 @@ public final class TimelineRoutes {
                 });
     }
 
-    private static List<String> readable(AuthenticatedCaller visitor, String namespace, Release release) {
+    private static List<String> readable(AuthenticatedCaller caller, String namespace, Release release) {
         return release.items().stream()
                 .map(Release.Item::key)
-                .filter(key -> visitor.readsKey(namespace, key))
+                .filter(key -> caller.canReadKey(namespace, key))
                 .toList();
     }
 
-    private void figures(ApiRequest request) {
-        ClusterFigures figures = past.figures();
-        List<ClusterFigures.Sample> samples = figures.samples();
-        request.answer(ApiResponse.ok(new JsonObject()
-                .put("toMs", figures.toMs())
-                .put("stepMs", ClusterFigures.STEP_MS)
-                .put("commits", ApiJson.array(samples, ClusterFigures.Sample::commits))
-                .put("sessions", ApiJson.array(samples, ClusterFigures.Sample::sessions))
-                .put("waiting", ApiJson.array(samples, ClusterFigures.Sample::waiting))));
+    private void recentMetrics(ApiRequest request) {
+        MetricHistory stats = history.metrics();
+        List<MetricHistory.Sample> samples = stats.samples();
+        request.respond(ApiResponse.ok(new JsonObject()
+                .put("toMs", stats.lastSampleMs())
+                .put("stepMs", MetricHistory.STEP_MS)
+                .put("commits", ApiJson.array(samples, MetricHistory.Sample::commits))
+                .put("sessions", ApiJson.array(samples, MetricHistory.Sample::sessions))
+                .put("waiting", ApiJson.array(samples, MetricHistory.Sample::waiting))));
     }
 
     private void audit(ApiRequest request) {
@@ -179,7 +179,7 @@ public final class TimelineRoutes {
         String action = request.query("action");
         String target = request.query("target");
         String key = request.query(ApiRequest.KEY);
-        loop.survey(request, WorkerPool.AUDIT, tree -> {
+        loop.readInBackground(request, WorkerPool.AUDIT, tree -> {
             JsonArray records = ApiJson.array(
                     AuditTrail.newest(
                             tree,
@@ -188,32 +188,33 @@ public final class TimelineRoutes {
                                     && (who == null || record.who().equals(who))
                                     && (action == null || record.action().equals(action))
                                     && (target == null || record.isAbout(target))
-                                    && (key == null || record.isOf(key))
-                                    && known(request.visitor(), record) != null,
+                                    && (key == null || record.concernsKey(key))
+                                    && visibleRecord(request.caller(), record) != null,
                             limit),
-                    record -> shown(request.visitor(), record));
+                    record -> visibleJson(request.caller(), record));
             return ApiResponse.ok(new JsonObject().put("records", records));
         });
     }
 
     /** Filters the record, because role rules contain key names. */
-    private static JsonObject shown(AuthenticatedCaller visitor, AuditRecord record) {
+    private static JsonObject visibleJson(AuthenticatedCaller caller, AuditRecord record) {
         boolean names = record.target().startsWith("role ")
-                && !visitor.may(Action.READ, new Resource(Resource.Kind.CONFIG, ""));
-        JsonObject json = Objects.requireNonNull(known(visitor, record)).json();
+                && !caller.isAllowed(Action.READ, new Resource(Resource.ResourceType.CONFIG, ""));
+        JsonObject json = Objects.requireNonNull(visibleRecord(caller, record)).json();
         return names ? json.put("detail", "") : json;
     }
 
     /** Returns the part of a record about namespaces or keys that the caller may see, or null. */
-    private static @Nullable AuditRecord known(AuthenticatedCaller visitor, AuditRecord record) {
+    private static @Nullable AuditRecord visibleRecord(AuthenticatedCaller caller, AuditRecord record) {
         String name = record.configuration();
         if (name == null) {
             return record;
         } else if (name.endsWith("/")) {
-            return record.forWhoKnows(key -> visitor.may(Action.READ, new Resource(Resource.Kind.CONFIG, key)));
+            return record.filterKeys(
+                    key -> caller.isAllowed(Action.READ, new Resource(Resource.ResourceType.CONFIG, key)));
         }
-        Resource about = new Resource(Resource.Kind.CONFIG, name);
-        boolean known = name.contains("/") ? visitor.may(Action.READ, about) : visitor.seesSomeOf(about);
+        Resource about = new Resource(Resource.ResourceType.CONFIG, name);
+        boolean known = name.contains("/") ? caller.isAllowed(Action.READ, about) : caller.canReadAnyUnder(about);
         return known ? record : null;
     }
 }

@@ -15,7 +15,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
-import io.latchkey.server.security.account.TokenUsageTracker.TokenCensus;
+import io.latchkey.server.security.account.TokenUsageTracker.UnusedTokenFinder;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
@@ -40,7 +40,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String MAKER_GONE = "makerGone";
     private static final Set<String> FIELDS =
-            Set.of("name", "roles", TokenLife.FIELD, TokenLife.NEVER, "personal", APOLLO);
+            Set.of("name", "roles", RequestedLifetime.FIELD, RequestedLifetime.NEVER, "personal", APOLLO);
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -49,32 +49,37 @@ public record TokenRoutes(HttpLoopContext loop) {
                         TOKENS,
                         RequiredPermission.SIGNED_IN,
                         this::list,
-                        TokenLife.NEVER,
+                        RequestedLifetime.NEVER,
                         UNUSED_DAYS,
                         MAKER_GONE),
-                Endpoint.of(POST, TOKENS, RequiredPermission.inside(Action.ADMINISTER), this::make),
-                Endpoint.of(DELETE, TOKENS + "/{token}", RequiredPermission.inside(Action.ADMINISTER), this::revoke));
+                Endpoint.of(POST, TOKENS, RequiredPermission.checkedByHandler(Action.ADMINISTER), this::create),
+                Endpoint.of(
+                        DELETE,
+                        TOKENS + "/{token}",
+                        RequiredPermission.checkedByHandler(Action.ADMINISTER),
+                        this::revoke));
     }
 
-    private static boolean administers(AuthenticatedCaller visitor) {
-        return visitor.may(Action.ADMINISTER, Resource.ENSEMBLE);
+    private static boolean isAdministrator(AuthenticatedCaller caller) {
+        return caller.isAllowed(Action.ADMINISTER, Resource.ENSEMBLE);
     }
 
     /** Lists tokens. If the query has filters, returns only the tokens that match at least one. */
     private void list(ApiRequest request) {
-        AuthenticatedCaller visitor = request.visitor();
-        boolean neverExpires = request.isTrue(TokenLife.NEVER);
+        AuthenticatedCaller caller = request.caller();
+        boolean neverExpires = request.isTrue(RequestedLifetime.NEVER);
         boolean makerGone = request.isTrue(MAKER_GONE);
         int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !makerGone && unusedDays == 0;
         loop.read(request, tree -> {
-            AccessPolicy rights = loop.rights(tree);
-            TokenCensus census = new TokenCensus(tree, rights, loop.wallClockMs());
+            AccessPolicy policy = loop.policy(tree);
+            UnusedTokenFinder census = new UnusedTokenFinder(tree, policy, loop.wallClockMs());
             JsonArray tokens = new JsonArray();
-            rights.tokens().stream()
-                    .filter(token -> administers(visitor)
-                            || token.madeBy().equals(visitor.who().toString()))
-                    .map(token -> new Found(token, loop.config().tokenLives().endMs(token, rights), census.of(token)))
+            policy.tokens().stream()
+                    .filter(token -> isAdministrator(caller)
+                            || token.madeBy().equals(caller.who().toString()))
+                    .map(token -> new ListedToken(
+                            token, loop.config().tokenLives().effectiveExpiryMs(token, policy), census.of(token)))
                     .filter(found -> all
                             || (!found.token().ended()
                                     && ((neverExpires && found.endMs() == 0)
@@ -88,7 +93,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         });
     }
 
-    private record Found(Token token, long endMs, TokenCensus.State state) {}
+    private record ListedToken(Token token, long endMs, UnusedTokenFinder.TokenUsage state) {}
 
     private static JsonObject json(Token token, long endMs) {
         return new JsonObject()
@@ -104,58 +109,58 @@ public record TokenRoutes(HttpLoopContext loop) {
     }
 
     /** Creates a token. Its secret appears only in this response and cannot be retrieved later. */
-    private void make(ApiRequest request) {
+    private void create(ApiRequest request) {
         JsonObject body = request.json(FIELDS);
         String name = BodyFields.text(body, "name");
-        if (!User.isName(name)) {
-            throw ProblemException.badName("invalid token name '" + name + "': " + User.NAME);
+        if (!User.isValidName(name)) {
+            throw ProblemException.badName("invalid token name '" + name + "': " + User.NAME_RULE);
         }
-        AuthenticatedCaller visitor = request.visitor();
+        AuthenticatedCaller caller = request.caller();
         boolean personal = BodyFields.isTrue(body, "personal");
-        if (personal && visitor.who().kind() != Identity.Kind.USER) {
+        if (personal && caller.who().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("a personal access token can be created only by a signed-in user");
         }
         ApolloKey apollo = BodyFields.isTrue(body, APOLLO) ? apolloKey(personal) : null;
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
         TokenLifetimePolicy lives = loop.config().tokenLives();
-        TokenLife life = TokenLife.wished(body, lives, personal);
-        if (visitor.who().kind() == Identity.Kind.ANYBODY) {
+        RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
+        if (caller.who().kind() == Identity.IdentityType.ANYBODY) {
             throw ProblemException.conflict(
                     "access tokens require at least one user; run 'latchkey users add NAME --role admin' first");
         }
-        loop.serving();
-        TokenFormat text = TokenFormat.make(loop.passwords().random());
-        String source = source(visitor, personal);
+        loop.requireServing();
+        TokenFormat text = TokenFormat.generate(loop.passwords().random());
+        String source = source(caller, personal);
         long nowMs = loop.wallClockMs();
-        request.answer(loop.changeAccess(request, change -> {
-                    PrivilegeEscalationGuard.require(visitor, change.rights(), roles);
+        request.respond(loop.changeAccess(request, change -> {
+                    PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), roles);
                     change.put(new Token(
                             text.id(),
                             name,
-                            personal ? visitor.who().name() : "",
+                            personal ? caller.who().name() : "",
                             apollo == null ? TokenFormat.hash(text.text()) : ApolloKey.MARK,
                             roles,
-                            visitor.who().toString(),
+                            caller.who().toString(),
                             source,
                             nowMs,
-                            life.untilMs(change.rights(), lives, source, nowMs),
+                            life.untilMs(change.policy(), lives, source, nowMs),
                             false));
                 })
                 .map(tree -> {
-                    AccessPolicy rights = loop.rights(tree);
-                    Token made = Objects.requireNonNull(rights.token(text.id()));
+                    AccessPolicy policy = loop.policy(tree);
+                    Token made = Objects.requireNonNull(policy.token(text.id()));
                     return new ApiResponse(
                             201,
                             Map.of(),
-                            json(made, lives.endMs(made, rights))
-                                    .put("limited", TokenLife.isLimited(rights, made))
+                            json(made, lives.effectiveExpiryMs(made, policy))
+                                    .put("limited", RequestedLifetime.isLimited(policy, made))
                                     .put("token", apollo == null ? text.text() : apollo.secret(text.id())));
                 }));
     }
 
     /** Returns the key that derives the signing secrets of Apollo clients. */
     private ApolloKey apolloKey(boolean personal) {
-        ApolloKey key = loop.config().clientsOf().apolloKey();
+        ApolloKey key = loop.config().compat().apolloKey();
         if (key == null || personal) {
             throw ProblemException.conflict(
                     personal
@@ -170,23 +175,23 @@ public record TokenRoutes(HttpLoopContext loop) {
      * Returns the parent token, with which the new one ends. A user's application tokens survive logout, even if they
      * were created with a personal token.
      */
-    private static String source(AuthenticatedCaller visitor, boolean personal) {
-        boolean ends = personal || visitor.who().kind() == Identity.Kind.TOKEN;
-        return ends && visitor.proof().means() == Authentication.Means.TOKEN
-                ? visitor.proof().detail()
+    private static String source(AuthenticatedCaller caller, boolean personal) {
+        boolean ends = personal || caller.who().kind() == Identity.IdentityType.TOKEN;
+        return ends && caller.authentication().credentialType() == Authentication.CredentialType.TOKEN
+                ? caller.authentication().detail()
                 : "";
     }
 
     private void revoke(ApiRequest request) {
-        String id = request.part("token");
-        AuthenticatedCaller visitor = request.visitor();
-        request.answer(loop.changeAccess(request, change -> {
-                    boolean own = visitor.who().equals(Identity.token(id))
-                            || change.rights().tokens().stream()
+        String id = request.pathParam("token");
+        AuthenticatedCaller caller = request.caller();
+        request.respond(loop.changeAccess(request, change -> {
+                    boolean own = caller.who().equals(Identity.token(id))
+                            || change.policy().tokens().stream()
                                     .anyMatch(token -> token.id().equals(id)
                                             && token.madeBy()
-                                                    .equals(visitor.who().toString()));
-                    if (!own && !administers(visitor)) {
+                                                    .equals(caller.who().toString()));
+                    if (!own && !isAdministrator(caller)) {
                         throw AccessChangeException.conflict(
                                 "an access token can be revoked only by its holder, its creator or an administrator");
                     }
@@ -201,14 +206,14 @@ public record TokenRoutes(HttpLoopContext loop) {
      *
      * @param ms 0 if unspecified, or {@link #ENDLESS} for a non-expiring token
      */
-    private record TokenLife(long ms) {
+    private record RequestedLifetime(long ms) {
         static final String FIELD = "expiresInMs";
         static final String NEVER = "neverExpires";
 
         private static final long ENDLESS = Long.MAX_VALUE;
         private static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLifetimePolicy.DAYS_MAX);
         /** A lifetime that exceeds the limit by at most this much is clamped, to allow for request latency. */
-        private static final long CUT_MS = TimeUnit.MINUTES.toMillis(1);
+        private static final long CLAMP_TOLERANCE_MS = TimeUnit.MINUTES.toMillis(1);
 
         /**
          * The life that a request asks for.
@@ -217,7 +222,7 @@ public record TokenRoutes(HttpLoopContext loop) {
          *     same lifetime from every server
          * @throws ProblemException if this server does not allow such a lifetime
          */
-        static TokenLife wished(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
+        static RequestedLifetime fromRequest(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
             long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
             boolean never = BodyFields.isTrue(body, NEVER);
             if (ms < 0 || ms > MAX_MS) {
@@ -227,8 +232,8 @@ public record TokenRoutes(HttpLoopContext loop) {
                 throw ProblemException.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
             }
             long wishedMs = never ? ENDLESS : ms;
-            if (personal || wishedMs <= lives.longestMs()) {
-                return new TokenLife(Math.min(wishedMs, lives.longestMs()));
+            if (personal || wishedMs <= lives.maxLifetimeMs()) {
+                return new RequestedLifetime(Math.min(wishedMs, lives.maxLifetimeMs()));
             }
             throw ProblemException.conflict("the token lifetime must not exceed " + lives.daysMax()
                     + " days (http.tokenDaysMax); request a shorter lifetime, or omit it to use the default");
@@ -240,26 +245,26 @@ public record TokenRoutes(HttpLoopContext loop) {
          * @param source id of the token with which the new one ends; empty if there is none
          * @throws ProblemException if that is too long
          */
-        long untilMs(AccessPolicy rights, TokenLifetimePolicy lives, String source, long nowMs) {
-            Token own = limiting(rights, source);
-            long wishedEndMs = ms == ENDLESS ? ENDLESS : nowMs + (ms == 0 ? lives.usualMs() : ms);
+        long untilMs(AccessPolicy policy, TokenLifetimePolicy lives, String source, long nowMs) {
+            Token own = expiringParent(policy, source);
+            long wishedEndMs = ms == ENDLESS ? ENDLESS : nowMs + (ms == 0 ? lives.defaultLifetimeMs() : ms);
             if (own == null || wishedEndMs <= own.expiresMs()) {
                 return ms == ENDLESS ? 0 : wishedEndMs;
-            } else if (ms != 0 && ms != ENDLESS && wishedEndMs > own.expiresMs() + CUT_MS) {
-                throw ProblemException.outlivesMaker(Math.max(1, own.expiresMs() - nowMs));
+            } else if (ms != 0 && ms != ENDLESS && wishedEndMs > own.expiresMs() + CLAMP_TOLERANCE_MS) {
+                throw ProblemException.outlivesCreator(Math.max(1, own.expiresMs() - nowMs));
             }
             return own.expiresMs();
         }
 
         /** Returns whether the token's lifetime was capped by its parent's expiry. */
-        static boolean isLimited(AccessPolicy rights, Token made) {
-            Token own = limiting(rights, made.source());
+        static boolean isLimited(AccessPolicy policy, Token made) {
+            Token own = expiringParent(policy, made.source());
             return own != null && own.expiresMs() == made.expiresMs();
         }
 
         /** Returns the parent token, or null if it does not expire. */
-        private static @Nullable Token limiting(AccessPolicy rights, String source) {
-            Token own = rights.token(source);
+        private static @Nullable Token expiringParent(AccessPolicy policy, String source) {
+            Token own = policy.token(source);
             return own == null || own.expiresMs() == 0 ? null : own;
         }
     }

@@ -22,7 +22,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -48,7 +48,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     private static final String ALL = "all";
     private static final int CHILDREN_MAX = 1_000;
     /** The maximum number of descendants that are deleted or counted at once. */
-    private static final int BELOW_MAX = 10_000;
+    private static final int DESCENDANTS_MAX = 10_000;
 
     private static final String FROM = "from";
     private static final String TO = "to";
@@ -63,22 +63,29 @@ public record TreeRoutes(HttpLoopContext loop) {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.read(TREE, RequiredPermission.SIGNED_IN, this::get, PATH),
-                Endpoint.of(GET, TREE + "/watches", RequiredPermission.ensemble(Action.READ), this::watches, PATH),
-                Endpoint.of(PUT, TREE, RequiredPermission.inside(Action.WRITE), this::write, PATH, VERSION)
-                        .taking(RequestBodyType.VALUE)
+                Endpoint.of(GET, TREE + "/watches", RequiredPermission.cluster(Action.READ), this::watches, PATH),
+                Endpoint.of(PUT, TREE, RequiredPermission.checkedByHandler(Action.WRITE), this::write, PATH, VERSION)
+                        .withBody(RequestBodyType.VALUE)
                         .forAdministrators(),
-                Endpoint.of(DELETE, TREE, RequiredPermission.inside(Action.WRITE), this::delete, PATH, VERSION, ALL)
+                Endpoint.of(
+                                DELETE,
+                                TREE,
+                                RequiredPermission.checkedByHandler(Action.WRITE),
+                                this::delete,
+                                PATH,
+                                VERSION,
+                                ALL)
                         .forAdministrators(),
-                Endpoint.of(POST, TREE + "/copy", RequiredPermission.inside(Action.WRITE), this::copy)
+                Endpoint.of(POST, TREE + "/copy", RequiredPermission.checkedByHandler(Action.WRITE), this::copy)
                         .forAdministrators());
     }
 
     private static String path(ApiRequest request) {
-        return checked(Objects.requireNonNullElse(request.query(PATH), ZPath.ROOT));
+        return validatePath(Objects.requireNonNullElse(request.query(PATH), ZPath.ROOT));
     }
 
     /** Validates a requested path and returns it. */
-    static String checked(String path) {
+    static String validatePath(String path) {
         String problem = ZPath.problem(path);
         // The server's own paths may be longer than a client's.
         if (problem != null && path.length() <= ZPath.LENGTH_MAX) {
@@ -92,20 +99,20 @@ public record TreeRoutes(HttpLoopContext loop) {
 
     private void get(ApiRequest request) {
         String path = path(request);
-        AuthenticatedCaller visitor = request.visitor();
-        ReadScope scope = visitor.rights().readBy(visitor.who());
-        loop.noteRead(loop.latest(), Resource.path(path), scope.of(path) != Sight.NOTHING, visitor);
-        if (scope.of(path) == Sight.NOTHING) {
+        AuthenticatedCaller caller = request.caller();
+        ReadScope scope = caller.policy().httpReadScope(caller.who());
+        loop.auditRead(loop.latest(), Resource.path(path), scope.of(path) != Visibility.NOTHING, caller);
+        if (scope.of(path) == Visibility.NOTHING) {
             request.require(Action.READ, Resource.path(path)); // Throws an error that names the missing permission.
         }
-        loop.survey(request, tree -> ApiResponse.ok(json(scope, path, there(tree, path))));
+        loop.readInBackground(request, tree -> ApiResponse.ok(json(scope, path, there(tree, path))));
     }
 
     /** Lists the watchers of a znode on this server. Empty for callers that may not read it. */
     private void watches(ApiRequest request) {
         String path = path(request);
-        boolean seen = request.visitor().reads(path);
-        request.answer(loop.timed(
+        boolean seen = request.caller().canRead(path);
+        request.respond(loop.withTimeout(
                         loop.dependencies().report().apply(loop.view()).watches())
                 .map(list -> {
                     JsonArray sessions = new JsonArray();
@@ -117,7 +124,7 @@ public record TreeRoutes(HttpLoopContext loop) {
                             .forEach(sessions::add);
                     return ApiResponse.ok(new JsonObject()
                             .put("path", path)
-                            .put("complete", list.left() == 0)
+                            .put("complete", list.omitted() == 0)
                             .put("sessions", sessions));
                 }));
     }
@@ -141,10 +148,10 @@ public record TreeRoutes(HttpLoopContext loop) {
                 .put("kind", node.kind().name())
                 .put("children", children)
                 .put("stat", ApiJson.stat(NodeVisibilityFilter.stat(scope, path, node)));
-        boolean whole = scope.of(path) == Sight.ALL;
+        boolean whole = scope.of(path) == Visibility.ALL;
         if (whole) {
             json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json))
-                    .put("below", below(path, node).size());
+                    .put("below", descendants(path, node).size());
         }
         return ApiJson.putBytes(json, "data", whole ? node.data() : null);
     }
@@ -154,10 +161,13 @@ public record TreeRoutes(HttpLoopContext loop) {
         String id = acl.id().scheme().equals("digest")
                 ? acl.id().id().replaceAll(":.*", ":…")
                 : acl.id().id();
-        return new JsonObject().put("scheme", acl.id().scheme()).put("id", id).put("perms", letters(acl.perms()));
+        return new JsonObject()
+                .put("scheme", acl.id().scheme())
+                .put("id", id)
+                .put("perms", permissionLetters(acl.perms()));
     }
 
-    private static String letters(int perms) {
+    private static String permissionLetters(int perms) {
         StringBuilder letters = new StringBuilder();
         int[] each = {Acl.CREATE, Acl.DELETE, Acl.READ, Acl.WRITE, Acl.ADMIN};
         for (int i = 0; i < each.length; i++) {
@@ -168,8 +178,8 @@ public record TreeRoutes(HttpLoopContext loop) {
         return letters.toString();
     }
 
-    /** Returns up to {@link #BELOW_MAX} descendants, children before their parents. */
-    private static List<String> below(String path, ZNode node) {
+    /** Returns up to {@link #DESCENDANTS_MAX} descendants, children before their parents. */
+    private static List<String> descendants(String path, ZNode node) {
         List<String> found = new ArrayList<>();
         collect(path, node, found);
         return found;
@@ -178,7 +188,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     private static void collect(String path, ZNode node, List<String> found) {
         for (String name : node.childNames()) {
             ZNode child = node.child(name);
-            if (found.size() >= BELOW_MAX || child == null) {
+            if (found.size() >= DESCENDANTS_MAX || child == null) {
                 return;
             }
             String at = ZPath.child(path, name);
@@ -188,7 +198,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the path to modify, which never defaults to the root. */
-    private static String changed(ApiRequest request) {
+    private static String pathToModify(ApiRequest request) {
         if (request.query(PATH) == null) {
             throw ProblemException.badRequest("query parameter path is required, for example path=/app");
         }
@@ -198,7 +208,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     }
 
     private void write(ApiRequest request) {
-        String path = changed(request);
+        String path = pathToModify(request);
         int version = request.query(VERSION, -1, 0, Integer.MAX_VALUE);
         byte[] data = request.value();
         submit(
@@ -211,15 +221,15 @@ public record TreeRoutes(HttpLoopContext loop) {
     }
 
     private void delete(ApiRequest request) {
-        String path = changed(request);
+        String path = pathToModify(request);
         int version = request.query(VERSION, Request.ANY_VERSION, 0, Integer.MAX_VALUE);
-        loop.serving();
+        loop.requireServing();
         List<Request> steps = new ArrayList<>();
         if ("true".equals(request.query(ALL))) {
-            List<String> below = below(path, there(loop.view().tree(), path));
-            if (below.size() >= BELOW_MAX) {
-                throw ProblemException.conflict(
-                        "'" + path + "' has more than " + BELOW_MAX + " descendants; delete them in several requests");
+            List<String> below = descendants(path, there(loop.view().tree(), path));
+            if (below.size() >= DESCENDANTS_MAX) {
+                throw ProblemException.conflict("'" + path + "' has more than " + DESCENDANTS_MAX
+                        + " descendants; delete them in several requests");
             }
             below.forEach(one -> steps.add(new Request.Delete(one, Request.ANY_VERSION)));
         }
@@ -228,15 +238,15 @@ public record TreeRoutes(HttpLoopContext loop) {
     }
 
     /** An untrusted caller with the visitor's identity, so that ACLs apply and system znodes stay protected. */
-    static Caller client(AuthenticatedCaller visitor) {
-        Caller nobody = new Caller(List.of(new Id("ip", visitor.address())), false);
-        return visitor.provenance()
-                .addOrigin(visitor.isSignedIn() ? ClientPortAuthorizer.signedIn(nobody, visitor.who()) : nobody);
+    static Caller asClientCaller(AuthenticatedCaller caller) {
+        Caller nobody = new Caller(List.of(new Id("ip", caller.address())), false);
+        return caller.attribution()
+                .addOrigin(caller.isAuthenticated() ? ClientPortAuthorizer.withIdentity(nobody, caller.who()) : nobody);
     }
 
     private void submit(ApiRequest request, String path, Request change, ApiResponse done) {
-        loop.serving();
-        request.answer(loop.submit(new Submission(0, 0, client(request.visitor()), request.note(0), change))
+        loop.requireServing();
+        request.respond(loop.submit(new Submission(0, 0, asClientCaller(request.caller()), request.note(0), change))
                 .map(committed -> {
                     ErrorCode error = committed.result().error();
                     if (error != ErrorCode.OK) {
@@ -264,33 +274,34 @@ public record TreeRoutes(HttpLoopContext loop) {
     /** Copies a subtree in one transaction. */
     private void copy(ApiRequest request) {
         JsonObject body = BodyFields.of(request, Set.of(FROM, TO));
-        String from = checked(BodyFields.text(body, FROM));
-        String to = checked(BodyFields.text(body, TO));
+        String from = validatePath(BodyFields.text(body, FROM));
+        String to = validatePath(BodyFields.text(body, TO));
         request.require(Action.WRITE, Resource.path(to));
         if (to.equals(from) || to.startsWith(from.equals(ZPath.ROOT) ? from : from + "/")) {
             throw ProblemException.badRequest(
                     "cannot copy '" + from + "' into its own subtree '" + to + "'; choose another destination");
         }
-        loop.serving();
-        ReadScope scope = request.visitor().rights().readBy(request.visitor().who());
+        loop.requireServing();
+        ReadScope scope =
+                request.caller().policy().httpReadScope(request.caller().who());
         ZNode node = loop.view().tree().node(from);
-        loop.noteRead(loop.view().tree(), Resource.path(from), scope.of(from) == Sight.ALL, request.visitor());
-        if (node == null || scope.of(from) != Sight.ALL) {
+        loop.auditRead(loop.view().tree(), Resource.path(from), scope.of(from) == Visibility.ALL, request.caller());
+        if (node == null || scope.of(from) != Visibility.ALL) {
             throw ProblemException.notFound("znode '" + from + "' does not exist, or you lack read permission on it");
         }
-        Copy copy = new Copy(scope);
+        CopyPlan copy = new CopyPlan(scope);
         copy.add(from, node, to);
-        JsonObject answer = new JsonObject().put("copied", copy.steps.size());
-        submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(answer));
+        JsonObject response = new JsonObject().put("copied", copy.steps.size());
+        submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(response));
     }
 
     /** Builds the steps of a copy, parents before their children. */
-    private static final class Copy {
+    private static final class CopyPlan {
         private final ReadScope scope;
         private final List<Request> steps = new ArrayList<>();
         private long bytes;
 
-        Copy(ReadScope scope) {
+        CopyPlan(ReadScope scope) {
             this.scope = scope;
         }
 
@@ -298,7 +309,7 @@ public record TreeRoutes(HttpLoopContext loop) {
             if (node.kind() == NodeKind.EPHEMERAL) {
                 return; // Skip znodes that belong to a session.
             }
-            if (scope.of(from) != Sight.ALL) {
+            if (scope.of(from) != Visibility.ALL) {
                 throw ProblemException.notAllowed(
                         "permission denied: copying '" + from + "' requires read permission on the whole subtree");
             }

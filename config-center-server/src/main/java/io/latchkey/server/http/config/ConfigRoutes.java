@@ -15,7 +15,7 @@ import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceMetadataWrite;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.PointInTimeView;
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.http.support.ApiJson;
@@ -82,7 +82,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                         RAW,
                         PointInTimeRoutes.AT),
                 Endpoint.of(PUT, NAMESPACE + "/keys/{key}", RequiredPermission.key(Action.WRITE), this::put)
-                        .taking(RequestBodyType.VALUE),
+                        .withBody(RequestBodyType.VALUE),
                 Endpoint.of(DELETE, NAMESPACE + "/keys/{key}", RequiredPermission.key(Action.WRITE), this::delete),
                 Endpoint.read(
                         NAMESPACE + "/history/{key}", RequiredPermission.key(Action.READ), this::history, VERSION),
@@ -96,7 +96,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                         PointInTimeRoutes.AT,
                         ApiRequest.KEY),
                 Endpoint.of(PUT, NAMESPACE + "/value", RequiredPermission.key(Action.WRITE), this::put, ApiRequest.KEY)
-                        .taking(RequestBodyType.VALUE),
+                        .withBody(RequestBodyType.VALUE),
                 Endpoint.of(
                         DELETE,
                         NAMESPACE + "/value",
@@ -123,7 +123,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
             JsonArray names = ApiJson.array(
                     new ConfigTree(tree)
                             .namespaces().stream()
-                                    .filter(name -> request.visitor().seesSomeOf(Resource.namespace(name))),
+                                    .filter(name -> request.caller().canReadAnyUnder(Resource.namespace(name))),
                     name -> described(tree, name));
             return ApiResponse.ok(new JsonObject().put("namespaces", names));
         });
@@ -135,16 +135,16 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 .put("name", name)
                 .put("description", settings.description())
                 .put("color", settings.color())
-                .put("review", NamespaceSettings.reviewedFor(tree, name) != null);
+                .put("review", NamespaceSettings.reviewingNamespace(tree, name) != null);
     }
 
     private void createNamespace(ApiRequest request) {
         String name = request.namespace();
         boolean mustBeNew = request.header("If-None-Match") != null;
         ConfigWrite write = withSettings(request)
-                ? new NamespaceMetadataWrite.BringBack(name, mustBeNew)
+                ? new NamespaceMetadataWrite.RestoreNamespace(name, mustBeNew)
                 : new ConfigWrite.CreateNamespace(name, mustBeNew);
-        new ConfigWriteService(loop).answer(request, write, done -> {
+        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
             boolean created = !done.before().hasNamespace(name);
             return new ApiResponse(created ? 201 : 200, Map.of(), new JsonObject().put("name", name));
         });
@@ -162,13 +162,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void deleteNamespace(ApiRequest request) {
         String name = request.namespace();
         boolean withSettings = withSettings(request);
-        NamespaceMetadataWrite.Remove removal = new NamespaceMetadataWrite.Remove(name);
+        NamespaceMetadataWrite.RemoveNamespace removal = new NamespaceMetadataWrite.RemoveNamespace(name);
         if (!request.isTrue(ReleaseBody.DRY_RUN)) {
             ConfigWrite write = withSettings ? removal : new ConfigWrite.DeleteNamespace(name);
-            request.answer(deleteInBatches(request, write));
+            request.respond(deleteInBatches(request, write));
         } else if (withSettings) {
-            loop.survey(request, tree -> {
-                removal.putAside(new ConfigTree(tree)); // Throws if the deletion is not possible.
+            loop.readInBackground(request, tree -> {
+                removal.archive(new ConfigTree(tree)); // Throws if the deletion is not possible.
                 return ApiResponse.ok(new JsonObject()
                         .put("name", name)
                         .put("replacesEarlier", removal.replacesEarlier(tree))
@@ -192,13 +192,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, PAGE_KEYS_MAX);
         String after = Objects.requireNonNullElse(request.query("after"), "");
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             ZNode node = center.namespaceNode(namespace);
             if (node == null) {
-                throw noNamespace(namespace);
+                throw namespaceNotFound(namespace);
             }
-            KeyIndex.Page page = page(request.visitor(), namespace, node, after, limit);
+            KeyIndex.Page page = page(request.caller(), namespace, node, after, limit);
             JsonArray keys = new JsonArray();
             page.keys().forEach(key -> keys.add(summary(center, new ConfigKey(namespace, key))));
             JsonObject json = new JsonObject().put("keys", keys);
@@ -211,15 +211,15 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void listDeleted(ApiRequest request) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, DELETED_KEYS_MAX);
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             List<KeyChange> deleted = center.deleted(namespace);
             if (deleted.isEmpty() && !center.hasNamespace(namespace)) {
-                throw noNamespace(namespace);
+                throw namespaceNotFound(namespace);
             }
             JsonArray keys = ApiJson.array(
                     deleted.stream()
-                            .filter(gone -> request.visitor().readsKey(gone.key()))
+                            .filter(gone -> request.caller().canReadKey(gone.key()))
                             .limit(limit),
                     gone -> ApiJson.change(gone.key(), gone.revision()));
             return ApiResponse.ok(new JsonObject().put("keys", keys));
@@ -227,8 +227,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
     }
 
     /** Returns one page of the keys that the caller may read. */
-    private KeyIndex.Page page(AuthenticatedCaller visitor, String namespace, ZNode node, String after, int limit) {
-        if (visitor.may(Action.READ, Resource.namespace(namespace))) {
+    private KeyIndex.Page page(AuthenticatedCaller caller, String namespace, ZNode node, String after, int limit) {
+        if (caller.isAllowed(Action.READ, Resource.namespace(namespace))) {
             return loop.keys().page(node, after, limit);
         }
         List<String> keys = new ArrayList<>();
@@ -238,7 +238,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
             page = loop.keys().page(node, last, PAGE_KEYS_MAX);
             for (String key : page.keys()) {
                 last = key;
-                if (visitor.readsKey(namespace, key)) {
+                if (caller.canReadKey(namespace, key)) {
                     if (keys.size() == limit) {
                         return new KeyIndex.Page(keys, true);
                     }
@@ -264,9 +264,9 @@ public record ConfigRoutes(HttpLoopContext loop) {
 
     private void get(ApiRequest request) {
         ConfigKey key = request.key();
-        String known = request.list("If-None-Match");
-        boolean raw = request.wantsValueAlone(RAW);
-        Moment moment = PointInTimeRoutes.moment(loop, request);
+        String known = request.listHeader("If-None-Match");
+        boolean raw = request.wantsRawValue(RAW);
+        PointInTime moment = PointInTimeRoutes.pointInTime(loop, request);
         loop.read(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             ConfigTree.Entry entry = moment == null
@@ -274,13 +274,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
                     : PointInTimeView.of(center, key.namespace(), moment).get(key);
             if (entry == null) {
                 throw (moment == null
-                        ? noKey(center, key)
+                        ? keyNotFound(center, key)
                         : ProblemException.notFound("key '" + key.key() + "' did not exist in namespace '"
                                 + key.namespace() + "' at that time"));
             }
             String tag = EntityTag.of(entry.newest().version());
             // After a restore, the client may hold a different value with the same version.
-            return EntityTag.known(known, tag) && !RestoreMarker.isIn(tree)
+            return EntityTag.matchesIfNoneMatch(known, tag) && !RestoreMarker.isIn(tree)
                     ? ApiResponse.notModified(tag)
                     : raw ? ApiResponse.value(tag, entry.value()) : ApiResponse.entry(tag, ApiJson.entry(entry));
         });
@@ -289,11 +289,11 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void put(ApiRequest request) {
         ConfigKey key = request.key();
         ConfigWrite write = new KeyWrite(key, request.value(), request.condition());
-        request.answer(
+        request.respond(
                 new ConfigWriteService(loop).publish(request, write, request.note(0), done -> written(done, key)));
     }
 
-    private static ApiResponse written(ConfigWriter.Done done, ConfigKey key) {
+    private static ApiResponse written(ConfigWriter.AppliedChange done, ConfigKey key) {
         boolean created = done.before().get(key) == null;
         Revision revision = newest(done.after(), key);
         // The response omits the value, which the client already has.
@@ -308,7 +308,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
         ConfigKey key = request.key();
         ConfigWrite write = new KeyWrite(key, null, request.condition());
         new ConfigWriteService(loop)
-                .answer(request, write, done -> ApiResponse.ok(ApiJson.change(key, newest(done.after(), key))));
+                .applyAndRespond(
+                        request, write, done -> ApiResponse.ok(ApiJson.change(key, newest(done.after(), key))));
     }
 
     private static Revision newest(ConfigTree center, ConfigKey key) {
@@ -332,7 +333,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private static JsonObject revisions(ConfigTree center, ConfigKey key) {
         List<Revision> revisions = center.history(key);
         if (revisions.isEmpty() && center.get(key) == null) {
-            throw noKey(center, key);
+            throw keyNotFound(center, key);
         }
         return new JsonObject()
                 .put("namespace", key.namespace())
@@ -359,25 +360,25 @@ public record ConfigRoutes(HttpLoopContext loop) {
         Note note = request.signed(
                 ApiRequest.note(BodyFields.text(body, "author", ""), BodyFields.text(body, "comment", ""), version));
         ConfigWrite write = new ConfigWrite.Rollback(key, version, request.condition());
-        new ConfigWriteService(loop).answer(request, write, note, done -> written(done, key));
+        new ConfigWriteService(loop).applyAndRespond(request, write, note, done -> written(done, key));
     }
 
     /** @throws ProblemException if there is no such namespace */
-    static ConfigTree center(DataTree tree, String namespace) {
+    static ConfigTree requireNamespace(DataTree tree, String namespace) {
         ConfigTree center = new ConfigTree(tree);
         if (!center.hasNamespace(namespace)) {
-            throw noNamespace(namespace);
+            throw namespaceNotFound(namespace);
         }
         return center;
     }
 
-    static ProblemException noNamespace(String namespace) {
+    static ProblemException namespaceNotFound(String namespace) {
         return ProblemException.notFound("namespace '" + namespace + "' not found; publishing a key creates it");
     }
 
-    private static ProblemException noKey(ConfigTree center, ConfigKey key) {
+    private static ProblemException keyNotFound(ConfigTree center, ConfigKey key) {
         if (!center.hasNamespace(key.namespace())) {
-            return noNamespace(key.namespace());
+            return namespaceNotFound(key.namespace());
         }
         Revision newest = center.newest(key);
         String before = newest == null || newest.hasValue() || center.revision(key, newest.version() - 1) == null

@@ -33,29 +33,40 @@ record ConfigWriteService(HttpLoopContext loop) {
     private static final int SHORT_BYTES = 2_000;
 
     /** Applies a change and responds, taking the author and comment from the headers. */
-    void answer(ApiRequest request, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
-        answer(request, write, request.note(0), answer);
+    void applyAndRespond(
+            ApiRequest request, ConfigWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        applyAndRespond(request, write, request.note(0), answer);
     }
 
     /** Applies a change and responds, taking the author, comment and review bypass from the body. */
-    void answer(
-            ApiRequest request, JsonObject body, ConfigWrite write, Function<ConfigWriter.Done, ApiResponse> answer) {
+    void applyAndRespond(
+            ApiRequest request,
+            JsonObject body,
+            ConfigWrite write,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
         Note note = ReleaseBody.note(request, body);
-        answer(request, ReleaseRoutes.overriding(request, body, write, note), note, answer);
+        applyAndRespond(request, ReleaseRoutes.withReviewBypass(request, body, write, note), note, answer);
     }
 
-    void answer(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
-        request.answer(perform(request, write, note, answer));
+    void applyAndRespond(
+            ApiRequest request,
+            ConfigWrite write,
+            Note note,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        request.respond(perform(request, write, note, answer));
     }
 
     /** @param answer builds the result from the applied change, on the event loop */
-    <T> Future<T> perform(ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, T> answer) {
-        loop.serving();
+    <T> Future<T> perform(
+            ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.AppliedChange, T> answer) {
+        loop.requireServing();
         String trace = TraceContext.read(request.header(TraceContext.HEADER));
-        Caller caller = TraceContext.with(request.visitor().caller(), trace);
-        Future<ConfigWriter.Done> done = loop.timed(new ConfigWriter(loop.view()).perform(write, note, caller));
+        Caller caller = TraceContext.with(request.caller().caller(), trace);
+        Future<ConfigWriter.AppliedChange> done =
+                loop.withTimeout(new ConfigWriter(loop.view()).perform(write, note, caller));
         // A rejection also exposes the state of the tree.
-        return done.onComplete(ignored -> loop.reads().show(loop.view().tree().zxid()))
+        return done.onComplete(
+                        ignored -> loop.reads().beforeExpose(loop.view().tree().zxid()))
                 .map(answer);
     }
 
@@ -63,24 +74,27 @@ record ConfigWriteService(HttpLoopContext loop) {
      * Validates and publishes new values. Rollbacks skip validation, because any value that was live may be restored.
      */
     Future<ApiResponse> publish(
-            ApiRequest request, ConfigWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
-        return checked(
+            ApiRequest request,
+            ConfigWrite write,
+            Note note,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        return withValidation(
                 request,
-                new ValidatedWrite(write, request.namespace(), asked(request), mayTakeLong(request, write)),
+                new ValidatedWrite(write, request.namespace(), requestedLevel(request), mayTakeLong(request, write)),
                 note,
                 answer);
     }
 
     /** Plans and validates the change without applying it. */
-    Future<ApiResponse> rehearse(ApiRequest request, ConfigWrite write, JsonObject answer) {
-        loop.serving();
-        ValidatedWrite checked = new ValidatedWrite(write, request.namespace(), asked(request), true);
+    Future<ApiResponse> dryRun(ApiRequest request, ConfigWrite write, JsonObject answer) {
+        loop.requireServing();
+        ValidatedWrite checked = new ValidatedWrite(write, request.namespace(), requestedLevel(request), true);
         ConfigTree center = new ConfigTree(loop.view().tree());
         return checked.planInBackground(request.context().vertx(), center).map(plan -> {
             boolean isApproved = plan.mark() != null && plan.mark().reviewed();
             boolean needed = !plan.requests().isEmpty()
                     && !isApproved
-                    && NamespaceSettings.reviewedFor(center.tree(), request.namespace()) != null;
+                    && NamespaceSettings.reviewingNamespace(center.tree(), request.namespace()) != null;
             return warning(ApiResponse.ok(needed ? answer.put("reviewNeeded", true) : answer), checked.findings());
         });
     }
@@ -88,17 +102,23 @@ record ConfigWriteService(HttpLoopContext loop) {
     /**
      * Saves a draft. Drafts may be unfinished, so validation issues are reported in the response rather than rejected.
      */
-    Future<ApiResponse> propose(
-            ApiRequest request, DraftWrite.Save write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
-        return checked(
+    Future<ApiResponse> saveDraft(
+            ApiRequest request,
+            DraftWrite.Save write,
+            Note note,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        return withValidation(
                 request,
                 new ValidatedWrite(write, request.namespace(), CheckLevel.WARN, mayTakeLong(request, write)),
                 note,
                 answer);
     }
 
-    private Future<ApiResponse> checked(
-            ApiRequest request, ValidatedWrite write, Note note, Function<ConfigWriter.Done, ApiResponse> answer) {
+    private Future<ApiResponse> withValidation(
+            ApiRequest request,
+            ValidatedWrite write,
+            Note note,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
         return perform(request, write, note, done -> warning(answer.apply(done), write.findings()));
     }
 
@@ -108,13 +128,13 @@ record ConfigWriteService(HttpLoopContext loop) {
             return true;
         }
         return request.context().body().length() > SHORT_BYTES
-                && !(write instanceof KeyWrite edit && FormatSettings.isAnything(tree, edit.key()));
+                && !(write instanceof KeyWrite edit && FormatSettings.acceptsAnyFormat(tree, edit.key()));
     }
 
     /** Returns the validation level that the request specifies. */
-    private static @Nullable CheckLevel asked(ApiRequest request) {
+    private static @Nullable CheckLevel requestedLevel(ApiRequest request) {
         String word = request.header(CHECK);
-        CheckLevel level = word == null ? null : CheckLevel.named(word);
+        CheckLevel level = word == null ? null : CheckLevel.fromName(word);
         if (word != null && (level == null || level == CheckLevel.EVERYWHERE)) {
             throw ProblemException.badRequest(CHECK + " must be 'refuse' or 'warn', but is '" + word + "'");
         }

@@ -10,12 +10,12 @@ import io.latchkey.server.config.Revision;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.DeliveryReport;
-import io.latchkey.server.delivery.DeliveryReport.Change;
+import io.latchkey.server.delivery.DeliveryReport.DeliveryState;
+import io.latchkey.server.delivery.DeliveryReport.ExpectedValues;
 import io.latchkey.server.delivery.DeliveryReport.GrayValues;
-import io.latchkey.server.delivery.DeliveryReport.State;
-import io.latchkey.server.delivery.DeliveryReport.Wanted;
+import io.latchkey.server.delivery.DeliveryReport.LastChange;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.delivery.DeliveryTable.Known;
+import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
@@ -50,7 +50,7 @@ public final class DeliveryRoutes {
 
     private static final String ZXID = "zxid";
     private static final int WAIT_MS_MAX = 60_000;
-    private static final int LOOK_MS = 20;
+    private static final int POLL_INTERVAL_MS = 20;
 
     private final HttpLoopContext loop;
     private final KeyChangeIndex changes = new KeyChangeIndex();
@@ -77,40 +77,40 @@ public final class DeliveryRoutes {
                         ZXID,
                         "known",
                         "waitMs"),
-                Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", RequiredPermission.someKeys(), this::followers));
+                Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", RequiredPermission.someKeys(), this::subscribers));
     }
 
     /** Responds immediately, unless the caller already has the current report and asks to wait for a change. */
     private void delivery(ApiRequest request) {
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
         if (waitMs == 0 || !revision().equals(request.query("known"))) {
-            answer(request);
+            respond(request);
             return;
         }
         Vertx vertx = request.context().vertx();
         String known = revision();
         long end = nanoClock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMs);
-        long look = vertx.setPeriodic(LOOK_MS, timer -> {
+        long look = vertx.setPeriodic(POLL_INTERVAL_MS, timer -> {
             if (!known.equals(revision()) || nanoClock.getAsLong() - end >= 0) {
                 vertx.cancelTimer(timer);
-                answer(request);
+                respond(request);
             }
         });
-        RequestLimiter.onOver(request.context(), () -> vertx.cancelTimer(look));
+        RequestLimiter.onComplete(request.context(), () -> vertx.cancelTimer(look));
     }
 
     private String revision() {
         return Long.toString(deliveries.revision());
     }
 
-    private void answer(ApiRequest request) {
+    private void respond(ApiRequest request) {
         String namespace = request.namespace();
         long wanted = request.query(ZXID, 0L, "a zxid from a write response");
         boolean olderCli = isOlderCli(request);
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             if (!center.hasNamespace(namespace) && deliveries.of(namespace).isEmpty()) {
-                throw ConfigRoutes.noNamespace(namespace);
+                throw ConfigRoutes.namespaceNotFound(namespace);
             }
             List<KeyChange> changed = changes.changedBy(center, namespace, wanted);
             if (changed.isEmpty() && wanted != 0) {
@@ -119,12 +119,12 @@ public final class DeliveryRoutes {
             }
             List<KeyChange> readable = changed.stream()
                     .filter(change ->
-                            request.visitor().readsKey(namespace, change.key().key()))
+                            request.caller().canReadKey(namespace, change.key().key()))
                     .toList();
-            JsonObject report = report(request.visitor(), center, namespace, readable);
+            JsonObject report = report(request.caller(), center, namespace, readable);
             if (olderCli) {
-                String applied = name(State.APPLIED);
-                report.put(applied, report.getInteger(applied) + report.getInteger(name(State.UNCONFIRMED)));
+                String applied = name(DeliveryState.APPLIED);
+                report.put(applied, report.getInteger(applied) + report.getInteger(name(DeliveryState.UNCONFIRMED)));
             }
             return ApiResponse.ok(report);
         });
@@ -140,51 +140,51 @@ public final class DeliveryRoutes {
     }
 
     /** Lists a namespace's subscribers and whether each is up to date. */
-    private void followers(ApiRequest request) {
+    private void subscribers(ApiRequest request) {
         String namespace = request.namespace();
-        loop.survey(request, tree -> {
-            ConfigTree center = ConfigRoutes.center(tree, namespace);
+        loop.readInBackground(request, tree -> {
+            ConfigTree center = ConfigRoutes.requireNamespace(tree, namespace);
             ReleaseStore releases = ReleaseStore.of(tree, namespace);
-            Asked asked = Asked.of(
+            DeliveryQuery requested = DeliveryQuery.of(
                     loop,
                     tree,
                     namespace,
                     who -> lastChange(releases, who),
                     key -> GrayOverlay.published(center, new ConfigKey(namespace, key)));
-            DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), asked);
+            DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), requested);
             JsonObject json = counts(new JsonObject().put("namespace", namespace), report);
-            return ApiResponse.ok(json.put("clients", clients(loop, request.visitor(), namespace, report)));
+            return ApiResponse.ok(json.put("clients", clients(loop, request.caller(), namespace, report)));
         });
     }
 
-    private static Change lastChange(ReleaseStore releases, ConfigSubscriber who) {
+    private static LastChange lastChange(ReleaseStore releases, ConfigSubscriber who) {
         List<Release> last = releases.before(
                 releases.newest() + 1,
                 1,
-                release -> release.items().stream().anyMatch(item -> who.follows(item.key())));
+                release -> release.items().stream().anyMatch(item -> who.subscribesTo(item.key())));
         return last.isEmpty()
-                ? Change.NONE
-                : new Change(last.get(0).zxid(), last.get(0).timeMs());
+                ? LastChange.NONE
+                : new LastChange(last.get(0).zxid(), last.get(0).timeMs());
     }
 
     private JsonObject report(
-            AuthenticatedCaller visitor, ConfigTree center, String namespace, List<KeyChange> changed) {
+            AuthenticatedCaller caller, ConfigTree center, String namespace, List<KeyChange> changed) {
         String known = revision(); // Read the revision before the table, so that no update is missed.
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
-        Change last = changed.isEmpty()
-                ? Change.NONE
-                : new Change(
+        LastChange last = changed.isEmpty()
+                ? LastChange.NONE
+                : new LastChange(
                         changed.get(0).revision().zxid(),
                         changed.get(0).revision().timeMs());
         long zxid = last.zxid();
-        Asked asked = Asked.of(
+        DeliveryQuery requested = DeliveryQuery.of(
                 loop,
                 center.tree(),
                 namespace,
-                who -> byKey.keySet().stream().anyMatch(who::follows) ? last : null,
+                who -> byKey.keySet().stream().anyMatch(who::subscribesTo) ? last : null,
                 byKey::get);
-        DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), asked);
+        DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), requested);
         JsonArray keys = ApiJson.array(
                 changed,
                 change -> new JsonObject()
@@ -209,28 +209,28 @@ public final class DeliveryRoutes {
                                 .put("p50", report.latency(0.5))
                                 .put("p99", report.latency(0.99))
                                 .put("max", report.latency(1)))
-                .put("clients", clients(loop, visitor, namespace, report));
+                .put("clients", clients(loop, caller, namespace, report));
     }
 
     /** The values expected at each client. */
-    record Asked(
-            Function<ConfigSubscriber, @Nullable Change> last,
+    record DeliveryQuery(
+            Function<ConfigSubscriber, @Nullable LastChange> last,
             Function<String, @Nullable KeyChange> wanted,
             GrayValues grayValues,
             long grayZxid,
             Map<Integer, ServerStatus> servers)
-            implements Wanted {
+            implements ExpectedValues {
         /**
          * @param last returns the last change that affects a client, or null if it subscribes to none of the keys
          * @param wanted returns a key's expected value, or null if the report does not cover it
          */
-        static Asked of(
+        static DeliveryQuery of(
                 HttpLoopContext loop,
                 DataTree tree,
                 String namespace,
-                Function<ConfigSubscriber, @Nullable Change> last,
+                Function<ConfigSubscriber, @Nullable LastChange> last,
                 Function<String, @Nullable KeyChange> wanted) {
-            return new Asked(
+            return new DeliveryQuery(
                     last,
                     wanted,
                     new GrayValues(GrayReleaseStore.read(tree, namespace), wanted),
@@ -239,7 +239,7 @@ public final class DeliveryRoutes {
         }
 
         @Override
-        public @Nullable Change lastFor(ConfigSubscriber who) {
+        public @Nullable LastChange lastFor(ConfigSubscriber who) {
             return last.apply(who);
         }
 
@@ -256,31 +256,32 @@ public final class DeliveryRoutes {
 
         /** Earlier releases report only their clients' acknowledgments of published changes. */
         @Override
-        public long grayZxid(Known known) {
+        public long grayZxid(SubscriberEntry known) {
             ServerStatus server = servers.get(known.server());
             boolean tells = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
-            return tells && known.who().isTold() ? grayZxid : 0;
+            return tells && known.who().isPush() ? grayZxid : 0;
         }
     }
 
     static JsonObject counts(JsonObject json, DeliveryReport report) {
-        for (State state : State.values()) {
+        for (DeliveryState state : DeliveryState.values()) {
             json.put(name(state), report.count(state));
         }
         return json;
     }
 
     static JsonArray clients(
-            HttpLoopContext loop, AuthenticatedCaller visitor, String namespace, DeliveryReport report) {
+            HttpLoopContext loop, AuthenticatedCaller caller, String namespace, DeliveryReport report) {
         List<GrayRelease> gray = GrayReleaseStore.read(loop.view().tree(), namespace).stream()
                 .filter(release -> release.items().stream()
-                        .anyMatch(item -> visitor.readsKey(namespace, item.key().key())))
+                        .anyMatch(
+                                item -> caller.canReadKey(namespace, item.key().key())))
                 .toList();
         JsonArray clients = new JsonArray();
         report.clients().stream()
-                .filter(client -> visitor.seesSomeOf(followed(client.known().who())))
-                .forEach(client -> clients.add(json(loop, visitor, namespace, client)
-                        .put("gray", numbers(gray, client.known().who()))));
+                .filter(client -> caller.canReadAnyUnder(followed(client.known().who())))
+                .forEach(client -> clients.add(json(loop, caller, namespace, client)
+                        .put("gray", grayReleaseNumbers(gray, client.known().who()))));
         return clients;
     }
 
@@ -291,17 +292,18 @@ public final class DeliveryRoutes {
     }
 
     /** Returns the gray releases that apply to at least one of the client's keys. */
-    private static JsonArray numbers(List<GrayRelease> gray, ConfigSubscriber who) {
-        return ApiJson.array(gray.stream().filter(release -> release.isFor(who)), release -> release.number());
+    private static JsonArray grayReleaseNumbers(List<GrayRelease> gray, ConfigSubscriber who) {
+        return ApiJson.array(gray.stream().filter(release -> release.appliesTo(who)), release -> release.number());
     }
 
-    static String name(State state) {
+    static String name(DeliveryState state) {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static JsonArray refused(AuthenticatedCaller visitor, String namespace, List<DeliveryAck.Refusal> all) {
+    private static JsonArray refused(
+            AuthenticatedCaller caller, String namespace, List<DeliveryAck.RejectedValue> all) {
         return ApiJson.array(
-                all.stream().filter(each -> visitor.readsKey(namespace, each.key())),
+                all.stream().filter(each -> caller.canReadKey(namespace, each.key())),
                 each -> new JsonObject()
                         .put("key", each.key())
                         .put("version", each.version())
@@ -309,12 +311,12 @@ public final class DeliveryRoutes {
     }
 
     private static JsonObject json(
-            HttpLoopContext loop, AuthenticatedCaller visitor, String namespace, DeliveryReport.Client client) {
+            HttpLoopContext loop, AuthenticatedCaller caller, String namespace, DeliveryReport.ClientStatus client) {
         ConfigSubscriber who = client.known().who();
         DeliveryAck receipt = client.known().receipt();
         JsonArray grayValues = new JsonArray();
         client.gray().forEach((key, release) -> {
-            if (visitor.readsKey(namespace, key)) {
+            if (caller.canReadKey(namespace, key)) {
                 grayValues.add(new JsonObject().put("key", key).put("release", release));
             }
         });
@@ -331,10 +333,10 @@ public final class DeliveryRoutes {
                 .put("state", name(client.state()))
                 .put("sinceMs", client.sinceMs())
                 .put(ZXID, ApiJson.zxid(receipt.zxid()))
-                .put("refused", refused(visitor, namespace, client.refused()))
-                .put("others", refused(visitor, namespace, client.others()))
-                .put("unconfirmed", refused(visitor, namespace, client.unconfirmed()))
-                .put("unread", refused(visitor, namespace, client.unread()))
+                .put("refused", refused(caller, namespace, client.refused()))
+                .put("others", refused(caller, namespace, client.others()))
+                .put("unconfirmed", refused(caller, namespace, client.unconfirmed()))
+                .put("unread", refused(caller, namespace, client.unread()))
                 .put("grayValues", grayValues);
     }
 }

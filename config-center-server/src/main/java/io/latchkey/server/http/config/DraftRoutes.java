@@ -10,7 +10,7 @@ import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.Draft;
 import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.DraftWrite.Seen;
+import io.latchkey.server.config.DraftWrite.DraftVersion;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -54,40 +54,40 @@ public record DraftRoutes(HttpLoopContext loop) {
                 Endpoint.read(DRAFTS, RequiredPermission.someKeys(), this::list),
                 Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
                 Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST)
-                        .taking(RequestBodyType.VALUE),
+                        .withBody(RequestBodyType.VALUE),
                 Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard),
                 Endpoint.of(
                         POST,
                         ConfigRoutes.NAMESPACE + "/approvals",
                         RequiredPermission.someKeys(Action.WRITE),
                         this::approve),
-                Endpoint.of(PUT, EDITORS, RequiredPermission.key(Action.WRITE), this::open, WINDOW),
-                Endpoint.of(DELETE, EDITORS, RequiredPermission.key(Action.WRITE), this::close, WINDOW));
+                Endpoint.of(PUT, EDITORS, RequiredPermission.key(Action.WRITE), this::openEditor, WINDOW),
+                Endpoint.of(DELETE, EDITORS, RequiredPermission.key(Action.WRITE), this::closeEditor, WINDOW));
     }
 
     private void list(ApiRequest request) {
         String namespace = request.namespace();
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             if (!center.hasNamespace(namespace)
                     && new DraftStore(tree, namespace).all().isEmpty()) {
-                throw ConfigRoutes.noNamespace(namespace);
+                throw ConfigRoutes.namespaceNotFound(namespace);
             }
             JsonArray drafts = ApiJson.array(
                     new DraftStore(tree, namespace)
                             .all().stream()
-                                    .filter(draft -> request.visitor()
-                                            .readsKey(namespace, draft.key().key())),
+                                    .filter(draft -> request.caller()
+                                            .canReadKey(namespace, draft.key().key())),
                     draft -> summary(request, center, draft));
             return ApiResponse.ok(new JsonObject().put("drafts", drafts));
         });
     }
 
     private static JsonObject summary(ApiRequest request, ConfigTree center, Draft draft) {
-        AccessPolicy rights = request.visitor().rights();
-        int missing = draft.missing(rights);
+        AccessPolicy policy = request.caller().policy();
+        int missing = draft.missingApprovals(policy);
         boolean reviewed =
-                NamespaceSettings.reviewedFor(center.tree(), draft.key().namespace()) != null;
+                NamespaceSettings.reviewingNamespace(center.tree(), draft.key().namespace()) != null;
         int now = center.liveVersion(draft.key());
         JsonObject json = new JsonObject()
                 .put("namespace", draft.key().namespace())
@@ -100,10 +100,10 @@ public record DraftRoutes(HttpLoopContext loop) {
                 .put(BASE, draft.base())
                 .put("live", now)
                 .put("outdated", now != draft.base())
-                .put("byProgram", draft.isByProgram(rights))
+                .put("byProgram", draft.isByProgram(policy))
                 .put("approvalsMissing", reviewed ? missing : 0)
                 .put("approvedBy", missing == 0 ? String.join(", ", draft.approvers()) : null);
-        return draft.first().isEmpty() ? json : json.put(FIRST, new JsonObject(draft.first()));
+        return draft.initialAudience().isEmpty() ? json : json.put(FIRST, new JsonObject(draft.initialAudience()));
     }
 
     /** Returns the draft with both the proposed and the live value, for comparison. */
@@ -125,22 +125,22 @@ public record DraftRoutes(HttpLoopContext loop) {
 
     private void save(ApiRequest request) {
         ConfigKey key = request.key();
-        boolean deletion = request.wantsValueAlone(DELETION) && request.query(DELETION) != null;
+        boolean deletion = request.wantsRawValue(DELETION) && request.query(DELETION) != null;
         Note note = request.note(0);
         Draft draft = new Draft(
                 key,
                 deletion ? null : request.value(),
                 request.query(BASE, ANY, 0, Integer.MAX_VALUE),
                 note.author().isBlank() ? "anonymous" : note.author(),
-                person(request.visitor()),
+                person(request.caller()),
                 note.comment(),
-                first(request),
+                initialAudience(request),
                 0,
                 0,
                 0,
                 List.of());
-        request.answer(new ConfigWriteService(loop)
-                .propose(request, new DraftWrite.Save(draft, expected(request)), note, done -> {
+        request.respond(new ConfigWriteService(loop)
+                .saveDraft(request, new DraftWrite.Save(draft, expectedVersion(request)), note, done -> {
                     Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
                     if (saved == null) {
                         throw new IllegalStateException("the draft for " + key + " was not saved");
@@ -153,32 +153,32 @@ public record DraftRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the draft's initial audience, in stored form. */
-    private static String first(ApiRequest request) {
+    private static String initialAudience(ApiRequest request) {
         String text = request.query(FIRST);
         if (text == null) {
             return "";
         }
         try {
-            return GrayRoutes.first(new JsonObject(text));
+            return GrayRoutes.initialAudience(new JsonObject(text));
         } catch (DecodeException e) {
             throw ProblemException.badRequest(
                     "query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
         }
     }
 
-    static String person(AuthenticatedCaller visitor) {
-        return visitor.rights().person(visitor.who());
+    static String person(AuthenticatedCaller caller) {
+        return caller.policy().accountablePerson(caller.who());
     }
 
     /** Returns whether the caller's credential may be shared rather than belong to one person. */
-    static boolean isProgram(AuthenticatedCaller visitor) {
-        Identity who = visitor.who();
-        return who.kind() == Identity.Kind.TOKEN
-                || (who.kind() == Identity.Kind.USER && !visitor.rights().isHuman(who.name()));
+    static boolean isProgram(AuthenticatedCaller caller) {
+        Identity who = caller.who();
+        return who.kind() == Identity.IdentityType.TOKEN
+                || (who.kind() == Identity.IdentityType.USER && !caller.policy().isHuman(who.name()));
     }
 
     /** Returns the expected draft version from the headers. */
-    private static int expected(ApiRequest request) {
+    private static int expectedVersion(ApiRequest request) {
         Condition condition = request.condition();
         return switch (condition.kind()) {
             case NONE, PRESENT -> ANY;
@@ -194,21 +194,21 @@ public record DraftRoutes(HttpLoopContext loop) {
     }
 
     private void discard(ApiRequest request) {
-        DraftWrite write = new DraftWrite.Discard(request.key(), expected(request));
-        new ConfigWriteService(loop).answer(request, write, done -> ApiResponse.noContent());
+        DraftWrite write = new DraftWrite.Discard(request.key(), expectedVersion(request));
+        new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
     private void approve(ApiRequest request) {
         String namespace = request.namespace();
-        AuthenticatedCaller visitor = request.visitor();
-        if (isProgram(visitor)) {
+        AuthenticatedCaller caller = request.caller();
+        if (isProgram(caller)) {
             throw ProblemException.conflict(
-                    visitor.who().kind() == Identity.Kind.TOKEN
+                    caller.who().kind() == Identity.IdentityType.TOKEN
                             ? "an application token cannot approve drafts; sign in as a user, or use a personal access token"
-                            : "user '" + visitor.who()
+                            : "user '" + caller.who()
                                     + "' has no password, so it is a service account and cannot approve drafts; if it belongs to a person,"
                                     + " ask an administrator to set a password");
-        } else if (visitor.who().kind() != Identity.Kind.USER) {
+        } else if (caller.who().kind() != Identity.IdentityType.USER) {
             throw ProblemException.notAllowed("approving a draft requires a signed-in user");
         }
         loop.require(Feature.REVIEWS);
@@ -217,41 +217,41 @@ public record DraftRoutes(HttpLoopContext loop) {
                     "\"drafts\" must list the reviewed drafts, for example {\"drafts\": [{\"key\": \"pool.max\","
                             + " \"version\": 1}]}");
         }
-        List<Seen> seen = new ArrayList<>();
+        List<DraftVersion> seen = new ArrayList<>();
         for (Object one : looked) {
             if (!(one instanceof JsonObject draft) || !(draft.getValue("version") instanceof Integer version)) {
                 throw ProblemException.badRequest("each element of \"drafts\" must have a \"key\" and a \"version\"");
             }
             ConfigKey key = ReleaseBody.key(namespace, BodyFields.text(draft, "key"));
             request.require(Action.WRITE, Resource.key(namespace, key.key()));
-            seen.add(new Seen(key, version));
+            seen.add(new DraftVersion(key, version));
         }
-        DraftWrite write = new DraftWrite.Approve(seen, person(visitor));
-        new ConfigWriteService(loop).answer(request, write, done -> {
+        DraftWrite write = new DraftWrite.Approve(seen, person(caller));
+        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
-            String missing = DraftWrite.Publish.missing(
+            String missing = DraftWrite.Publish.describeMissingApprovals(
                     seen.stream()
                             .map(one -> drafts.get(one.key()))
                             .filter(Objects::nonNull)
                             .toList(),
-                    visitor.rights());
-            JsonObject answer = new JsonObject().put("approved", seen.size());
-            return ApiResponse.ok(missing.isEmpty() ? answer : answer.put("missing", missing));
+                    caller.policy());
+            JsonObject response = new JsonObject().put("approved", seen.size());
+            return ApiResponse.ok(missing.isEmpty() ? response : response.put("missing", missing));
         });
     }
 
     /** Registers the caller as editing a key and returns the other editors. Nothing is persisted. */
-    private void open(ApiRequest request) {
+    private void openEditor(ApiRequest request) {
         long window = window(request);
         String key = edited(request);
         loop.cluster().editors().open(window, key, request.note(0).author());
-        request.answer(ApiResponse.ok(new JsonObject()
-                .put("others", new JsonArray(loop.cluster().editors().besides(window, key)))));
+        request.respond(ApiResponse.ok(new JsonObject()
+                .put("others", new JsonArray(loop.cluster().editors().otherEditors(window, key)))));
     }
 
-    private void close(ApiRequest request) {
+    private void closeEditor(ApiRequest request) {
         loop.cluster().editors().close(window(request), edited(request));
-        request.answer(ApiResponse.noContent());
+        request.respond(ApiResponse.noContent());
     }
 
     private static String edited(ApiRequest request) {

@@ -51,24 +51,24 @@ public final class EventFrames {
     }
 
     /** Returns the last frame of a stream whose caller has lost read permission. */
-    public static Buffer refused(ProblemException problem) {
+    public static Buffer accessDenied(ProblemException problem) {
         return Buffer.buffer("event: refused\ndata: ")
                 .appendBuffer(problem.toJson().toBuffer())
                 .appendString("\n\n");
     }
 
     /** Returns a frame that only advances the ID, so that a reconnecting client has less to catch up. */
-    static Buffer beat(long zxid) {
+    static Buffer heartbeat(long zxid) {
         return Buffer.buffer(": alive\nid: " + zxid + "\n\n");
     }
 
     /** Returns a keep-alive frame. */
-    public static Buffer alive() {
+    public static Buffer keepAlive() {
         return Buffer.buffer(": alive\n\n");
     }
 
     /** Returns a frame without an event or ID, for when the server is not serving. */
-    static Buffer waiting() {
+    static Buffer notServing() {
         return Buffer.buffer(": waiting for a leader\n\n");
     }
 }

@@ -5,7 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscription;
-import io.latchkey.server.delivery.ChangeSubscription.FeedReader;
+import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -52,16 +52,16 @@ public record EventRoutes(SubscriptionDispatcher hub) {
 
     /** Handles a long poll, which counts as a stream while it waits. */
     private void changes(ApiRequest request) {
-        long told = told(request.query("after"));
+        long lastEventZxid = lastEventZxid(request.query("after"));
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
-        ChangePoll poll = new ChangePoll(hub, request.namespace(), request.visitor(), told, waitMs > 0);
+        ChangePoll poll = new ChangePoll(hub, request.namespace(), request.caller(), lastEventZxid, waitMs > 0);
         RequestLimiter.beginWaiting(request.context());
-        request.answer(poll.begin().map(body -> new ApiResponse(200, Map.of(), body)));
+        request.respond(poll.begin().map(body -> new ApiResponse(200, Map.of(), body)));
         Vertx vertx = request.context().vertx();
-        long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.give());
-        RequestLimiter.onOver(request.context(), () -> {
+        long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.complete());
+        RequestLimiter.onComplete(request.context(), () -> {
             vertx.cancelTimer(timer);
-            poll.give();
+            poll.complete();
         });
     }
 
@@ -71,10 +71,10 @@ public record EventRoutes(SubscriptionDispatcher hub) {
      */
     private void events(ApiRequest request) {
         String namespace = request.namespace();
-        long told = told(request.header("Last-Event-ID"));
-        EventStream stream = new EventStream(hub, open(request), namespace, request.visitor(), told);
+        long lastEventZxid = lastEventZxid(request.header("Last-Event-ID"));
+        EventStream stream = new EventStream(hub, open(request), namespace, request.caller(), lastEventZxid);
         stream.begin();
-        RequestLimiter.onOver(request.context(), stream::leave);
+        RequestLimiter.onComplete(request.context(), stream::unsubscribe);
     }
 
     /**
@@ -97,7 +97,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
     /**
      * Returns the client's last zxid, or -1 if it has none. A malformed ID is treated as a zxid that no server knows.
      */
-    private static long told(@Nullable String id) {
+    private static long lastEventZxid(@Nullable String id) {
         if (id == null || id.isBlank()) {
             return -1;
         }
@@ -110,12 +110,12 @@ public record EventRoutes(SubscriptionDispatcher hub) {
     }
 
     /** Returns the changes that the caller may see, or the same list if it may see all of them. */
-    static List<KeyChange> visible(List<KeyChange> changes, AuthenticatedCaller visitor, String namespace) {
-        if (visitor.may(Action.READ, Resource.namespace(namespace))) {
+    static List<KeyChange> visible(List<KeyChange> changes, AuthenticatedCaller caller, String namespace) {
+        if (caller.isAllowed(Action.READ, Resource.namespace(namespace))) {
             return changes;
         }
         List<KeyChange> seen = changes.stream()
-                .filter(change -> visitor.readsKey(namespace, change.key().key()))
+                .filter(change -> caller.canReadKey(namespace, change.key().key()))
                 .toList();
         return seen.size() == changes.size() ? changes : seen;
     }
@@ -124,48 +124,52 @@ public record EventRoutes(SubscriptionDispatcher hub) {
      * A long poll that completes when a namespace changes, for clients without event streams. Confined to the event
      * loop.
      */
-    private static final class ChangePoll implements FeedReader {
-        /** A constant, because {@link ChangeSet#as} caches the encoding by the identity of the function. */
+    private static final class ChangePoll implements ChangeSubscriber {
+        /** A constant, because {@link ChangeSet#encode} caches the encoding by the identity of the function. */
         private static final Function<ChangeSet, Buffer> BODY = ChangePoll::encode;
 
         private final SubscriptionDispatcher hub;
         private final String namespace;
-        private final AuthenticatedCaller visitor;
+        private final AuthenticatedCaller caller;
         private final ChangeSubscription feed;
         private final Promise<Buffer> answer = Promise.promise();
         private final boolean first;
         private final boolean waits;
-        private long told;
+        private long lastEventZxid;
 
         /**
-         * @param told the zxid up to which the client is current, or -1 to request a starting point
+         * @param lastEventZxid the zxid up to which the client is current, or -1 to request a starting point
          * @param waits whether to wait for future changes
          */
         ChangePoll(
-                SubscriptionDispatcher hub, String namespace, AuthenticatedCaller visitor, long told, boolean waits) {
+                SubscriptionDispatcher hub,
+                String namespace,
+                AuthenticatedCaller caller,
+                long lastEventZxid,
+                boolean waits) {
             this.waits = waits;
             this.hub = hub;
             this.namespace = namespace;
-            this.visitor = visitor;
-            this.told = told;
-            this.first = told < 0;
-            this.feed = new ChangeSubscription(hub, namespace, this, told);
+            this.caller = caller;
+            this.lastEventZxid = lastEventZxid;
+            this.first = lastEventZxid < 0;
+            this.feed = new ChangeSubscription(hub, namespace, this, lastEventZxid);
         }
 
-        /** Completes with the changes of one transaction, or with none after {@link #give}. */
+        /** Completes with the changes of one transaction, or with none after {@link #complete}. */
         Future<Buffer> begin() {
             hub.add(feed);
             return answer.future();
         }
 
         /** Completes the poll after a timeout or a disconnect. */
-        void give() {
+        void complete() {
             answer(new JsonArray(), false, false);
         }
 
         private void answer(JsonArray changes, boolean restart, boolean complete) {
             if (!isFull()) {
-                answer(encode(told, changes, restart, complete));
+                answer(encode(lastEventZxid, changes, restart, complete));
             }
         }
 
@@ -190,14 +194,14 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
 
         @Override
-        public List<KeyChange> seen(List<KeyChange> changes, DataTree tree) {
-            return EventRoutes.visible(changes, visitor, namespace);
+        public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
+            return EventRoutes.visible(changes, caller, namespace);
         }
 
         @Override
-        public void tell(ChangeSet changes) {
-            told = changes.zxid();
-            answer(changes.as(BODY));
+        public void send(ChangeSet changes) {
+            lastEventZxid = changes.zxid();
+            answer(changes.encode(BODY));
         }
 
         private static Buffer encode(ChangeSet changes) {
@@ -212,30 +216,30 @@ public record EventRoutes(SubscriptionDispatcher hub) {
 
         @Override
         public void skip(ChangeSet changes) {
-            told = Math.max(told, changes.zxid());
+            lastEventZxid = Math.max(lastEventZxid, changes.zxid());
         }
 
         @Override
-        public void restart(DataTree tree) {
-            told = tree.zxid();
-            feed.restarted(told);
+        public void sendSnapshot(DataTree tree) {
+            lastEventZxid = tree.zxid();
+            feed.onSnapshotSent(lastEventZxid);
             answer(new JsonArray(), !first, false);
         }
 
         @Override
-        public void beat(long zxid) {
-            told = Math.max(told, zxid);
+        public void heartbeat(long zxid) {
+            lastEventZxid = Math.max(lastEventZxid, zxid);
         }
 
         @Override
         public void caughtUp(long zxid) {
             if (!waits) {
-                give();
+                complete();
             }
         }
 
         @Override
-        public void waiting() {
+        public void onNotServing() {
             // The client keeps waiting.
         }
 
@@ -243,18 +247,18 @@ public record EventRoutes(SubscriptionDispatcher hub) {
          * The response contains only what was permitted at the time of the request. The next request is checked again.
          */
         @Override
-        public void checkRights(DataTree tree, AccessPolicy rights) {
-            give();
+        public void checkPermissions(DataTree tree, AccessPolicy policy) {
+            complete();
         }
 
         @Override
         public void end() {
-            give();
+            complete();
         }
     }
 
     /** Sends one namespace's changes to one client as server-sent events. Confined to the event loop. */
-    private static final class EventStream implements FeedReader {
+    private static final class EventStream implements ChangeSubscriber {
         /** A constant, so that each change set is encoded once. */
         private static final Function<ChangeSet, Buffer> FRAMES = EventStream::frames;
 
@@ -262,23 +266,23 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         private final ResponseQueue client;
         private final String namespace;
         private final ChangeSubscription feed;
-        private AuthenticatedCaller visitor;
+        private AuthenticatedCaller caller;
         /** A client without values reads them itself once it knows where the stream starts. */
         private boolean hasValues;
 
-        /** @param told the zxid after which the client resumes, or -1 */
+        /** @param lastEventZxid the zxid after which the client resumes, or -1 */
         EventStream(
                 SubscriptionDispatcher hub,
                 ResponseQueue client,
                 String namespace,
-                AuthenticatedCaller visitor,
-                long told) {
+                AuthenticatedCaller caller,
+                long lastEventZxid) {
             this.hub = hub;
             this.client = client;
             this.namespace = namespace;
-            this.visitor = visitor;
-            this.hasValues = told >= 0;
-            this.feed = new ChangeSubscription(hub, namespace, this, told);
+            this.caller = caller;
+            this.hasValues = lastEventZxid >= 0;
+            this.feed = new ChangeSubscription(hub, namespace, this, lastEventZxid);
         }
 
         private static Buffer frames(ChangeSet changes) {
@@ -286,39 +290,39 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
 
         void begin() {
-            client.onRoom(feed::onRoom);
+            client.onDrain(feed::onDrain);
             hub.add(feed);
             hasValues = true;
         }
 
         /** Called when the client disconnects. */
-        void leave() {
+        void unsubscribe() {
             hub.remove(feed);
         }
 
         /** Ends the stream with an error event if the caller has lost read permission. */
         @Override
-        public void checkRights(DataTree tree, AccessPolicy rights) {
-            Identity who = visitor.who();
-            visitor = visitor.with(rights);
-            String whyInvalid = visitor.whyInvalid(tree);
+        public void checkPermissions(DataTree tree, AccessPolicy policy) {
+            Identity who = caller.who();
+            caller = caller.with(policy);
+            String whyInvalid = caller.invalidReason(tree);
             if (whyInvalid != null) {
-                refuse(ProblemException.signIn(whyInvalid));
-            } else if (!rights.reaches(who, Action.READ, Resource.namespace(namespace))) {
-                refuse(ProblemException.notAllowed(rights.decide(who, Action.READ, Resource.namespace(namespace))
-                        .because()));
+                reject(ProblemException.unauthenticated(whyInvalid));
+            } else if (!policy.allowsAnyUnder(who, Action.READ, Resource.namespace(namespace))) {
+                reject(ProblemException.notAllowed(policy.decide(who, Action.READ, Resource.namespace(namespace))
+                        .reason()));
             }
         }
 
-        private void refuse(ProblemException problem) {
-            leave(); // Nothing can be written after the end.
-            client.write(EventFrames.refused(problem));
+        private void reject(ProblemException problem) {
+            unsubscribe(); // Nothing can be written after the end.
+            client.write(EventFrames.accessDenied(problem));
             client.end();
         }
 
         @Override
-        public List<KeyChange> seen(List<KeyChange> changes, DataTree tree) {
-            return EventRoutes.visible(changes, visitor, namespace);
+        public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
+            return EventRoutes.visible(changes, caller, namespace);
         }
 
         @Override
@@ -327,25 +331,25 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         }
 
         @Override
-        public void tell(ChangeSet changes) {
-            client.write(changes.as(FRAMES));
+        public void send(ChangeSet changes) {
+            client.write(changes.encode(FRAMES));
         }
 
         @Override
-        public void restart(DataTree tree) {
+        public void sendSnapshot(DataTree tree) {
             long now = tree.zxid();
-            client.write(hasValues ? EventFrames.resync(now, feed.isReplaced()) : EventFrames.beat(now));
-            feed.restarted(now);
+            client.write(hasValues ? EventFrames.resync(now, feed.isReplaced()) : EventFrames.heartbeat(now));
+            feed.onSnapshotSent(now);
         }
 
         @Override
-        public void beat(long zxid) {
-            client.write(EventFrames.beat(zxid));
+        public void heartbeat(long zxid) {
+            client.write(EventFrames.heartbeat(zxid));
         }
 
         @Override
-        public void waiting() {
-            client.write(EventFrames.waiting());
+        public void onNotServing() {
+            client.write(EventFrames.notServing());
         }
 
         @Override

@@ -12,12 +12,12 @@ import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.Reviewers;
 import io.latchkey.server.delivery.DeliveryReport;
-import io.latchkey.server.delivery.DeliveryReport.Change;
+import io.latchkey.server.delivery.DeliveryReport.LastChange;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.GrayWrite;
-import io.latchkey.server.http.config.DeliveryRoutes.Asked;
+import io.latchkey.server.http.config.DeliveryRoutes.DeliveryQuery;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -69,21 +69,21 @@ public record GrayRoutes(HttpLoopContext loop) {
         return List.of(
                 Endpoint.read(GRAY, RequiredPermission.someKeys(), this::list),
                 Endpoint.of(POST, GRAY, RequiredPermission.someKeys(Action.WRITE), this::start)
-                        .taking(RequestBodyType.VALUES),
+                        .withBody(RequestBodyType.VALUES),
                 Endpoint.read(ONE, RequiredPermission.someKeys(), this::get),
-                Endpoint.of(PUT, ONE, RequiredPermission.someKeys(Action.WRITE), this::widen),
+                Endpoint.of(PUT, ONE, RequiredPermission.someKeys(Action.WRITE), this::changeAudience),
                 Endpoint.of(DELETE, ONE, RequiredPermission.someKeys(Action.WRITE), this::abort),
                 Endpoint.of(POST, ONE + "/promote", RequiredPermission.someKeys(Action.WRITE), this::promote));
     }
 
     private void list(ApiRequest request) {
         String namespace = request.namespace();
-        loop.survey(request, tree -> {
-            ConfigRoutes.center(tree, namespace);
+        loop.readInBackground(request, tree -> {
+            ConfigRoutes.requireNamespace(tree, namespace);
             JsonArray listed = ApiJson.array(
                     GrayReleaseStore.read(tree, namespace).stream()
-                            .filter(release -> mayReadSome(request.visitor(), release)),
-                    release -> versioned(tree, request.visitor(), namespace, release));
+                            .filter(release -> mayReadSome(request.caller(), release)),
+                    release -> versioned(tree, request.caller(), namespace, release));
             return ApiResponse.ok(new JsonObject().put("gray", listed));
         });
     }
@@ -92,22 +92,22 @@ public record GrayRoutes(HttpLoopContext loop) {
     private void get(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             GrayRelease release = GrayReleaseStore.read(tree, namespace).stream()
-                    .filter(one -> one.number() == number && mayReadSome(request.visitor(), one))
+                    .filter(one -> one.number() == number && mayReadSome(request.caller(), one))
                     .findFirst()
                     .orElseThrow(() -> ProblemException.notFound("gray release " + number + " not found in namespace '"
                             + namespace + "'; it may have been promoted or aborted"));
             JsonArray values = ApiJson.array(
-                    release.items().stream().filter(item -> request.visitor().readsKey(item.key())),
+                    release.items().stream().filter(item -> request.caller().canReadKey(item.key())),
                     item -> new JsonObject()
                             .put("key", item.key().key())
                             .put("outdated", GrayReleaseStore.isOutdated(center, release, item))
                             .put("before", published(center.get(item.key())))
                             .put("after", ApiJson.value(item.value())));
             return ApiResponse.ok(
-                    versioned(tree, request.visitor(), namespace, release).put("changes", values));
+                    versioned(tree, request.caller(), namespace, release).put("changes", values));
         });
     }
 
@@ -123,18 +123,18 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Includes the version used for conditional updates of the audience. */
-    private JsonObject versioned(DataTree tree, AuthenticatedCaller visitor, String namespace, GrayRelease release) {
-        return json(visitor, namespace, release)
+    private JsonObject versioned(DataTree tree, AuthenticatedCaller caller, String namespace, GrayRelease release) {
+        return json(caller, namespace, release)
                 .put(VERSION, GrayReleaseStore.version(tree, namespace, release.number()));
     }
 
-    private static boolean mayReadSome(AuthenticatedCaller visitor, GrayRelease release) {
-        return release.items().stream().anyMatch(item -> visitor.readsKey(item.key()));
+    private static boolean mayReadSome(AuthenticatedCaller caller, GrayRelease release) {
+        return release.items().stream().anyMatch(item -> caller.canReadKey(item.key()));
     }
 
-    private JsonObject json(AuthenticatedCaller visitor, String namespace, GrayRelease release) {
+    private JsonObject json(AuthenticatedCaller caller, String namespace, GrayRelease release) {
         JsonArray keys = ApiJson.array(
-                release.items().stream().filter(item -> visitor.readsKey(item.key())),
+                release.items().stream().filter(item -> caller.canReadKey(item.key())),
                 item -> new JsonObject()
                         .put("key", item.key().key())
                         .put("kind", item.value() == null ? "DELETE" : "PUT"));
@@ -149,36 +149,36 @@ public record GrayRoutes(HttpLoopContext loop) {
                 .put("keys", keys);
         DeliveryReport report = report(namespace, release);
         return DeliveryRoutes.counts(json, report)
-                .put("clients", DeliveryRoutes.clients(loop, visitor, namespace, report));
+                .put("clients", DeliveryRoutes.clients(loop, caller, namespace, report));
     }
 
     /** Returns the delivery status at the selected clients. */
     private DeliveryReport report(String namespace, GrayRelease release) {
         Map<String, KeyChange> items = new HashMap<>();
         release.items().forEach(item -> items.put(item.key().key(), release.change(item)));
-        Change last = new Change(release.zxid(), release.timeMs());
-        Asked asked = Asked.of(
+        LastChange last = new LastChange(release.zxid(), release.timeMs());
+        DeliveryQuery requested = DeliveryQuery.of(
                 loop,
                 loop.view().tree(),
                 namespace,
-                who -> items.keySet().stream().anyMatch(who::follows) ? last : null,
+                who -> items.keySet().stream().anyMatch(who::subscribesTo) ? last : null,
                 items::get);
         return DeliveryReport.of(
                 loop.dependencies().deliveries().of(namespace).stream()
-                        .filter(known -> release.audience().has(known.who(), release.number()))
+                        .filter(known -> release.audience().matches(known.who(), release.number()))
                         .toList(),
-                asked);
+                requested);
     }
 
     private void start(ApiRequest request) {
         String namespace = request.namespace();
-        loop.serving();
+        loop.requireServing();
         JsonObject body = request.json(OF_START);
         GrayTargeting audience = audienceOf(body);
         List<GrayRelease.Item> items = new ArrayList<>();
         for (KeyWrite edit : ReleaseBody.edits(namespace, body)) {
-            ReleaseBody.allowed(request).accept(edit.key());
-            items.add(new GrayRelease.Item(edit.key(), edit.value(), seen(edit.condition())));
+            ReleaseBody.writePermissionCheck(request).accept(edit.key());
+            items.add(new GrayRelease.Item(edit.key(), edit.value(), baseVersion(edit.condition())));
         }
         Note note = ReleaseBody.note(request, body);
         int priority = BodyFields.number(body, PRIORITY, 0, PRIORITY_MAX, 0);
@@ -187,23 +187,23 @@ public record GrayRoutes(HttpLoopContext loop) {
             GrayRelease planned =
                     new GrayRelease(next, audience, priority, "", "", 0, Long.MAX_VALUE, false, Reviewers.NONE, items);
             DeliveryReport report = report(namespace, planned);
-            request.answer(ApiResponse.ok(audience.json()
+            request.respond(ApiResponse.ok(audience.json()
                     .put("matching", report.clients().size())
-                    .put("clients", DeliveryRoutes.clients(loop, request.visitor(), namespace, report))));
+                    .put("clients", DeliveryRoutes.clients(loop, request.caller(), namespace, report))));
             return;
         }
         GrayRelease wished = new GrayRelease(
                 0, audience, priority, note.author(), note.comment(), 0, 0, false, Reviewers.NONE, items);
-        ConfigWrite write = ReleaseRoutes.overriding(
-                request, body, new GrayWrite.Start(namespace, wished, ReleaseBody.overrides(body)), note);
-        request.answer(new ConfigWriteService(loop).publish(request, write, note, done -> {
-            GrayRelease made = newest(done, namespace);
-            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.visitor(), namespace, made));
+        ConfigWrite write = ReleaseRoutes.withReviewBypass(
+                request, body, new GrayWrite.Start(namespace, wished, ReleaseBody.bypassesReview(body)), note);
+        request.respond(new ConfigWriteService(loop).publish(request, write, note, done -> {
+            GrayRelease made = startedRelease(done, namespace);
+            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, made));
         }));
     }
 
     /** Returns the version on which a value is based, or 0 if there was none. */
-    private static int seen(Condition condition) {
+    private static int baseVersion(Condition condition) {
         return switch (condition.kind()) {
             case ABSENT -> 0;
             case VERSION -> condition.versions().iterator().next();
@@ -212,14 +212,14 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the gray release that this change started. */
-    static GrayRelease newest(ConfigWriter.Done done, String namespace) {
+    static GrayRelease startedRelease(ConfigWriter.AppliedChange done, String namespace) {
         return GrayReleaseStore.read(done.after().tree(), namespace).stream()
                 .max(Comparator.comparingInt(GrayRelease::number))
                 .orElseThrow();
     }
 
     /** Returns a draft's initial audience, in stored form. */
-    static String first(JsonObject wish) {
+    static String initialAudience(JsonObject wish) {
         BodyFields.checkFields(wish, OF_FIRST);
         int priority = BodyFields.number(wish, PRIORITY, 0, PRIORITY_MAX, 0);
         return audienceOf(wish).json().put(PRIORITY, priority).encode();
@@ -233,46 +233,53 @@ public record GrayRoutes(HttpLoopContext loop) {
         }
         BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
         GrayTargeting audience = GrayTargeting.of(body);
-        String problem = audience.problem();
+        String problem = audience.validationError();
         if (problem != null) {
             throw ProblemException.badRequest(problem);
         }
         return audience;
     }
 
-    private void widen(ApiRequest request) {
+    private void changeAudience(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
         JsonObject body = BodyFields.of(request, OF_CHANGE);
-        GrayWrite write = new GrayWrite.Widen(
-                namespace, number, audienceOf(body), BodyFields.seen(body), ReleaseBody.allowed(request));
-        new ConfigWriteService(loop).answer(request, write, done -> {
+        GrayWrite write = new GrayWrite.ChangeAudience(
+                namespace,
+                number,
+                audienceOf(body),
+                BodyFields.expectedVersion(body),
+                ReleaseBody.writePermissionCheck(request));
+        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
             GrayRelease changed = GrayReleaseStore.read(done.after().tree(), namespace).stream()
                     .filter(release -> release.number() == number)
                     .findFirst()
                     .orElseThrow();
-            return ApiResponse.ok(versioned(done.after().tree(), request.visitor(), namespace, changed));
+            return ApiResponse.ok(versioned(done.after().tree(), request.caller(), namespace, changed));
         });
     }
 
     private void abort(ApiRequest request) {
         GrayWrite write = new GrayWrite.Abort(
-                request.namespace(), request.number("number", "the gray release number"), ReleaseBody.allowed(request));
-        new ConfigWriteService(loop).answer(request, write, done -> ApiResponse.noContent());
+                request.namespace(),
+                request.number("number", "the gray release number"),
+                ReleaseBody.writePermissionCheck(request));
+        new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
     private void promote(ApiRequest request) {
         String namespace = request.namespace();
         JsonObject body = request.json(
                 Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, ReleaseBody.VERSIONS, "force"));
-        GrayWrite.Seen seen = new GrayWrite.Seen(ReleaseBody.versions(body), BodyFields.isTrue(body, "force"));
+        GrayWrite.ExpectedVersions seen =
+                new GrayWrite.ExpectedVersions(ReleaseBody.expectedVersions(body), BodyFields.isTrue(body, "force"));
         ConfigWrite write = new GrayWrite.Promote(
                 namespace,
                 request.number("number", "the gray release number"),
-                ReleaseBody.overrides(body),
+                ReleaseBody.bypassesReview(body),
                 seen,
-                ReleaseBody.allowed(request));
+                ReleaseBody.writePermissionCheck(request));
         new ConfigWriteService(loop)
-                .answer(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
+                .applyAndRespond(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
     }
 }

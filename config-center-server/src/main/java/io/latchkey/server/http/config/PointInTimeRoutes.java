@@ -3,7 +3,7 @@ package io.latchkey.server.http.config;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.PointInTimeView;
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -42,18 +42,18 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
     }
 
     /** @throws ProblemException if the parameter is not a time in the past */
-    static Moment moment(HttpLoopContext loop, String text) {
-        Moment moment = BodyFields.parsed(() -> Moment.parse(text));
-        if (moment instanceof Moment.AtTime at && at.timeMs() > loop.wallClockMs()) {
+    static PointInTime pointInTime(HttpLoopContext loop, String text) {
+        PointInTime moment = BodyFields.parseOrReject(() -> PointInTime.parse(text));
+        if (moment instanceof PointInTime.AtTime at && at.timeMs() > loop.wallClockMs()) {
             throw ProblemException.badRequest("'" + text + "' is in the future; specify a past time");
         }
         return moment;
     }
 
     /** Returns the requested point in time, or null for the present. */
-    static @Nullable Moment moment(HttpLoopContext loop, ApiRequest request) {
+    static @Nullable PointInTime pointInTime(HttpLoopContext loop, ApiRequest request) {
         String text = request.query(AT);
-        return text == null ? null : moment(loop, text);
+        return text == null ? null : pointInTime(loop, text);
     }
 
     private void values(ApiRequest request) {
@@ -61,19 +61,20 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         String prefix = Objects.requireNonNullElse(request.query("prefix"), "");
         String after = Objects.requireNonNullElse(request.query("after"), "");
         int limit = request.query("limit", KEYS, 1, KEYS_MAX);
-        Moment moment = moment(loop, request);
+        PointInTime moment = pointInTime(loop, request);
         boolean partly = request.query(PARTLY, 0, 0, 1) == 1;
-        long bytesMax = loop.config().limits().answerBytesMax();
-        loop.survey(request, tree -> {
-            Source source = moment == null ? now(tree, namespace) : then(tree, namespace, moment, partly);
+        long bytesMax = loop.config().limits().responseBytesMax();
+        loop.readInBackground(request, tree -> {
+            ValueSource source =
+                    moment == null ? currentValues(tree, namespace) : historicalValues(tree, namespace, moment, partly);
             JsonArray entries = new JsonArray();
-            JsonObject answer = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
+            JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
             long bytes = 0;
             String last = "";
             for (String name : source.keys()) {
                 ConfigKey key = new ConfigKey(namespace, name);
                 boolean wanted = name.startsWith(prefix) && name.compareTo(after) > 0;
-                if (!wanted || !request.visitor().readsKey(namespace, name)) {
+                if (!wanted || !request.caller().canReadKey(namespace, name)) {
                     continue;
                 }
                 ConfigTree.Entry entry = source.entry().apply(key);
@@ -83,7 +84,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
                 bytes += entry.value().length;
                 if (entries.size() == limit || (bytes > bytesMax && !entries.isEmpty())) {
                     // The response would be too large, so return a cursor.
-                    answer.put("next", last);
+                    response.put("next", last);
                     break;
                 }
                 entries.add(ApiJson.entry(entry));
@@ -91,13 +92,13 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             }
             List<String> unknown = source.unknown().stream()
                     .filter(name -> name.startsWith(prefix))
-                    .filter(name -> request.visitor().readsKey(namespace, name))
+                    .filter(name -> request.caller().canReadKey(namespace, name))
                     .sorted()
                     .toList();
             if (!unknown.isEmpty()) {
-                answer.put("unknown", new JsonArray(unknown));
+                response.put("unknown", new JsonArray(unknown));
             }
-            return ApiResponse.ok(answer.put("entries", entries));
+            return ApiResponse.ok(response.put("entries", entries));
         });
     }
 
@@ -105,21 +106,21 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
      * @param keys the sorted keys
      * @param unknown the keys that the history no longer covers
      */
-    private record Source(
+    private record ValueSource(
             Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigTree.@Nullable Entry> entry) {}
 
-    private Source now(DataTree tree, String namespace) {
+    private ValueSource currentValues(DataTree tree, String namespace) {
         ConfigTree center = new ConfigTree(tree);
         var node = center.namespaceNode(namespace);
         if (node == null) {
-            throw ConfigRoutes.noNamespace(namespace);
+            throw ConfigRoutes.namespaceNotFound(namespace);
         }
-        return new Source(loop.keys().page(node, "", Integer.MAX_VALUE).keys(), List.of(), center::get);
+        return new ValueSource(loop.keys().page(node, "", Integer.MAX_VALUE).keys(), List.of(), center::get);
     }
 
-    private static Source then(DataTree tree, String namespace, Moment moment, boolean partly) {
+    private static ValueSource historicalValues(DataTree tree, String namespace, PointInTime moment, boolean partly) {
         PointInTimeView past = PointInTimeView.of(new ConfigTree(tree), namespace, moment);
         List<String> unknown = new ArrayList<>();
-        return new Source(partly ? past.keys((key, why) -> unknown.add(key)) : past.keys(), unknown, past::get);
+        return new ValueSource(partly ? past.keys((key, reason) -> unknown.add(key)) : past.keys(), unknown, past::get);
     }
 }

@@ -5,7 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.config.Preflight;
 import io.latchkey.server.config.ReleaseWrite;
 import io.latchkey.server.config.WriteSimulator.Simulation;
@@ -48,12 +48,12 @@ public record PreflightRoutes(HttpLoopContext loop) {
                         ConfigRoutes.NAMESPACE + "/preflight",
                         RequiredPermission.someKeys(Action.WRITE),
                         this::check)
-                .taking(RequestBodyType.VALUES));
+                .withBody(RequestBodyType.VALUES));
     }
 
     private void check(ApiRequest request) {
-        loop.serving();
-        request.answer(loop.timed(loop.view().sync())
+        loop.requireServing();
+        request.respond(loop.withTimeout(loop.view().sync())
                 .compose(tree -> request.context().vertx().executeBlocking(() -> simulate(request, tree), false)));
     }
 
@@ -87,7 +87,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
 
     private void run(ApiRequest request, JsonObject body, int noteBytes, Preflight preflight) {
         String namespace = request.namespace();
-        Consumer<ConfigKey> allowed = ReleaseBody.allowed(request);
+        Consumer<ConfigKey> allowed = ReleaseBody.writePermissionCheck(request);
         for (Object release : steps(body, RELEASES)) {
             preflight.publish(new ReleaseWrite.Publish(edits(namespace, release, allowed), noteBytes));
         }
@@ -100,9 +100,9 @@ public record PreflightRoutes(HttpLoopContext loop) {
                     splitter -> new ReleaseWrite.Undo(namespace, number, force, noteBytes, allowed, splitter));
         }
         if (body.containsKey(PointInTimeRoutes.AT)) {
-            Moment moment = PointInTimeRoutes.moment(loop, BodyFields.text(body, PointInTimeRoutes.AT));
-            preflight.rollBack(
-                    splitter -> new ReleaseWrite.GoBack(namespace, moment, Map.of(), noteBytes, allowed, splitter));
+            PointInTime moment = PointInTimeRoutes.pointInTime(loop, BodyFields.text(body, PointInTimeRoutes.AT));
+            preflight.rollBack(splitter ->
+                    new ReleaseWrite.RestoreToPoint(namespace, moment, Map.of(), noteBytes, allowed, splitter));
         }
     }
 

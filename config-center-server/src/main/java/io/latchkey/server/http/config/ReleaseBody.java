@@ -4,7 +4,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.DraftWrite.Seen;
+import io.latchkey.server.config.DraftWrite.DraftVersion;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.ReleaseWrite;
 import io.latchkey.server.http.support.ApiRequest;
@@ -44,7 +44,7 @@ final class ReleaseBody {
     private ReleaseBody() {}
 
     /** Returns a check that throws unless the caller may change a key. */
-    static Consumer<ConfigKey> allowed(ApiRequest request) {
+    static Consumer<ConfigKey> writePermissionCheck(ApiRequest request) {
         return key -> request.require(Action.WRITE, Resource.key(key.namespace(), key.key()));
     }
 
@@ -76,11 +76,11 @@ final class ReleaseBody {
         } else if (body.containsKey("changes")) {
             throw ProblemException.badRequest("\"changes\" and \"drafts\" are mutually exclusive");
         }
-        Map<ConfigKey, Seen> seen = new LinkedHashMap<>();
+        Map<ConfigKey, DraftVersion> seen = new LinkedHashMap<>();
         Object drafts = body.getValue(DRAFTS);
         if (drafts instanceof JsonArray names && !names.isEmpty()) {
             for (Object name : names) {
-                Seen one = draft(namespace, name);
+                DraftVersion one = draft(namespace, name);
                 seen.put(one.key(), one);
             }
         } else if (!Boolean.TRUE.equals(drafts)) {
@@ -88,25 +88,25 @@ final class ReleaseBody {
                     "\"drafts\" must be true (all drafts), an array of keys, or an array of {\"key\", \"version\"}"
                             + " objects");
         }
-        return new DraftWrite.Publish(namespace, List.copyOf(seen.values()), noteBytes, overrides(body), allowed);
+        return new DraftWrite.Publish(namespace, List.copyOf(seen.values()), noteBytes, bypassesReview(body), allowed);
     }
 
     /** Parses a draft reference: a key, optionally with the version that the caller reviewed. */
-    private static Seen draft(String namespace, Object given) {
+    private static DraftVersion draft(String namespace, Object given) {
         if (!(given instanceof JsonObject json)) {
-            return new Seen(key(namespace, String.valueOf(given)), Seen.ANY);
+            return new DraftVersion(key(namespace, String.valueOf(given)), DraftVersion.ANY);
         }
         BodyFields.checkFields(json, Set.of("key", BodyFields.VERSION));
-        return new Seen(key(namespace, BodyFields.text(json, "key")), BodyFields.seen(json));
+        return new DraftVersion(key(namespace, BodyFields.text(json, "key")), BodyFields.expectedVersion(json));
     }
 
     /** Returns whether the request bypasses the namespace's review requirement. */
-    static boolean overrides(JsonObject body) {
+    static boolean bypassesReview(JsonObject body) {
         return BodyFields.isTrue(body, OVERRIDE);
     }
 
     /** Returns the expected version of each key, with 0 for an absent key. */
-    static Map<String, Integer> versions(JsonObject body) {
+    static Map<String, Integer> expectedVersions(JsonObject body) {
         if (!(body.getValue(VERSIONS, new JsonObject()) instanceof JsonObject given)) {
             throw ProblemException.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
         }
@@ -154,7 +154,7 @@ final class ReleaseBody {
 
     static ConfigKey key(String namespace, String name) {
         ConfigKey key = new ConfigKey(namespace, name);
-        String problem = key.problem();
+        String problem = key.validationError();
         if (problem != null) {
             throw ProblemException.badName("invalid key '" + name + "': " + problem);
         }

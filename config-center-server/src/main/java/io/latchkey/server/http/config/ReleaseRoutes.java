@@ -10,7 +10,7 @@ import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.PointInTimeView;
-import io.latchkey.server.config.PointInTimeView.Moment;
+import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.config.Release;
 import io.latchkey.server.config.ReleaseSplitter;
 import io.latchkey.server.config.ReleaseStore;
@@ -48,7 +48,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         return List.of(
                 Endpoint.read(RELEASES, RequiredPermission.someKeys(), this::list, "limit", "before"),
                 Endpoint.of(POST, RELEASES, RequiredPermission.someKeys(Action.WRITE), this::publish)
-                        .taking(RequestBodyType.VALUES),
+                        .withBody(RequestBodyType.VALUES),
                 Endpoint.read(RELEASE, RequiredPermission.someKeys(), this::get),
                 Endpoint.of(POST, RELEASE + "/undo", RequiredPermission.someKeys(Action.WRITE), this::undo),
                 Endpoint.of(
@@ -62,55 +62,60 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE, 1, PAGE_MAX);
         int before = request.query("before", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
-        loop.survey(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             ReleaseStore releases = ReleaseStore.of(tree, namespace);
             if (releases.newest() == 0 && !center.hasNamespace(namespace)) {
-                throw ConfigRoutes.noNamespace(namespace);
+                throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            ReleaseJson json = new ReleaseJson(center, namespace, request.visitor());
-            List<Release> page = releases.before(before, limit + 1, json::isShown);
+            ReleaseJson json = new ReleaseJson(center, namespace, request.caller());
+            List<Release> page = releases.before(before, limit + 1, json::isVisible);
             JsonArray listed = ApiJson.array(page.stream().limit(limit), release -> json.summary(release));
-            JsonObject answer = new JsonObject().put("releases", listed);
+            JsonObject response = new JsonObject().put("releases", listed);
             return ApiResponse.ok(
-                    page.size() > limit ? answer.put("next", page.get(limit - 1).number()) : answer);
+                    page.size() > limit
+                            ? response.put("next", page.get(limit - 1).number())
+                            : response);
         });
     }
 
     private void get(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("release", "the release number");
-        loop.survey(request, tree -> {
-            ReleaseJson json = new ReleaseJson(new ConfigTree(tree), namespace, request.visitor());
+        loop.readInBackground(request, tree -> {
+            ReleaseJson json = new ReleaseJson(new ConfigTree(tree), namespace, request.caller());
             Release release = PointInTimeView.find(ReleaseStore.of(tree, namespace), namespace, number);
-            if (!json.isShown(release)) {
+            if (!json.isVisible(release)) {
                 throw ProblemException.notAllowed(
                         "permission denied: you cannot read any key that release " + number + " changed");
             }
-            return ApiResponse.ok(json.whole(release));
+            return ApiResponse.ok(json.detail(release));
         });
     }
 
     /** Parses the body off the event loop, because it may be large. */
     private void publish(ApiRequest request) {
         String namespace = request.namespace();
-        loop.serving();
-        request.answer(request.context()
+        loop.requireServing();
+        request.respond(request.context()
                 .vertx()
                 .executeBlocking(
                         () -> {
                             JsonObject body = request.json();
                             Note note = ReleaseBody.note(request, body);
                             ConfigWrite write = ReleaseBody.release(
-                                    namespace, body, ReleaseBody.bytes(note), ReleaseBody.allowed(request));
+                                    namespace,
+                                    body,
+                                    ReleaseBody.bytes(note),
+                                    ReleaseBody.writePermissionCheck(request));
                             boolean dryRun = BodyFields.isTrue(body, ReleaseBody.DRY_RUN);
                             ConfigWrite whole =
                                     write instanceof DraftWrite.Publish drafts ? new GrayDrafts(drafts, note) : write;
-                            return new Wish(note, overriding(request, body, whole, note), dryRun);
+                            return new PublishRequest(note, withReviewBypass(request, body, whole, note), dryRun);
                         },
                         false)
                 .compose(wish -> wish.dryRun()
-                        ? new ConfigWriteService(loop).rehearse(request, wish.write(), unreleased(namespace))
+                        ? new ConfigWriteService(loop).dryRun(request, wish.write(), unreleased(namespace))
                         : new ConfigWriteService(loop)
                                 .publish(
                                         request,
@@ -120,25 +125,25 @@ public record ReleaseRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the release that was created or the gray release that was started. */
-    private static ApiResponse published(ApiRequest request, String namespace, ConfigWriter.Done done) {
+    private static ApiResponse published(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
         long zxid = done.after().tree().zxid();
         if (done.before().tree().zxid() == zxid
                 || GrayReleaseStore.changedAt(done.after().tree(), namespace) != zxid) {
             return released(request, namespace, done);
         }
-        int gray = GrayRoutes.newest(done, namespace).number();
+        int gray = GrayRoutes.startedRelease(done, namespace).number();
         return ApiResponse.ok(unreleased(namespace).put("gray", gray));
     }
 
-    private record Wish(Note note, ConfigWrite write, boolean dryRun) {}
+    private record PublishRequest(Note note, ConfigWrite write, boolean dryRun) {}
 
     private static JsonObject unreleased(String namespace) {
         return new JsonObject().put("namespace", namespace).put("changed", 0);
     }
 
     /** Wraps the change to bypass review if the body requests it. */
-    static ConfigWrite overriding(ApiRequest request, JsonObject body, ConfigWrite write, Note note) {
-        if (!ReleaseBody.overrides(body)) {
+    static ConfigWrite withReviewBypass(ApiRequest request, JsonObject body, ConfigWrite write, Note note) {
+        if (!ReleaseBody.bypassesReview(body)) {
             return write;
         }
         String namespace = request.namespace();
@@ -146,18 +151,18 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         if (note.comment().isBlank()) {
             throw ProblemException.badRequest("bypassing review requires a reason in \"comment\" (CLI: -m)");
         }
-        return new ReviewBypassWrite(write, namespace, request.visitor().provenance(), note.comment());
+        return new ReviewBypassWrite(write, namespace, request.caller().attribution(), note.comment());
     }
 
     /** Returns the release that was created. There is none if nothing changed. */
-    static ApiResponse released(ApiRequest request, String namespace, ConfigWriter.Done done) {
+    static ApiResponse released(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
         ReleaseStore releases = ReleaseStore.of(done.after().tree(), namespace);
         Release newest = releases.get(releases.newest());
         long zxid = done.after().tree().zxid();
         if (newest == null || newest.zxid() != zxid || done.before().tree().zxid() == zxid) {
             return ApiResponse.ok(unreleased(namespace));
         }
-        ReleaseJson json = new ReleaseJson(done.after(), namespace, request.visitor());
+        ReleaseJson json = new ReleaseJson(done.after(), namespace, request.caller());
         return new ApiResponse(201, Map.of(), json.summary(newest));
     }
 
@@ -172,12 +177,13 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                 request.number("release", "the release number"),
                 force,
                 ReleaseBody.bytes(ReleaseBody.note(request, body)),
-                ReleaseBody.allowed(request),
+                ReleaseBody.writePermissionCheck(request),
                 splitter);
-        new ConfigWriteService(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
+        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
-    private static ApiResponse rolledBack(ApiRequest request, ConfigWriter.Done done, ReleaseSplitter splitter) {
+    private static ApiResponse rolledBack(
+            ApiRequest request, ConfigWriter.AppliedChange done, ReleaseSplitter splitter) {
         ApiResponse reply = released(request, request.namespace(), done);
         return splitter.isComplete() || reply.body() == null
                 ? reply
@@ -192,8 +198,8 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                 ReleaseBody.OVERRIDE,
                 ReleaseBody.VERSIONS,
                 SPLIT));
-        Moment moment = PointInTimeRoutes.moment(loop, BodyFields.text(body, PointInTimeRoutes.AT));
-        Map<String, Integer> seen = ReleaseBody.versions(body);
+        PointInTime moment = PointInTimeRoutes.pointInTime(loop, BodyFields.text(body, PointInTimeRoutes.AT));
+        Map<String, Integer> seen = ReleaseBody.expectedVersions(body);
         if (body.containsKey(ReleaseBody.VERSIONS) && seen.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"versions\" must contain at least one key; omit it to restore all keys");
@@ -205,26 +211,26 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         }
         seen.keySet().forEach(key -> ReleaseBody.key(request.namespace(), key));
         int bytes = ReleaseBody.bytes(ReleaseBody.note(request, body));
-        ConfigWrite write = new ReleaseWrite.GoBack(
-                request.namespace(), moment, seen, bytes, ReleaseBody.allowed(request), splitter);
-        new ConfigWriteService(loop).answer(request, body, write, done -> rolledBack(request, done, splitter));
+        ConfigWrite write = new ReleaseWrite.RestoreToPoint(
+                request.namespace(), moment, seen, bytes, ReleaseBody.writePermissionCheck(request), splitter);
+        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> rolledBack(request, done, splitter));
     }
 
     /** The JSON form of releases, limited to the keys that the caller may read. */
-    private record ReleaseJson(ConfigTree center, String namespace, AuthenticatedCaller visitor) {
+    private record ReleaseJson(ConfigTree center, String namespace, AuthenticatedCaller caller) {
         private static final int KEYS_IN_LIST = 20;
 
         /** Returns whether the caller may read any part of the release. */
-        boolean isShown(Release release) {
-            return release.items().stream().anyMatch(this::isShown);
+        boolean isVisible(Release release) {
+            return release.items().stream().anyMatch(this::isVisible);
         }
 
-        private boolean isShown(Release.Item item) {
-            return visitor.readsKey(namespace, item.key());
+        private boolean isVisible(Release.Item item) {
+            return caller.canReadKey(namespace, item.key());
         }
 
         private List<Release.Item> shown(Release release) {
-            return release.items().stream().filter(this::isShown).toList();
+            return release.items().stream().filter(this::isVisible).toList();
         }
 
         /** Lists only the first keys; {@code changed} gives the total. */
@@ -235,7 +241,7 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         }
 
         /** Includes the values before and after. */
-        JsonObject whole(Release release) {
+        JsonObject detail(Release release) {
             List<Release.Item> items = shown(release);
             JsonArray keys = ApiJson.array(
                     items,

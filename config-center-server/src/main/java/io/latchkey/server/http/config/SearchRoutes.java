@@ -61,20 +61,20 @@ public final class SearchRoutes {
             throw ProblemException.overloaded("too many searches are in progress; retry shortly");
         }
         KeySearch search = new KeySearch(query);
-        AuthenticatedCaller visitor = request.visitor();
-        loop.survey(request, tree -> {
+        AuthenticatedCaller caller = request.caller();
+        loop.readInBackground(request, tree -> {
             running.incrementAndGet();
             try {
                 long end = nanoClock.getAsLong() + NANOS_MAX;
                 KeyScan scan = new KeyScan(
                         new ConfigTree(tree),
                         loop.keys(),
-                        key -> visitor.readsKey(key.namespace(), key.key()),
+                        key -> caller.canReadKey(key.namespace(), key.key()),
                         () -> nanoClock.getAsLong() - end > 0);
                 KeyScan.Page page = scan.find(search, limit, after);
                 page.found()
-                        .forEach(found -> loop.noteRead(
-                                tree, Resource.path(found.entry().key().path()), true, visitor));
+                        .forEach(found -> loop.auditRead(
+                                tree, Resource.path(found.entry().key().path()), true, caller));
                 return ApiResponse.ok(json(page));
             } finally {
                 running.decrementAndGet();
@@ -88,7 +88,7 @@ public final class SearchRoutes {
                 match -> ApiJson.change(match.entry().key(), match.entry().newest())
                         .put("line", match.line())
                         .put("text", match.text()));
-        JsonObject answer = new JsonObject().put("found", found);
-        return page.next() == null ? answer : answer.put("next", page.next());
+        JsonObject response = new JsonObject().put("found", found);
+        return page.next() == null ? response : response.put("next", page.next());
     }
 }

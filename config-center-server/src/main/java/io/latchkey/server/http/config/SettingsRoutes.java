@@ -56,15 +56,15 @@ public record SettingsRoutes(HttpLoopContext loop) {
         return List.of(
                 Endpoint.read(SETTINGS, RequiredPermission.someKeys(), this::get),
                 Endpoint.of(PUT, SETTINGS, RequiredPermission.namespace(Action.ADMINISTER), this::set)
-                        .taking(RequestBodyType.JSON),
+                        .withBody(RequestBodyType.JSON),
                 Endpoint.read(FORMATS, RequiredPermission.namespace(Action.READ), this::getFormats),
                 Endpoint.of(PUT, FORMATS, RequiredPermission.namespace(Action.ADMINISTER), this::setFormats)
-                        .taking(RequestBodyType.JSON));
+                        .withBody(RequestBodyType.JSON));
     }
 
     private void get(ApiRequest request) {
         String namespace = request.namespace();
-        loop.read(request, tree -> ApiResponse.ok(json(request, ConfigRoutes.center(tree, namespace))));
+        loop.read(request, tree -> ApiResponse.ok(json(request, ConfigRoutes.requireNamespace(tree, namespace))));
     }
 
     /** Includes the version for conditional updates, and the namespace that imposes review if it is a different one. */
@@ -72,12 +72,12 @@ public record SettingsRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         JsonObject json = NamespaceSettings.of(center.tree(), namespace)
                 .json()
-                .put(VERSION, center.changes(NamespaceSettings.path(namespace)));
-        String because = NamespaceSettings.reviewedFor(center.tree(), namespace);
+                .put(VERSION, center.writeCount(NamespaceSettings.path(namespace)));
+        String because = NamespaceSettings.reviewingNamespace(center.tree(), namespace);
         if (because == null || because.equals(namespace)) {
             return json;
         }
-        boolean known = request.visitor().seesSomeOf(Resource.namespace(because));
+        boolean known = request.caller().canReadAnyUnder(Resource.namespace(because));
         return json.put(BECAUSE_OF, known ? because : "another namespace");
     }
 
@@ -92,7 +92,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
                     + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size())));
         }
         Boolean review = wish(body, "review");
-        if (Boolean.TRUE.equals(review) && !request.visitor().isSignedIn()) {
+        if (Boolean.TRUE.equals(review) && !request.caller().isAuthenticated()) {
             throw ProblemException.conflict(
                     "reviews require authentication to distinguish author and approver; create users and sign in first");
         }
@@ -117,15 +117,16 @@ public record SettingsRoutes(HttpLoopContext loop) {
                         ? NamespaceSettings.of(loop.latest(), request.namespace())
                                 .auditReads()
                         : auditReads);
-        boolean program = DraftRoutes.isProgram(request.visitor());
-        ConfigWrite write = new DraftWrite.Settle(
+        boolean program = DraftRoutes.isProgram(request.caller());
+        ConfigWrite write = new DraftWrite.UpdateSettings(
                 request.namespace(),
                 settings,
                 review,
                 wish(body, "reviewOverlays"),
-                BodyFields.seen(body),
-                ReleaseBody.overrides(body) ? null : program ? "" : DraftRoutes.person(request.visitor()));
-        new ConfigWriteService(loop).answer(request, body, write, done -> ApiResponse.ok(json(request, done.after())));
+                BodyFields.expectedVersion(body),
+                ReleaseBody.bypassesReview(body) ? null : program ? "" : DraftRoutes.person(request.caller()));
+        new ConfigWriteService(loop)
+                .applyAndRespond(request, body, write, done -> ApiResponse.ok(json(request, done.after())));
     }
 
     private static @Nullable Boolean wish(JsonObject body, String field) {
@@ -136,32 +137,34 @@ public record SettingsRoutes(HttpLoopContext loop) {
 
     private void getFormats(ApiRequest request) {
         String namespace = request.namespace();
-        loop.read(request, tree -> ApiResponse.ok(formats(ConfigRoutes.center(tree, namespace), namespace)));
+        loop.read(request, tree -> ApiResponse.ok(formats(ConfigRoutes.requireNamespace(tree, namespace), namespace)));
     }
 
     private static JsonObject formats(ConfigTree center, String namespace) {
         FormatSettings settings = FormatSettings.of(center.tree(), namespace);
         JsonObject keys = new JsonObject();
-        settings.formats().forEach((name, format) -> keys.put(name, new JsonObject().put(FORMAT, format.word())));
+        settings.formats()
+                .forEach((name, format) -> keys.put(name, new JsonObject().put(FORMAT, format.externalName())));
         settings.schemas().forEach((name, schema) -> {
             JsonObject one = keys.getJsonObject(name, new JsonObject());
             keys.put(name, one.put(SCHEMA, schema));
         });
         return new JsonObject()
-                .put(VERSION, center.changes(FormatSettings.path(namespace)))
-                .put(CHECK, settings.check().word())
+                .put(VERSION, center.writeCount(FormatSettings.path(namespace)))
+                .put(CHECK, settings.check().externalName())
                 .put(KEYS, keys);
     }
 
     private void setFormats(ApiRequest request) {
         JsonObject body = request.json(Set.of(VERSION, CHECK, KEYS));
-        ConfigWrite write = new FormatSettingsWrite(request.namespace(), formats(body), BodyFields.seen(body));
+        ConfigWrite write =
+                new FormatSettingsWrite(request.namespace(), formats(body), BodyFields.expectedVersion(body));
         new ConfigWriteService(loop)
-                .answer(request, write, done -> ApiResponse.ok(formats(done.after(), request.namespace())));
+                .applyAndRespond(request, write, done -> ApiResponse.ok(formats(done.after(), request.namespace())));
     }
 
     private static FormatSettings formats(JsonObject body) {
-        CheckLevel check = CheckLevel.named(BodyFields.text(body, CHECK, CheckLevel.WARN.word()));
+        CheckLevel check = CheckLevel.fromName(BodyFields.text(body, CHECK, CheckLevel.WARN.externalName()));
         if (check == null) {
             throw ProblemException.badRequest("\"check\" must be warn, refuse or everywhere");
         }
@@ -187,7 +190,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
     }
 
     private static ValueFormat format(String word) {
-        ValueFormat format = ValueFormat.named(word);
+        ValueFormat format = ValueFormat.fromName(word);
         if (format == null) {
             throw ProblemException.badRequest(
                     "unknown format '" + word + "': must be properties, yaml, json, toml, xml, text or any");
@@ -197,7 +200,7 @@ public record SettingsRoutes(HttpLoopContext loop) {
 
     private static JsonObject schema(String name, Object given) {
         String problem =
-                given instanceof JsonObject schema ? JsonSchemaLinter.problem(schema) : "must be a JSON object";
+                given instanceof JsonObject schema ? JsonSchemaLinter.validationError(schema) : "must be a JSON object";
         if (problem != null) {
             throw ProblemException.badRequest("invalid schema for '" + name + "': " + problem);
         }

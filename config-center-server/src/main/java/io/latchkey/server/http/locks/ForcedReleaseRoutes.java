@@ -31,47 +31,47 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.read(ADDRESS, RequiredPermission.locks(Action.READ), this::list, LIMIT),
-                Endpoint.of(POST, ADDRESS, RequiredPermission.inside(Action.ADMINISTER), this::release)
+                Endpoint.of(POST, ADDRESS, RequiredPermission.checkedByHandler(Action.ADMINISTER), this::release)
                         .forAdministrators());
     }
 
     private void list(ApiRequest request) {
-        int limit = request.query(LIMIT, LIMIT_DEFAULT, 1, ForcedReleases.KEPT_MAX);
+        int limit = request.query(LIMIT, LIMIT_DEFAULT, 1, ForcedReleases.RETAINED_MAX);
         loop.read(request, tree -> {
             JsonArray array = ApiJson.array(
                     ForcedReleases.newest(tree, limit).stream()
                             .filter(done ->
-                                    request.visitor().reads(done.what().order().path())),
+                                    request.caller().canRead(done.what().order().path())),
                     done -> json(done));
             return ApiResponse.ok(new JsonObject().put("forcedReleases", array));
         });
     }
 
     private void release(ApiRequest request) {
-        ForcedReleases.Order order = order(request);
+        ForcedReleases.ReleaseRequest order = order(request);
         request.require(Action.ADMINISTER, Resource.path(order.path()));
-        loop.serving();
-        request.answer(loop.timed(new ForcedReleases(loop.view())
-                        .perform(order, request.visitor().caller()))
+        loop.requireServing();
+        request.respond(loop.withTimeout(new ForcedReleases(loop.view())
+                        .perform(order, request.caller().caller()))
                 .map(done -> {
-                    loop.reads().show(done.zxid());
+                    loop.reads().beforeExpose(done.zxid());
                     return ApiResponse.ok(json(done));
                 }));
     }
 
-    private static ForcedReleases.Order order(ApiRequest request) {
+    private static ForcedReleases.ReleaseRequest order(ApiRequest request) {
         JsonObject json = request.json(FIELDS);
         String reason = BodyFields.text(json, "reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
             throw ProblemException.badRequest(
                     "\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
         }
-        return new ForcedReleases.Order(
+        return new ForcedReleases.ReleaseRequest(
                 BodyFields.text(json, "path"),
                 BodyFields.text(json, "entry"),
                 LockRoutes.token(json),
                 author(request),
-                request.visitor().address(),
+                request.caller().address(),
                 reason);
     }
 
@@ -87,7 +87,7 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         return author;
     }
 
-    private static JsonObject json(ForcedRelease.Done done) {
+    private static JsonObject json(ForcedRelease.Completed done) {
         ForcedRelease what = done.what();
         return new JsonObject()
                 .put("path", what.order().path())

@@ -57,12 +57,12 @@ public record LeaseRoutes(HttpLoopContext loop) {
         JsonObject body = BodyFields.of(request, FIELDS);
         LeaseService leases = loop.dependencies().leases();
         int ttlMs = BodyFields.number(body, "ttlMs", leases.ttlMsMin(), leases.ttlMsMax(), 0);
-        loop.serving();
-        request.answer(open(ttlMs, 1));
+        loop.requireServing();
+        request.respond(open(ttlMs, 1));
     }
 
     private Future<ApiResponse> open(int ttlMs, int tries) {
-        LeaseCredentials lease = loop.dependencies().leases().next();
+        LeaseCredentials lease = loop.dependencies().leases().newCredentials();
         Request wish = new Request.OpenSession(lease.sessionId(), lease.password(), ttlMs);
         return loop.submit(Submission.ofServer(wish)).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
@@ -90,9 +90,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private void keepAlive(ApiRequest request) {
         LeaseCredentials lease = request.lease();
         LeaseSessions sessions = new LeaseSessions(loop);
-        request.answer(sessions.find(lease).compose(found -> {
+        request.respond(sessions.find(lease).compose(found -> {
             sessions.touch(found);
-            return loop.timed(loop.view().sync()).map(tree -> shown(lease, tree));
+            return loop.withTimeout(loop.view().sync()).map(tree -> leaseJson(lease, tree));
         }));
     }
 
@@ -108,20 +108,20 @@ public record LeaseRoutes(HttpLoopContext loop) {
                     }
                     return ApiResponse.noContent();
                 });
-        request.answer(ended);
+        request.respond(ended);
     }
 
     private void show(ApiRequest request) {
         LeaseCredentials lease = request.lease();
-        request.answer(new LeaseSessions(loop)
+        request.respond(new LeaseSessions(loop)
                 .find(lease)
                 .compose(found -> loop.tree(request))
-                .map(tree -> shown(lease, tree)));
+                .map(tree -> leaseJson(lease, tree)));
     }
 
-    private ApiResponse shown(LeaseCredentials lease, DataTree tree) {
-        loop.reads().show(tree.zxid());
-        Session session = LeaseSessions.in(lease, tree);
+    private ApiResponse leaseJson(LeaseCredentials lease, DataTree tree) {
+        loop.reads().beforeExpose(tree.zxid());
+        Session session = LeaseSessions.sessionIn(lease, tree);
         return ApiResponse.ok(new JsonObject()
                 .put("session", ApiJson.session(session.id()))
                 .put("ttlMs", session.timeoutMs())
@@ -166,16 +166,16 @@ public record LeaseRoutes(HttpLoopContext loop) {
          * Finds a lease's session, usually immediately. Fails with {@link ProblemException#leaseGone} if it has ended.
          */
         Future<Session> find(LeaseCredentials lease) {
-            loop.serving();
-            Session session = lease.in(loop.view().tree());
+            loop.requireServing();
+            Session session = lease.findSession(loop.view().tree());
             // This server may lag behind the one that created the session.
             return session != null
                     ? Future.succeededFuture(session)
-                    : loop.timed(loop.view().sync()).map(tree -> in(lease, tree));
+                    : loop.withTimeout(loop.view().sync()).map(tree -> sessionIn(lease, tree));
         }
 
-        static Session in(LeaseCredentials lease, DataTree tree) {
-            Session session = lease.in(tree);
+        static Session sessionIn(LeaseCredentials lease, DataTree tree) {
+            Session session = lease.findSession(tree);
             if (session == null) {
                 throw ProblemException.leaseGone();
             }

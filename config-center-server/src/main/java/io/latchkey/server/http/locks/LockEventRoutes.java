@@ -31,16 +31,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockEventRoutes {
     /** Matches the check interval of {@link io.latchkey.server.lock.LockMonitor}. */
-    private static final long LOOK_MS = 250;
+    private static final long POLL_INTERVAL_MS = 250;
 
     private final HttpLoopContext loop;
     private final EventRoutes streams;
     /** What each client was last sent, and how many polls ago. */
-    private final Map<ResponseQueue, Told> told = new HashMap<>();
+    private final Map<ResponseQueue, StreamState> streamStates = new HashMap<>();
 
     private @Nullable Long timer;
 
-    private record Told(AuthenticatedCaller visitor, DeadlockRegistry.State state, long changes, int looks) {}
+    private record StreamState(
+            AuthenticatedCaller caller, DeadlockRegistry.DeadlockSnapshot state, long changes, int looks) {}
 
     /** @param streams opens the streams */
     public LockEventRoutes(HttpLoopContext loop, EventRoutes streams) {
@@ -54,57 +55,58 @@ public final class LockEventRoutes {
 
     private void events(ApiRequest request) {
         ResponseQueue response = streams.open(request);
-        DeadlockRegistry.State state = loop.locks().deadlocks();
+        DeadlockRegistry.DeadlockSnapshot state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
-        response.write(frame(request.visitor(), state));
+        response.write(frame(request.caller(), state));
         response.write(frame(changes));
-        told.put(response, new Told(request.visitor(), state, changes, 0));
-        RequestLimiter.onOver(
-                request.context(), () -> request.context().vertx().runOnContext(later -> told.remove(response)));
+        streamStates.put(response, new StreamState(request.caller(), state, changes, 0));
+        RequestLimiter.onComplete(
+                request.context(),
+                () -> request.context().vertx().runOnContext(later -> streamStates.remove(response)));
         if (timer == null) {
-            timer = request.context().vertx().setPeriodic(LOOK_MS, ignored -> look());
+            timer = request.context().vertx().setPeriodic(POLL_INTERVAL_MS, ignored -> poll());
         }
     }
 
-    private void look() {
-        DeadlockRegistry.State state = loop.locks().deadlocks();
+    private void poll() {
+        DeadlockRegistry.DeadlockSnapshot state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
-        refuseWhoMayNot();
-        int looksPerBeat = (int) Math.max(1, loop.config().limits().heartbeatMs() / LOOK_MS);
-        told.replaceAll((response, last) -> {
+        closeUnauthorized();
+        int looksPerBeat = (int) Math.max(1, loop.config().limits().heartbeatMs() / POLL_INTERVAL_MS);
+        streamStates.replaceAll((response, last) -> {
             if (response.isFull()) {
                 return last;
             }
             boolean same = state.equals(last.state()) && changes == last.changes();
             if (same && last.looks() + 1 < looksPerBeat) {
-                return new Told(last.visitor(), state, changes, last.looks() + 1);
+                return new StreamState(last.caller(), state, changes, last.looks() + 1);
             }
             if (same) {
-                response.write(EventFrames.alive());
+                response.write(EventFrames.keepAlive());
             }
             if (!state.equals(last.state())) {
-                response.write(frame(last.visitor(), state));
+                response.write(frame(last.caller(), state));
             }
             if (changes != last.changes()) {
                 response.write(frame(changes));
             }
-            return new Told(last.visitor(), state, changes, 0);
+            return new StreamState(last.caller(), state, changes, 0);
         });
     }
 
-    private void refuseWhoMayNot() {
-        AccessPolicy rights = loop.rights(loop.view().tree());
-        for (Map.Entry<ResponseQueue, Told> one : List.copyOf(told.entrySet())) {
-            Authentication proof = one.getValue().visitor().proof();
-            String whyInvalid = proof.whyInvalid(loop.view().tree(), rights);
-            Decision decision = rights.decide(proof.who(), Action.READ, Resource.lock(""));
+    private void closeUnauthorized() {
+        AccessPolicy policy = loop.policy(loop.view().tree());
+        for (Map.Entry<ResponseQueue, StreamState> one : List.copyOf(streamStates.entrySet())) {
+            Authentication authentication = one.getValue().caller().authentication();
+            String whyInvalid = authentication.invalidReason(loop.view().tree(), policy);
+            Decision decision = policy.decide(authentication.who(), Action.READ, Resource.lock(""));
             if (whyInvalid != null || !decision.allowed()) {
                 ProblemException problem = whyInvalid != null
-                        ? ProblemException.signIn(whyInvalid)
-                        : ProblemException.notAllowed(decision.because());
-                one.getKey().write(EventFrames.refused(problem));
+                        ? ProblemException.unauthenticated(whyInvalid)
+                        : ProblemException.notAllowed(decision.reason());
+                one.getKey().write(EventFrames.accessDenied(problem));
                 one.getKey().end();
-                told.remove(one.getKey());
+                streamStates.remove(one.getKey());
             }
         }
     }
@@ -113,9 +115,9 @@ public final class LockEventRoutes {
         return Buffer.buffer("event: locks\ndata: {\"changes\":" + changes + "}\n\n");
     }
 
-    private Buffer frame(AuthenticatedCaller visitor, DeadlockRegistry.State state) {
-        AuthenticatedCaller now = visitor.with(loop.rights(loop.view().tree()));
-        JsonObject data = LockViewRoutes.deadlocks(state.seen(now::reads));
+    private Buffer frame(AuthenticatedCaller caller, DeadlockRegistry.DeadlockSnapshot state) {
+        AuthenticatedCaller now = caller.with(loop.policy(loop.view().tree()));
+        JsonObject data = LockViewRoutes.deadlocks(state.visibleTo(now::canRead));
         return Buffer.buffer("event: deadlocks\ndata: ")
                 .appendBuffer(data.toBuffer())
                 .appendString("\n\n");

@@ -41,11 +41,11 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         String rest = "/{" + kind.parameter + "}";
         return List.of(
                 // Register these first, because Vert.x also matches /acquire against /acquire/*.
-                Endpoint.of(POST, kind.taking, kind.need(), this::acquire, kind.parameter),
-                Endpoint.of(POST, kind.givingBack, kind.need(), this::release, kind.parameter)
+                Endpoint.of(POST, kind.acquirePath, kind.need(), this::acquire, kind.parameter),
+                Endpoint.of(POST, kind.releasePath, kind.need(), this::release, kind.parameter)
                         .asEssential(),
-                Endpoint.of(POST, kind.taking + rest, kind.need(), this::acquire),
-                Endpoint.of(POST, kind.givingBack + rest, kind.need(), this::release)
+                Endpoint.of(POST, kind.acquirePath + rest, kind.need(), this::acquire),
+                Endpoint.of(POST, kind.releasePath + rest, kind.need(), this::release)
                         .asEssential());
     }
 
@@ -55,7 +55,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         int idleMs = loop.config().limits().idleTimeoutMs();
         LockParameters wanted = LockParameters.of(kind, name, body, idleMs - idleMs / WAIT_SHARE);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
-        loop.serving();
+        loop.requireServing();
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {
             throw ProblemException.overloaded(
                     "the limit of " + loop.dependencies().leases().waitsMax()
@@ -69,7 +69,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         JsonObject body = BodyFields.of(request, RELEASE_FIELDS);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         long token = token(body);
-        request.answer(
+        request.respond(
                 new LeaseSessions(loop).find(lease).compose(session -> release(session, kind.path(name), token)));
     }
 
@@ -88,18 +88,18 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     private Future<ApiResponse> release(Session session, String queue, long token) {
-        String entry = entry(loop.view().tree(), session, queue, token);
-        if (entry != null) {
-            return delete(session, entry);
+        String queueEntry = queueEntry(loop.view().tree(), session, queue, token);
+        if (queueEntry != null) {
+            return delete(session, queueEntry);
         }
         // This server may lag behind the one that granted the lock.
-        return loop.timed(loop.view().sync()).compose(tree -> {
-            String there = entry(tree, session, queue, token);
+        return loop.withTimeout(loop.view().sync()).compose(tree -> {
+            String there = queueEntry(tree, session, queue, token);
             if (there != null) {
                 return delete(session, there);
             }
-            loop.reads().show(tree.zxid());
-            if (token > tree.zxid() || isAnothers(tree, session, queue, token)) {
+            loop.reads().beforeExpose(tree.zxid());
+            if (token > tree.zxid() || isTokenMismatch(tree, session, queue, token)) {
                 throw ProblemException.wrongToken("this lease does not hold the lock with fencing token " + token
                         + "; nothing was changed. GET /api/v1/leases/{lease} lists the locks that it holds");
             }
@@ -108,10 +108,11 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /** Deletes a queue entry. Entry names are never reused, so this cannot delete a different one. */
-    private Future<ApiResponse> delete(Session session, String entry) {
-        return loop.timed(new LeaseSessions(loop).submit(session, new Request.Delete(entry, Request.ANY_VERSION)))
+    private Future<ApiResponse> delete(Session session, String queueEntry) {
+        return loop.withTimeout(
+                        new LeaseSessions(loop).submit(session, new Request.Delete(queueEntry, Request.ANY_VERSION)))
                 .map(committed -> {
-                    loop.reads().show(committed.zxid());
+                    loop.reads().beforeExpose(committed.zxid());
                     // An earlier request, whose response was lost, may have released the lock.
                     return released(!PendingLockRequest.failed(committed));
                 });
@@ -122,7 +123,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /** Returns the lease's entry with this fencing token in the queue. */
-    private static @Nullable String entry(DataTree tree, Session session, String queue, long token) {
+    private static @Nullable String queueEntry(DataTree tree, Session session, String queue, long token) {
         for (String path : tree.ephemerals(session.id())) {
             ZNode node = tree.node(path);
             if (node != null && node.czxid() == token && ZPath.parent(path).equals(queue)) {
@@ -133,7 +134,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /** Returns whether the lease holds the lock with a different token, or a different lease holds it with this one. */
-    private static boolean isAnothers(DataTree tree, Session session, String queue, long token) {
+    private static boolean isTokenMismatch(DataTree tree, Session session, String queue, long token) {
         ZNode parent = tree.node(queue);
         Collection<String> names = parent == null ? List.of() : parent.childNames();
         for (String name : names) {
@@ -149,11 +150,11 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
      * The parameters of a lock request.
      *
      * @param name the lock name
-     * @param entry the entry to create in the lock's queue
-     * @param repeated whether an earlier request of the same attempt may have created the entry
+     * @param queueEntry the entry to create in the lock's queue
+     * @param retried whether an earlier request of the same attempt may have created the entry
      * @param waitMs how long to wait, or 0 not to wait
      */
-    static record LockParameters(String name, Request.NewEntry entry, boolean repeated, int waitMs) {
+    static record LockParameters(String name, Request.NewEntry queueEntry, boolean retried, int waitMs) {
         private static final int OWNER_BYTES_MAX = 200;
         private static final Set<String> FIELDS = Set.of("lease", "attempt", "waitMs", "shared", "owner");
         private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,100}");
@@ -172,8 +173,10 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 throw ProblemException.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
             }
             String prefix = "_c_" + uuid(attempt) + "-" + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
-            Request.NewEntry entry = new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
-            return new LockParameters(name, entry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0));
+            Request.NewEntry queueEntry =
+                    new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
+            return new LockParameters(
+                    name, queueEntry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0));
         }
 
         /**
@@ -200,17 +203,17 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 "/api/v1/elections/campaign", "/api/v1/elections/resign", ApiRequest.ELECTION, LockInspector.ELECTIONS);
 
         /** The path of the operation that joins the queue. */
-        final String taking;
+        final String acquirePath;
 
-        final String givingBack;
+        final String releasePath;
         /** The name of the path or query parameter that identifies the queue. */
         final String parameter;
 
         private final String root;
 
-        QueueKind(String taking, String givingBack, String parameter, String root) {
-            this.taking = taking;
-            this.givingBack = givingBack;
+        QueueKind(String acquirePath, String releasePath, String parameter, String root) {
+            this.acquirePath = acquirePath;
+            this.releasePath = releasePath;
             this.parameter = parameter;
             this.root = root;
         }
@@ -222,7 +225,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
 
         RequiredPermission need() {
             return new RequiredPermission(
-                    RequiredPermission.Kind.ALL,
+                    RequiredPermission.Coverage.ALL,
                     Action.LOCK,
                     request -> this == LOCK
                             ? Resource.lock(request.queue(parameter))

@@ -15,7 +15,7 @@ import io.latchkey.server.lock.DeadlockRegistry;
 import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
 import io.latchkey.server.lock.KazooConflictDetector;
 import io.latchkey.server.lock.LockInspector;
-import io.latchkey.server.lock.LockInspector.Order;
+import io.latchkey.server.lock.LockInspector.SortOrder;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
@@ -54,7 +54,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
 
     private void locks(ApiRequest request) {
         String path = request.query(PATH);
-        Order order = order(request);
+        SortOrder order = order(request);
         int limit = request.query(LIMIT, LOCKS, 1, LOCKS_MAX);
         int entriesMax = request.query(PLACES, ENTRIES_EACH, 1, ENTRIES_MAX);
         if (path == null && (long) limit * entriesMax > ENTRIES_ALL_MAX) {
@@ -64,45 +64,45 @@ public record LockViewRoutes(HttpLoopContext loop) {
         if (path != null) {
             request.require(Action.READ, Resource.path(path));
         }
-        loop.survey(
+        loop.readInBackground(
                 request,
                 tree -> ApiResponse.ok(
                         path == null
-                                ? all(request.visitor(), tree, order, limit, entriesMax)
-                                : one(tree, path, entriesMax)));
+                                ? all(request.caller(), tree, order, limit, entriesMax)
+                                : singleLock(tree, path, entriesMax)));
     }
 
     private void deadlocks(ApiRequest request) {
-        request.answer(ApiResponse.ok(deadlocks(loop.locks().deadlocks().seen(request.visitor()::reads))
+        request.respond(ApiResponse.ok(deadlocks(loop.locks().deadlocks().visibleTo(request.caller()::canRead))
                 .put("nowMs", loop.wallClockMs())));
     }
 
-    private static Order order(ApiRequest request) {
+    private static SortOrder order(ApiRequest request) {
         String order = request.query(ORDER);
         if (order == null || order.equals("name")) {
-            return Order.NAME;
+            return SortOrder.NAME;
         } else if (order.equals("waiting")) {
-            return Order.WAITING;
+            return SortOrder.WAITING;
         }
         throw ProblemException.badRequest("order must be name or waiting, but is '" + order + "'");
     }
 
-    private JsonObject all(AuthenticatedCaller visitor, DataTree tree, Order order, int limit, int entriesMax) {
-        LockInspector.Found found =
-                LockInspector.of(tree, order, limit, entriesMax, path -> visitor.may(Action.READ, Resource.path(path)));
-        return answer(found.queues(), found.total(), found.complete());
+    private JsonObject all(AuthenticatedCaller caller, DataTree tree, SortOrder order, int limit, int entriesMax) {
+        LockInspector.QueueListing found = LockInspector.list(
+                tree, order, limit, entriesMax, path -> caller.isAllowed(Action.READ, Resource.path(path)));
+        return respond(found.queues(), found.total(), found.complete());
     }
 
     /** A lock without holders or waiters is not in the tree and is reported as not found. */
-    private JsonObject one(DataTree tree, String path, int entriesMax) {
+    private JsonObject singleLock(DataTree tree, String path, int entriesMax) {
         LockQueue queue = LockInspector.at(tree, path, entriesMax);
         List<LockQueue> queues = queue == null ? List.of() : List.of(queue);
-        return answer(queues, queues.size(), true);
+        return respond(queues, queues.size(), true);
     }
 
-    private JsonObject answer(List<LockQueue> queues, int total, boolean complete) {
+    private JsonObject respond(List<LockQueue> queues, int total, boolean complete) {
         JsonArray array = ApiJson.array(queues, queue -> lock(queue));
-        DeadlockRegistry.State deadlocks = loop.locks().deadlocks();
+        DeadlockRegistry.DeadlockSnapshot deadlocks = loop.locks().deadlocks();
         return new JsonObject()
                 .put("total", total)
                 .put("complete", complete)
@@ -146,7 +146,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 .put("owner", entry.owner());
     }
 
-    static JsonObject deadlocks(DeadlockRegistry.State state) {
+    static JsonObject deadlocks(DeadlockRegistry.DeadlockSnapshot state) {
         JsonArray array = ApiJson.array(state.now(), deadlock -> deadlock(deadlock));
         return new JsonObject().put("total", state.total()).put("deadlocks", array);
     }

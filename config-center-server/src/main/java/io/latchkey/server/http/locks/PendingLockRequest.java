@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingLockRequest {
     /** How long an entry is kept after its client disconnects, in case it reconnects. */
-    public static final int KEPT_MS = 5_000;
+    public static final int RECONNECT_GRACE_MS = 5_000;
 
     private static final int KEEP_ALIVE_SHARE = 4;
     private static final int RETRY_MS = 1_000;
@@ -48,18 +48,18 @@ public final class PendingLockRequest {
     /** The version of an entry that no other request has taken over. */
     private static final int UNTOUCHED = 0;
 
-    private static final byte[] ASKED_BACK = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] REVOCATION_DATA = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
 
     private final HttpLoopContext loop;
     private final LeaseSessions sessions;
     private final LockRoutes.LockParameters wanted;
     private final ApiRequest request;
     private final Vertx vertx;
-    private final Promise<Void> hungUp = Promise.promise();
-    private boolean answered;
+    private final Promise<Void> disconnected = Promise.promise();
+    private boolean responded;
 
     /** A queue entry at the version known to this request. */
-    private record Entry(String path, int version) {}
+    private record QueueEntry(String path, int version) {}
 
     PendingLockRequest(HttpLoopContext loop, LockRoutes.LockParameters wanted, ApiRequest request) {
         this.loop = loop;
@@ -71,10 +71,10 @@ public final class PendingLockRequest {
 
     /** Starts the request and responds asynchronously. The wait slot is released when all work is done. */
     void start(LeaseCredentials lease) {
-        RequestLimiter.onClose(request.context(), hungUp::tryComplete);
+        RequestLimiter.onClose(request.context(), disconnected::tryComplete);
         sessions.find(lease)
                 .compose(this::keptAlive, failure -> {
-                    answer(Future.failedFuture(failure));
+                    respond(Future.failedFuture(failure));
                     return Future.succeededFuture();
                 })
                 .onComplete(done -> loop.dependencies().leases().freeWaits().release());
@@ -83,100 +83,100 @@ public final class PendingLockRequest {
     private Future<Void> keptAlive(Session session) {
         sessions.touch(session);
         long timer = vertx.setPeriodic(Math.max(1, session.timeoutMs() / KEEP_ALIVE_SHARE), tick -> keepAlive(session));
-        return loop.timed(look(session))
-                .compose(entry -> decide(session, entry), failure -> {
-                    answer(Future.failedFuture(failure));
-                    return isUnknown(failure) ? forget(session) : Future.succeededFuture();
+        return loop.withTimeout(tryEnqueue(session))
+                .compose(entry -> awaitGrant(session, entry), failure -> {
+                    respond(Future.failedFuture(failure));
+                    return isOutcomeUnknown(failure) ? cleanUpUnknownEntry(session) : Future.succeededFuture();
                 })
                 .onComplete(done -> vertx.cancelTimer(timer));
     }
 
     /** Keeps the lease alive while its client waits for the response. */
     private void keepAlive(Session session) {
-        if (!answered && !hasHungUp()) {
+        if (!responded && !isDisconnected()) {
             sessions.touch(session);
         }
     }
 
-    private void answer(Future<ApiResponse> reply) {
-        answered = true;
-        request.answer(reply);
+    private void respond(Future<ApiResponse> reply) {
+        responded = true;
+        request.respond(reply);
     }
 
     // Creating the entry.
 
     /** Avoids a transaction if the lock is held and the client does not want to wait. */
-    private Future<Entry> look(Session session) {
+    private Future<QueueEntry> tryEnqueue(Session session) {
         if (wanted.waitMs() > 0 || !wouldFail(session, loop.view().tree())) {
-            return enter(session, 1);
+            return enqueue(session, 1);
         }
         return loop.view()
                 .sync()
-                .compose(tree -> wouldFail(session, tree) ? Future.failedFuture(held(tree)) : enter(session, 1));
+                .compose(tree -> wouldFail(session, tree) ? Future.failedFuture(held(tree)) : enqueue(session, 1));
     }
 
     private boolean wouldFail(Session session, DataTree tree) {
-        boolean mine = wanted.repeated() && wanted.entry().findEntry(tree, session.id()) != null;
-        return !mine && !wanted.entry().isFree(tree);
+        boolean mine = wanted.retried() && wanted.queueEntry().findEntry(tree, session.id()) != null;
+        return !mine && !wanted.queueEntry().isFree(tree);
     }
 
-    private Future<Entry> enter(Session session, int round) {
+    private Future<QueueEntry> enqueue(Session session, int round) {
         Request acquire =
-                new Request.Acquire(List.of(wanted.entry()), Acl.OPEN, wanted.waitMs() == 0, wanted.repeated());
+                new Request.Acquire(List.of(wanted.queueEntry()), Acl.OPEN, wanted.waitMs() == 0, wanted.retried());
         return sessions.submit(session, acquire).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.NO_NODE && round < ROUNDS_MAX) {
-                    return makeRoot(session).compose(made -> enter(session, round + 1));
+                    return createRoot(session).compose(made -> enqueue(session, round + 1));
                 }
-                throw refused(failed.why(), committed.tree());
+                throw rejection(failed.why(), committed.tree());
             }
             if (committed.result() instanceof Result.Multi made
                     && made.ops().get(made.ops().size() - 1) instanceof Result.Created entry) {
                 return Future.succeededFuture(
-                        new Entry(entry.path(), entry.stat().version()));
+                        new QueueEntry(entry.path(), entry.stat().version()));
             }
-            String name = wanted.entry().findEntry(committed.tree(), session.id());
+            String name = wanted.queueEntry().findEntry(committed.tree(), session.id());
             return name == null
                     ? again(session, round)
-                    : takeOver(session, ZPath.child(wanted.entry().queue(), name), round);
+                    : takeOver(session, ZPath.child(wanted.queueEntry().queue(), name), round);
         });
     }
 
     /** Creates the root of this kind of queue, as the Java client does. It is not an error if it already exists. */
-    private Future<Committed> makeRoot(Session session) {
-        String queue = wanted.entry().queue();
+    private Future<Committed> createRoot(Session session) {
+        String queue = wanted.queueEntry().queue();
         String root = queue.substring(0, queue.indexOf('/', 1));
         return sessions.submit(session, new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
     /** Takes over an entry that an earlier request of the attempt created and may be about to abandon. */
-    private Future<Entry> takeOver(Session session, String path, int round) {
-        Request write = new Request.SetData(path, wanted.entry().data(), Request.ANY_VERSION);
+    private Future<QueueEntry> takeOver(Session session, String path, int round) {
+        Request write = new Request.SetData(path, wanted.queueEntry().data(), Request.ANY_VERSION);
         return sessions.submit(session, write)
                 .compose(committed -> committed.result() instanceof Result.Updated now
-                        ? Future.succeededFuture(new Entry(path, now.stat().version()))
+                        ? Future.succeededFuture(new QueueEntry(path, now.stat().version()))
                         : again(session, round));
     }
 
-    private Future<Entry> again(Session session, int round) {
+    private Future<QueueEntry> again(Session session, int round) {
         return round < ROUNDS_MAX
-                ? enter(session, round + 1)
+                ? enqueue(session, round + 1)
                 : Future.failedFuture(ProblemException.overloaded(
                         "the queue entry of this attempt was removed repeatedly; retry later"));
     }
 
-    private ProblemException refused(ErrorCode why, DataTree tree) {
-        return switch (why) {
+    private ProblemException rejection(ErrorCode reason, DataTree tree) {
+        return switch (reason) {
             case NOT_EMPTY -> held(tree);
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
-            default -> ProblemException.conflict("the leader rejected the lock request: " + why);
+            default -> ProblemException.conflict("the leader rejected the lock request: " + reason);
         };
     }
 
     /** Returns whether the entry may have been created, or may still be. */
-    private static boolean isUnknown(Throwable failure) {
+    private static boolean isOutcomeUnknown(Throwable failure) {
         return failure instanceof TimeoutException || (failure instanceof NotServingException n && n.outcomeUnknown());
     }
 
@@ -184,78 +184,79 @@ public final class PendingLockRequest {
      * Handles an entry that may exist without the client's knowledge. It is deleted unless the client returns for it in
      * time.
      */
-    private Future<Void> forget(Session session) {
+    private Future<Void> cleanUpUnknownEntry(Session session) {
         Promise<Void> gone = Promise.promise();
-        vertx.setTimer(KEPT_MS, fired -> withdrawUntold(session, gone));
+        vertx.setTimer(RECONNECT_GRACE_MS, fired -> withdrawUnreported(session, gone));
         return gone.future();
     }
 
-    private void withdrawUntold(Session session, Promise<Void> gone) {
+    private void withdrawUnreported(Session session, Promise<Void> gone) {
         loop.view()
                 .sync()
                 .onSuccess(tree -> {
-                    String name = wanted.entry().findEntry(tree, session.id());
+                    String name = wanted.queueEntry().findEntry(tree, session.id());
                     if (name == null) {
                         gone.complete();
                     } else {
-                        String path = ZPath.child(wanted.entry().queue(), name);
-                        withdraw(session, new Entry(path, UNTOUCHED), gone);
+                        String path = ZPath.child(wanted.queueEntry().queue(), name);
+                        withdraw(session, new QueueEntry(path, UNTOUCHED), gone);
                     }
                 })
-                .onFailure(failure -> vertx.setTimer(RETRY_MS, fired -> withdrawUntold(session, gone)));
+                .onFailure(failure -> vertx.setTimer(RETRY_MS, fired -> withdrawUnreported(session, gone)));
     }
 
     // Waiting for the lock.
 
     /** Waits for the lock, and completes when no work remains. */
-    private Future<Void> decide(Session session, Entry entry) {
+    private Future<Void> awaitGrant(Session session, QueueEntry entry) {
         Promise<Void> turn = Promise.promise();
         Future<Void> decided = loop.reads().until(() -> !isQueued(entry));
         decided.onSuccess(ignored -> turn.tryComplete());
-        hungUp.future().onSuccess(ignored -> turn.tryComplete());
+        disconnected.future().onSuccess(ignored -> turn.tryComplete());
         long timer = vertx.setTimer(Math.max(1, wanted.waitMs()), fired -> turn.tryComplete());
         // A granted lock wins over a simultaneous timeout.
         return turn.future().compose(ignored -> {
             vertx.cancelTimer(timer);
-            loop.reads().forget(decided);
-            if (hasHungUp()) {
-                return keepEntry(session, entry);
+            loop.reads().cancel(decided);
+            if (isDisconnected()) {
+                return retainAfterDisconnect(session, entry);
             }
-            return isQueued(entry) ? giveUp(session, entry) : tell(session, entry);
+            return isQueued(entry) ? giveUp(session, entry) : sendResult(session, entry);
         });
     }
 
-    private boolean hasHungUp() {
-        return hungUp.future().isComplete() || request.context().response().closed();
+    private boolean isDisconnected() {
+        return disconnected.future().isComplete()
+                || request.context().response().closed();
     }
 
-    private boolean isQueued(Entry entry) {
+    private boolean isQueued(QueueEntry entry) {
         DataTree tree = loop.view().tree();
         return tree.node(entry.path()) != null
-                && !tree.queue(wanted.entry().queue()).isGranted(ZPath.name(entry.path()));
+                && !tree.queue(wanted.queueEntry().queue()).isGranted(ZPath.name(entry.path()));
     }
 
-    private Future<Void> tell(Session session, Entry entry) {
+    private Future<Void> sendResult(Session session, QueueEntry entry) {
         DataTree tree = loop.view().tree();
-        loop.reads().show(tree.zxid());
+        loop.reads().beforeExpose(tree.zxid());
         ZNode node = tree.node(entry.path());
         if (node != null) {
             JsonObject hold = LeaseRoutes.lock(entry.path(), node).put("ttlMs", session.timeoutMs());
-            answer(Future.succeededFuture(ApiResponse.ok(hold)));
+            respond(Future.succeededFuture(ApiResponse.ok(hold)));
         } else if (tree.session(session.id()) == null) {
-            answer(Future.failedFuture(ProblemException.leaseGone()));
+            respond(Future.failedFuture(ProblemException.leaseGone()));
         } else {
-            answer(Future.failedFuture(ProblemException.conflict(
+            respond(Future.failedFuture(ProblemException.conflict(
                     "another client removed this request from the queue; request the lock again")));
         }
         return Future.succeededFuture();
     }
 
     /** Deletes the entry before reporting that the lock was not acquired. */
-    private Future<Void> giveUp(Session session, Entry entry) {
+    private Future<Void> giveUp(Session session, QueueEntry entry) {
         Promise<Void> gone = Promise.promise();
         withdraw(session, entry, gone);
-        answer(loop.timed(gone.future()).map(done -> {
+        respond(loop.withTimeout(gone.future()).map(done -> {
             throw held(loop.view().tree());
         }));
         return gone.future();
@@ -265,18 +266,18 @@ public final class PendingLockRequest {
      * Handles a disconnect. The client may return with the same attempt; otherwise its entry is deleted so that it does
      * not block others.
      */
-    private Future<Void> keepEntry(Session session, Entry entry) {
+    private Future<Void> retainAfterDisconnect(Session session, QueueEntry entry) {
         Promise<Void> gone = Promise.promise();
-        vertx.setTimer(KEPT_MS, fired -> withdraw(session, entry, gone));
+        vertx.setTimer(RECONNECT_GRACE_MS, fired -> withdraw(session, entry, gone));
         return gone.future();
     }
 
     /** Deletes an entry, retrying until it is gone or another request has taken it over. */
-    private void withdraw(Session session, Entry entry, Promise<Void> gone) {
+    private void withdraw(Session session, QueueEntry entry, Promise<Void> gone) {
         sessions.submit(session, new Request.Delete(entry.path(), entry.version()))
                 .onComplete(
                         committed -> {
-                            Entry askedBack = askedBack(entry, committed);
+                            QueueEntry askedBack = afterRevocationRequest(entry, committed);
                             if (askedBack == null) {
                                 gone.complete();
                             } else {
@@ -293,10 +294,10 @@ public final class PendingLockRequest {
     }
 
     /** Returns the entry's new version if the write came from Curator's Revoker, which does not take the entry over. */
-    private static @Nullable Entry askedBack(Entry entry, Committed committed) {
+    private static @Nullable QueueEntry afterRevocationRequest(QueueEntry entry, Committed committed) {
         ZNode node = committed.tree().node(entry.path());
-        return failed(committed) && node != null && Arrays.equals(node.data(), ASKED_BACK)
-                ? new Entry(entry.path(), node.stat().version())
+        return failed(committed) && node != null && Arrays.equals(node.data(), REVOCATION_DATA)
+                ? new QueueEntry(entry.path(), node.stat().version())
                 : null;
     }
 
@@ -305,8 +306,8 @@ public final class PendingLockRequest {
     }
 
     private ProblemException held(DataTree tree) {
-        loop.reads().show(tree.zxid());
-        LockQueue queue = LockInspector.at(tree, wanted.entry().queue(), 1);
+        loop.reads().beforeExpose(tree.zxid());
+        LockQueue queue = LockInspector.at(tree, wanted.queueEntry().queue(), 1);
         LockQueue.Entry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);
@@ -314,7 +315,7 @@ public final class PendingLockRequest {
                 ? "'" + wanted.name() + "' was held when the wait timed out"
                 : "'" + wanted.name() + "' is held by "
                         + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
-        return ProblemException.held(
+        return ProblemException.lockHeld(
                 who + "; this request has left the queue. Retry, or increase waitMs",
                 holder == null ? null : LockViewRoutes.entry(holder),
                 queue == null ? 0 : queue.waiting());

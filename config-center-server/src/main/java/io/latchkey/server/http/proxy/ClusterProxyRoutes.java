@@ -57,13 +57,13 @@ public final class ClusterProxyRoutes {
      * These paths are directly under the cluster's name, because browsers scope a cookie to the directory of the URL
      * that set it.
      */
-    private static final Map<String, String> DOORS =
+    private static final Map<String, String> AUTH_PATHS =
             Map.of("me", "access/me", SIGN_IN, "access/sign-in", "sign-out", "access/sign-out");
 
     /** Carries a token for the other cluster, which the page holds while it is open. */
     private static final String TOKEN = "Latchkey-Cluster-Token";
 
-    private static final List<String> SENT = List.of(
+    private static final List<String> REQUEST_HEADERS = List.of(
             "Accept",
             "Content-Type",
             "If-Match",
@@ -73,11 +73,12 @@ public final class ClusterProxyRoutes {
             "Latchkey-Comment",
             "Latchkey-Unattended",
             "User-Agent");
-    private static final List<String> RETURNED = List.of("Content-Length", "Content-Type", "ETag", "Retry-After");
+    private static final List<String> RESPONSE_HEADERS =
+            List.of("Content-Length", "Content-Type", "ETag", "Retry-After");
 
     private static final int CONNECT_MS = 5_000;
-    private static final int SILENT_MS = 15_000;
-    private static final int WHOLE_MS = 60_000;
+    private static final int IDLE_TIMEOUT_MS = 15_000;
+    private static final int TOTAL_TIMEOUT_MS = 60_000;
 
     private final HttpConfig config;
     private @Nullable Future<HttpClient> client;
@@ -89,38 +90,39 @@ public final class ClusterProxyRoutes {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.of(GET, CLUSTERS, RequiredPermission.SIGNED_IN, this::list),
-                Endpoint.of(GET, PASSED, RequiredPermission.SIGNED_IN, this::pass)
-                        .ignoringOthers(),
-                Endpoint.of(PUT, PASSED, RequiredPermission.SIGNED_IN, this::pass)
-                        .taking(RequestBodyType.VALUE)
-                        .ignoringOthers(),
-                Endpoint.of(POST, PASSED, RequiredPermission.SIGNED_IN, this::pass)
-                        .taking(RequestBodyType.VALUES)
-                        .ignoringOthers(),
-                Endpoint.of(DELETE, PASSED, RequiredPermission.SIGNED_IN, this::pass)
-                        .ignoringOthers());
+                Endpoint.of(GET, PASSED, RequiredPermission.SIGNED_IN, this::forward)
+                        .ignoringUnknownQuery(),
+                Endpoint.of(PUT, PASSED, RequiredPermission.SIGNED_IN, this::forward)
+                        .withBody(RequestBodyType.VALUE)
+                        .ignoringUnknownQuery(),
+                Endpoint.of(POST, PASSED, RequiredPermission.SIGNED_IN, this::forward)
+                        .withBody(RequestBodyType.VALUES)
+                        .ignoringUnknownQuery(),
+                Endpoint.of(DELETE, PASSED, RequiredPermission.SIGNED_IN, this::forward)
+                        .ignoringUnknownQuery());
     }
 
     private void list(ApiRequest request) {
         JsonArray clusters = new JsonArray();
-        config.beside()
+        config.remoteClusters()
                 .addresses()
                 .forEach((name, address) ->
                         clusters.add(new JsonObject().put("name", name).put("address", address.toString())));
-        request.answer(Future.succeededFuture(ApiResponse.ok(new JsonObject().put("clusters", clusters))));
+        request.respond(Future.succeededFuture(ApiResponse.ok(new JsonObject().put("clusters", clusters))));
     }
 
-    private void pass(ApiRequest request) {
-        HttpServerRequest asked = request.context().request();
+    private void forward(ApiRequest request) {
+        HttpServerRequest requested = request.context().request();
         Buffer body = request.context().body().buffer();
         Vertx vertx = request.context().vertx();
-        Way way = way(request);
+        ProxyTarget way = proxyTarget(request);
         client(vertx)
-                .compose(to -> to.request(way.options(asked, request.visitor().address())))
+                .compose(
+                        to -> to.request(way.options(requested, request.caller().address())))
                 .compose(sent -> {
-                    long late = vertx.setTimer(WHOLE_MS, id -> sent.reset());
+                    long late = vertx.setTimer(TOTAL_TIMEOUT_MS, id -> sent.reset());
                     return send(sent, body)
-                            .compose(answer -> way.back(answer, asked))
+                            .compose(answer -> way.relayResponse(answer, requested))
                             .onComplete(done -> vertx.cancelTimer(late));
                 })
                 .onFailure(why -> Responses.fail(
@@ -131,30 +133,31 @@ public final class ClusterProxyRoutes {
         return body == null ? sent.send() : sent.send(body);
     }
 
-    private Way way(ApiRequest request) {
-        String name = request.part("cluster");
-        Map<String, URI> known = config.beside().addresses();
+    private ProxyTarget proxyTarget(ApiRequest request) {
+        String name = request.pathParam("cluster");
+        Map<String, URI> known = config.remoteClusters().addresses();
         URI address = known.get(name);
         if (address == null) {
             throw ProblemException.notFound("cluster '" + name
                     + "' is not listed in http.otherClusters; configured clusters: " + known.keySet());
         }
         String operation = request.context().request().path().split("/", LEVELS)[LEVELS - 1];
-        String there = NAMESPACES.matcher(operation).matches() ? operation : DOORS.get(operation);
+        String there = NAMESPACES.matcher(operation).matches() ? operation : AUTH_PATHS.get(operation);
         if (there == null) {
             throw ProblemException.notFound(
                     "only namespace operations are proxied, excluding event streams; send this request directly to "
                             + address);
         }
-        return new Way(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
+        return new ProxyTarget(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
     }
 
     /** Returns this event loop's client. The first call reads a file. */
     private Future<HttpClient> client(Vertx vertx) {
         Future<HttpClient> made = client;
         if (made == null || made.failed()) {
-            made = vertx.executeBlocking(() ->
-                            ClientTls.dialing(null, config.beside().authority()).getTrustOptions())
+            made = vertx.executeBlocking(() -> ClientTls.clientOptions(
+                                    null, config.remoteClusters().authority())
+                            .getTrustOptions())
                     .map(trust -> vertx.createHttpClient(new HttpClientOptions()
                             .setConnectTimeout(CONNECT_MS)
                             .setTrustOptions(trust)));
@@ -164,27 +167,27 @@ public final class ClusterProxyRoutes {
     }
 
     /** A proxied call to one operation of one cluster. */
-    private record Way(TrustedProxies proxies, String name, URI address, String path, boolean signsIn) {
+    private record ProxyTarget(TrustedProxies proxies, String name, URI address, String path, boolean signsIn) {
         /** Returns this cluster's cookie from among those of all clusters. */
         private String cookie() {
             return HttpAuthenticator.COOKIE + "-" + name;
         }
 
-        RequestOptions options(HttpServerRequest asked, String sender) {
-            String query = asked.query() == null ? "" : "?" + asked.query();
+        RequestOptions options(HttpServerRequest requested, String sender) {
+            String query = requested.query() == null ? "" : "?" + requested.query();
             RequestOptions options = new RequestOptions()
-                    .setMethod(asked.method())
+                    .setMethod(requested.method())
                     .setAbsoluteURI(address + path + query)
-                    .setIdleTimeout(SILENT_MS)
+                    .setIdleTimeout(IDLE_TIMEOUT_MS)
                     .putHeader("X-Forwarded-For", sender);
-            for (String header : SENT) {
-                String value = asked.getHeader(header);
+            for (String header : REQUEST_HEADERS) {
+                String value = requested.getHeader(header);
                 if (value != null) {
                     options.putHeader(header, value);
                 }
             }
-            String token = asked.getHeader(TOKEN);
-            Cookie session = asked.getCookie(cookie());
+            String token = requested.getHeader(TOKEN);
+            Cookie session = requested.getCookie(cookie());
             if (token != null) {
                 options.putHeader("Authorization", "Bearer " + token);
             } else if (session != null) {
@@ -194,13 +197,13 @@ public final class ClusterProxyRoutes {
         }
 
         /** Streams the response, so that it need not fit in memory. */
-        Future<Void> back(HttpClientResponse answer, HttpServerRequest asked) {
+        Future<Void> relayResponse(HttpClientResponse answer, HttpServerRequest requested) {
             if (answer.statusCode() == 401) {
                 answer.request().reset();
-                return Future.failedFuture(signIn());
+                return Future.failedFuture(remoteSignInRequired());
             }
-            HttpServerResponse response = asked.response().setStatusCode(answer.statusCode());
-            for (String header : RETURNED) {
+            HttpServerResponse response = requested.response().setStatusCode(answer.statusCode());
+            for (String header : RESPONSE_HEADERS) {
                 String value = answer.getHeader(header);
                 if (value != null) {
                     response.putHeader(header, value);
@@ -211,7 +214,7 @@ public final class ClusterProxyRoutes {
                 if (given != null && given.name().equals(HttpAuthenticator.COOKIE)) {
                     response.addCookie(Cookie.cookie(cookie(), given.value())
                             .setHttpOnly(true)
-                            .setSecure(proxies.encrypted(asked))
+                            .setSecure(proxies.isSecure(requested))
                             .setSameSite(CookieSameSite.STRICT)
                             .setMaxAge(given.maxAge()));
                 }
@@ -223,8 +226,8 @@ public final class ClusterProxyRoutes {
         /**
          * Uses a different problem type from this cluster's own, which would make the page prompt for a local sign-in.
          */
-        private ProblemException signIn() {
-            return ProblemException.elsewhere(
+        private ProblemException remoteSignInRequired() {
+            return ProblemException.fromRemoteCluster(
                     name,
                     401,
                     "sign-in-there",
@@ -237,7 +240,7 @@ public final class ClusterProxyRoutes {
                     ? "TLS handshake failed: " + TlsHandshakeDiagnostics.why(why)
                             + "; set http.otherClustersAuthority to the CA certificate of that cluster"
                     : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
-            return ProblemException.elsewhere(
+            return ProblemException.fromRemoteCluster(
                     name,
                     502,
                     "cluster-unreachable",

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param file the key file on the server's host, or null if the key was configured
  */
 public record AdminKey(String text, @Nullable Path file) {
-    /** Describes the rule that {@link #fits} enforces. */
+    /** Describes the rule that {@link #isValid} enforces. */
     public static final String EXPECTED =
             "the admin key must have at most 1024 characters, all ASCII, because it is sent in an HTTP header";
 
     /** The prefix of all server-generated keys. */
-    public static final String OWN_PREFIX = "latchkey-admin-";
+    public static final String GENERATED_PREFIX = "latchkey-admin-";
 
     /** Creates a configured key. */
     public AdminKey(String text) {
@@ -24,17 +24,17 @@ public record AdminKey(String text, @Nullable Path file) {
     }
 
     /** Returns whether the text is valid in a header. */
-    public static boolean fits(String text) {
+    public static boolean isValid(String text) {
         return text.matches("[ -~]{0,1024}");
     }
 
     /** Returns whether the text looks like a server-generated key. No other secret has that form. */
-    public static boolean isOwn(String text) {
-        return text.matches(OWN_PREFIX + "[A-Za-z0-9_-]{43}");
+    public static boolean isGenerated(String text) {
+        return text.matches(GENERATED_PREFIX + "[A-Za-z0-9_-]{43}");
     }
 
     /** Compares the presented key in constant time. */
-    boolean is(String presented) {
+    boolean matches(String presented) {
         return MessageDigest.isEqual(presented.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8));
     }
 

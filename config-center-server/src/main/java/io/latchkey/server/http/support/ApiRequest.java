@@ -47,19 +47,19 @@ public final class ApiRequest {
     /** A parsed JSON value takes up to about 100 bytes however short its text is. */
     private static final long JSON_VALUES_MAX = MemoryBudget.ofProcess().http() / 64;
 
-    private static final Pattern TEXT_ALONE = Pattern.compile("(?i)\\s*text/plain\\s*(;[^,]*)?");
+    private static final Pattern RAW_TEXT = Pattern.compile("(?i)\\s*text/plain\\s*(;[^,]*)?");
 
     private final RoutingContext context;
     private final Endpoint endpoint;
-    private final Address address;
+    private final RequestPath address;
 
     /** @throws ProblemException if its address or a parameter is malformed */
     public ApiRequest(RoutingContext context, Endpoint endpoint) {
         this.context = context;
         this.endpoint = endpoint;
-        this.address = new Address(context, endpoint);
+        this.address = new RequestPath(context, endpoint);
         for (Map.Entry<String, String> parameter : context.queryParams()) {
-            if (!endpoint.open() && !endpoint.query().contains(parameter.getKey())) {
+            if (!endpoint.lenientQuery() && !endpoint.query().contains(parameter.getKey())) {
                 String known = endpoint.query().isEmpty()
                         ? "this endpoint has no query parameters"
                         : "supported parameters are "
@@ -75,27 +75,27 @@ public final class ApiRequest {
     }
 
     /** Returns the caller. */
-    public AuthenticatedCaller visitor() {
-        return AuthorizationHandler.visitor(context);
+    public AuthenticatedCaller caller() {
+        return AuthorizationHandler.caller(context);
     }
 
     /** @throws ProblemException if the sender may not do that */
     public void require(Action verb, Resource target) {
-        Decision decision = visitor().decide(verb, target);
+        Decision decision = caller().decide(verb, target);
         if (!decision.allowed()) {
-            throw ProblemException.notAllowed(decision.because());
+            throw ProblemException.notAllowed(decision.reason());
         }
     }
 
     /** Returns the path parameter {@code {name}}. */
-    public String part(String name) {
-        return address.part(name);
+    public String pathParam(String name) {
+        return address.pathParam(name);
     }
 
     /** Returns the namespace from the path. */
     public String namespace() {
-        String namespace = address.part("namespace");
-        String problem = ConfigKey.namespaceProblem(namespace);
+        String namespace = address.pathParam("namespace");
+        String problem = ConfigKey.namespaceValidationError(namespace);
         if (problem != null) {
             throw ProblemException.badName("invalid namespace name '" + namespace + "': " + problem);
         }
@@ -105,7 +105,7 @@ public final class ApiRequest {
     /** Returns the key from the path or the query. */
     public ConfigKey key() {
         ConfigKey key = new ConfigKey(namespace(), address.name(KEY));
-        String problem = key.problem();
+        String problem = key.validationError();
         if (problem != null) {
             throw ProblemException.badName("invalid key '" + key.key() + "': " + problem);
         }
@@ -115,7 +115,7 @@ public final class ApiRequest {
     /** Returns the lock or election name from the path or the query. */
     public String queue(String parameter) {
         String name = address.name(parameter);
-        String problem = LockName.problem(name);
+        String problem = LockName.validationError(name);
         if (problem != null) {
             throw ProblemException.badName("invalid lock or election name '" + name + "': " + problem);
         }
@@ -124,7 +124,7 @@ public final class ApiRequest {
 
     /** Returns the lease from the path. */
     public LeaseCredentials lease() {
-        return lease(address.part("lease"));
+        return lease(address.pathParam("lease"));
     }
 
     public static LeaseCredentials lease(String text) {
@@ -139,17 +139,17 @@ public final class ApiRequest {
 
     /** Returns the command from the path. */
     public String command() {
-        return address.part("command");
+        return address.pathParam("command");
     }
 
     /** Returns the server ID from the path. */
     public int serverId() {
-        return number("the server ID", address.part("serverId"), 1, EnsembleConfig.SERVERS_MAX);
+        return number("the server ID", address.pathParam("serverId"), 1, EnsembleConfig.SERVERS_MAX);
     }
 
     /** @param what a description of the numeric path parameter {@code {name}} */
     public int number(String name, String what) {
-        return number(what, address.part(name), 0, Integer.MAX_VALUE);
+        return number(what, address.pathParam(name), 0, Integer.MAX_VALUE);
     }
 
     /** Returns a query parameter, or null if it is absent. */
@@ -203,22 +203,21 @@ public final class ApiRequest {
      *
      * @param name the query parameter
      */
-    public boolean wantsValueAlone(String name) {
-        String asked = query(name);
-        if (asked != null && !asked.isEmpty() && !asked.equals("true")) {
+    public boolean wantsRawValue(String name) {
+        String requested = query(name);
+        if (requested != null && !requested.isEmpty() && !requested.equals("true")) {
             throw ProblemException.badRequest(
-                    "query parameter " + name + " must not have a value; remove '" + asked + "'");
+                    "query parameter " + name + " must not have a value; remove '" + requested + "'");
         }
-        return asked != null
-                || TEXT_ALONE
-                        .matcher(Objects.requireNonNullElse(header("Accept"), ""))
+        return requested != null
+                || RAW_TEXT.matcher(Objects.requireNonNullElse(header("Accept"), ""))
                         .matches();
     }
 
     /** Returns the write precondition from the headers. */
     public Condition condition() {
-        String match = list("If-Match");
-        String noneMatch = list("If-None-Match");
+        String match = listHeader("If-Match");
+        String noneMatch = listHeader("If-None-Match");
         if (match != null && noneMatch != null) {
             throw ProblemException.badRequest("If-Match and If-None-Match are mutually exclusive");
         }
@@ -242,7 +241,7 @@ public final class ApiRequest {
 
     /** Returns a list-valued header, which may span several header lines. */
     @Nullable
-    public String list(String name) {
+    public String listHeader(String name) {
         List<String> lines = context.request().headers().getAll(name);
         return lines.isEmpty() ? null : String.join(",", lines);
     }
@@ -253,13 +252,13 @@ public final class ApiRequest {
     }
 
     public Note signed(Note note) {
-        AuthenticatedCaller visitor = visitor();
-        if (!visitor.isSignedIn()) {
+        AuthenticatedCaller caller = caller();
+        if (!caller.isAuthenticated()) {
             return note;
         }
-        String proved = visitor.who().toString();
-        boolean named =
-                visitor.who().kind() == Identity.Kind.TOKEN && !note.author().isBlank();
+        String proved = caller.who().toString();
+        boolean named = caller.who().kind() == Identity.IdentityType.TOKEN
+                && !note.author().isBlank();
         return new Note(named ? note.author() + " (" + proved + ")" : proved, note.comment(), note.restores());
     }
 
@@ -275,7 +274,7 @@ public final class ApiRequest {
 
     private String words(String header) {
         String encoded = context.request().getHeader(header);
-        String words = encoded == null ? "" : decoded(encoded);
+        String words = encoded == null ? "" : percentDecode(encoded);
         if (words == null) {
             throw ProblemException.badRequest("header " + header + " must be percent-encoded UTF-8");
         }
@@ -283,7 +282,7 @@ public final class ApiRequest {
     }
 
     /** Decodes percent-encoded UTF-8. Returns null for an incomplete escape, invalid UTF-8 or a non-ASCII character. */
-    private static @Nullable String decoded(String encoded) {
+    private static @Nullable String percentDecode(String encoded) {
         if (encoded.chars().anyMatch(c -> c >= 0x80)) {
             return null;
         }
@@ -347,11 +346,11 @@ public final class ApiRequest {
     }
 
     /** Sends the reply when it completes, or the problem if it fails. */
-    public void answer(Future<ApiResponse> reply) {
-        reply.onComplete(this::answer, this::fail);
+    public void respond(Future<ApiResponse> reply) {
+        reply.onComplete(this::respond, this::fail);
     }
 
-    public void answer(ApiResponse reply) {
+    public void respond(ApiResponse reply) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return;
@@ -370,7 +369,8 @@ public final class ApiRequest {
     }
 
     void fail(Throwable failure) {
-        RequestTrace.of(context).during(() -> Responses.fail(context, ProblemException.of(failure, endpoint.writes())));
+        RequestTrace.of(context)
+                .runWith(() -> Responses.fail(context, ProblemException.of(failure, endpoint.writes())));
     }
 
     /** Validates lock and election names. */
@@ -382,7 +382,7 @@ public final class ApiRequest {
         private LockName() {}
 
         /** Returns why the name is invalid, or null if it is valid. */
-        static @Nullable String problem(String name) {
+        static @Nullable String validationError(String name) {
             if (name.length() > NAME_CHARACTERS_MAX) {
                 return "must not exceed " + NAME_CHARACTERS_MAX + " characters";
             }
@@ -400,7 +400,7 @@ public final class ApiRequest {
     }
 
     /** A request path, parsed with the template of its {@link Endpoint}. */
-    private static final class Address {
+    private static final class RequestPath {
         private static final Set<String> NO_LEVELS = Set.of("", ".", "..");
 
         private final RoutingContext context;
@@ -408,11 +408,12 @@ public final class ApiRequest {
         private final List<String> parts;
 
         /** @throws ProblemException if it is malformed */
-        Address(RoutingContext context, Endpoint endpoint) {
+        RequestPath(RoutingContext context, Endpoint endpoint) {
             this.context = context;
             this.template = split(endpoint.template());
-            this.parts =
-                    split(context.request().path()).stream().map(Address::level).toList();
+            this.parts = split(context.request().path()).stream()
+                    .map(RequestPath::level)
+                    .toList();
         }
 
         private static List<String> split(String path) {
@@ -420,7 +421,7 @@ public final class ApiRequest {
         }
 
         private static String level(String part) {
-            String decoded = ApiRequest.decoded(part);
+            String decoded = ApiRequest.percentDecode(part);
             if (decoded == null) {
                 throw ProblemException.badRequest("'" + part + "' in the URL must be percent-encoded UTF-8");
             }
@@ -432,7 +433,7 @@ public final class ApiRequest {
         }
 
         /** Returns the path parameter {@code {name}}. */
-        String part(String name) {
+        String pathParam(String name) {
             return parts.get(position(name));
         }
 

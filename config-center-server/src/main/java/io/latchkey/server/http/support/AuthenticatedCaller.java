@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the origin of the request
  */
-public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, RequestOrigin origin) {
+public record AuthenticatedCaller(Authentication authentication, AccessPolicy policy, RequestOrigin origin) {
     /** Returns a copy evaluated against another policy. */
     public AuthenticatedCaller with(AccessPolicy present) {
-        return new AuthenticatedCaller(proof, present, origin);
+        return new AuthenticatedCaller(authentication, present, origin);
     }
 
     /** Returns a copy for a caller that authenticated through another mechanism. */
@@ -34,47 +34,47 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
     }
 
     public Identity who() {
-        return proof.who();
+        return authentication.who();
     }
 
     /** Returns why the caller's credential is no longer valid, or null if it is still valid. */
     @Nullable
-    public String whyInvalid(DataTree tree) {
-        return proof.whyInvalid(tree, rights);
+    public String invalidReason(DataTree tree) {
+        return authentication.invalidReason(tree, policy);
     }
 
-    private Identity.Kind kind() {
+    private Identity.IdentityType kind() {
         return who().kind();
     }
 
     Decision decide(Action verb, Resource target) {
-        return rights.decide(who(), verb, target);
+        return policy.decide(who(), verb, target);
     }
 
-    public boolean may(Action verb, Resource target) {
+    public boolean isAllowed(Action verb, Resource target) {
         return decide(verb, target).allowed();
     }
 
     /** Returns whether the caller may read the path, and therefore know that it exists. */
-    public boolean reads(String path) {
-        return may(Action.READ, Resource.path(path));
+    public boolean canRead(String path) {
+        return isAllowed(Action.READ, Resource.path(path));
     }
 
-    public boolean readsKey(ConfigKey key) {
-        return readsKey(key.namespace(), key.key());
+    public boolean canReadKey(ConfigKey key) {
+        return canReadKey(key.namespace(), key.key());
     }
 
-    public boolean readsKey(String namespace, String key) {
-        return may(Action.READ, Resource.key(namespace, key));
+    public boolean canReadKey(String namespace, String key) {
+        return isAllowed(Action.READ, Resource.key(namespace, key));
     }
 
     /** Returns whether the caller may read anything at or under the target. */
-    public boolean seesSomeOf(Resource target) {
-        return rights.reaches(who(), Action.READ, target);
+    public boolean canReadAnyUnder(Resource target) {
+        return policy.allowsAnyUnder(who(), Action.READ, target);
     }
 
-    public boolean isSignedIn() {
-        return !rights.isOpen() && kind() != Identity.Kind.ANYBODY && kind() != Identity.Kind.NOBODY;
+    public boolean isAuthenticated() {
+        return !policy.isOpen() && kind() != Identity.IdentityType.ANYBODY && kind() != Identity.IdentityType.NOBODY;
     }
 
     /**
@@ -82,10 +82,10 @@ public record AuthenticatedCaller(Authentication proof, AccessPolicy rights, Req
      * it.
      */
     public Caller caller() {
-        return rights.isOpen() ? Caller.SERVER : provenance().caller();
+        return policy.isOpen() ? Caller.SERVER : attribution().caller();
     }
 
-    public RequestAttribution provenance() {
+    public RequestAttribution attribution() {
         return new RequestAttribution(who().toString(), RequestAttribution.HTTP, origin);
     }
 }

@@ -39,7 +39,7 @@ public final class AuthorizationHandler {
     private static final String SCHEME = "Bearer ";
     private static final String CHALLENGE = SCHEME + "realm=\"latchkey\"";
     private static final String ADMIN_CHALLENGE = SCHEME + "realm=\"latchkey-admin\"";
-    private static final String WHAT_TO_DO = "send it as Authorization: Bearer KEY, or give --admin-key-file";
+    private static final String ADVICE = "send it as Authorization: Bearer KEY, or give --admin-key-file";
 
     private final RateLimitedLogger log = new RateLimitedLogger(AuthorizationHandler.class);
 
@@ -55,19 +55,19 @@ public final class AuthorizationHandler {
 
     /** Returns whether there are no users, in which case authentication is disabled. */
     public boolean isOpen() {
-        return credentials.rights().isOpen();
+        return credentials.policy().isOpen();
     }
 
     /** Returns the caller of the request. */
-    static AuthenticatedCaller visitor(RoutingContext context) {
+    static AuthenticatedCaller caller(RoutingContext context) {
         return context.get(VISITOR);
     }
 
     /** Passes the request on or rejects it, before its body is read. */
     public void check(RoutingContext context, Endpoint endpoint) {
-        if (credentials.rights().isOpen()) {
+        if (credentials.policy().isOpen()) {
             AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
-            ProblemException problem = key == null ? null : problem(key, context.request());
+            ProblemException problem = key == null ? null : adminKeyProblem(key, context.request());
             if (problem == null) {
                 enter(context, endpoint, Authentication.of(key == null ? Identity.ANYBODY : Identity.ADMIN_KEY));
             } else {
@@ -76,10 +76,10 @@ public final class AuthorizationHandler {
             }
             return;
         }
-        Future<Authentication> who = credentials.of(context.request());
-        if (endpoint.need().verb() == Action.ADMINISTER) {
+        Future<Authentication> who = credentials.authenticate(context.request());
+        if (endpoint.permission().verb() == Action.ADMINISTER) {
             // This server may lag, and must not accept a user that was deleted on another server.
-            who = who.compose(identity -> loop.timed(loop.view().sync()).map(identity));
+            who = who.compose(identity -> loop.withTimeout(loop.view().sync()).map(identity));
         }
         if (who.isComplete()) {
             decide(context, endpoint, who);
@@ -94,98 +94,100 @@ public final class AuthorizationHandler {
     }
 
     private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> who) {
-        boolean anybody = endpoint.need().kind() == RequiredPermission.Kind.NOTHING;
+        boolean anybody = endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING;
         try {
             if (who.succeeded() && !anybody) {
                 require(context, endpoint, who.result());
             } else if (who.failed() && !anybody) {
-                refuse(context, ProblemException.of(who.cause(), false));
+                reject(context, ProblemException.of(who.cause(), false));
                 return;
             }
         } catch (RuntimeException e) {
-            refuse(context, ProblemException.of(e, false));
+            reject(context, ProblemException.of(e, false));
             return;
         }
         enter(context, endpoint, who.succeeded() ? who.result() : Authentication.of(Identity.NOBODY));
     }
 
-    private void enter(RoutingContext context, Endpoint endpoint, Authentication proof) {
-        put(context, endpoint, proof);
+    private void enter(RoutingContext context, Endpoint endpoint, Authentication authentication) {
+        put(context, endpoint, authentication);
         context.next();
     }
 
-    private AuthenticatedCaller put(RoutingContext context, Endpoint endpoint, Authentication proof) {
+    private AuthenticatedCaller put(RoutingContext context, Endpoint endpoint, Authentication authentication) {
         String program = context.request().getHeader("User-Agent");
         RequestOrigin origin = new RequestOrigin(
-                loop.config().proxies().sender(context.request()),
+                loop.config().proxies().clientAddress(context.request()),
                 Objects.requireNonNullElse(
-                        adapter.channel(endpoint.template()), RequestOrigin.wayByHttp(endpoint.template(), proof)),
+                        adapter.channel(endpoint.template()),
+                        RequestOrigin.httpChannel(endpoint.template(), authentication)),
                 program == null ? "" : program);
-        AuthenticatedCaller visitor = new AuthenticatedCaller(proof, credentials.rights(), origin);
-        context.put(VISITOR, visitor);
-        return visitor;
+        AuthenticatedCaller caller = new AuthenticatedCaller(authentication, credentials.policy(), origin);
+        context.put(VISITOR, caller);
+        return caller;
     }
 
-    private void require(RoutingContext context, Endpoint endpoint, Authentication proof) {
-        Identity who = proof.who();
-        AccessPolicy rights = credentials.rights();
-        if (who.kind() == Identity.Kind.NOBODY || !rights.isValid(who, loop.wallClockMs())) {
-            throw ProblemException.signIn(
+    private void require(RoutingContext context, Endpoint endpoint, Authentication authentication) {
+        Identity who = authentication.who();
+        AccessPolicy policy = credentials.policy();
+        if (who.kind() == Identity.IdentityType.NOBODY || !policy.isValid(who, loop.wallClockMs())) {
+            throw ProblemException.unauthenticated(
                     "authentication required: use an access token, 'latchkey login' or the sign-in page");
         }
-        RequiredPermission need = endpoint.need();
-        if (need.kind() == RequiredPermission.Kind.SIGNED_IN) {
+        RequiredPermission need = endpoint.permission();
+        if (need.kind() == RequiredPermission.Coverage.SIGNED_IN) {
             return;
         }
-        AuthenticatedCaller visitor = put(context, endpoint, proof);
+        AuthenticatedCaller caller = put(context, endpoint, authentication);
         Resource target = need.target().apply(new ApiRequest(context, endpoint));
-        Decision decision = visitor.decide(need.verb(), target);
-        boolean some = need.kind() == RequiredPermission.Kind.SOME && rights.reaches(who, need.verb(), target);
+        Decision decision = caller.decide(need.verb(), target);
+        boolean some =
+                need.kind() == RequiredPermission.Coverage.SOME && policy.allowsAnyUnder(who, need.verb(), target);
         boolean allowed = decision.allowed() || some;
         if (need.verb() == Action.READ && (!allowed || VALUES.contains(endpoint.template()))) {
-            loop.noteRead(loop.latest(), target, allowed, visitor);
+            loop.auditRead(loop.latest(), target, allowed, caller);
         }
         if (!allowed) {
-            throw ProblemException.notAllowed(decision.because());
+            throw ProblemException.notAllowed(decision.reason());
         }
     }
 
-    private void refuse(RoutingContext context, ProblemException problem) {
+    private void reject(RoutingContext context, ProblemException problem) {
         if (problem.status() == 401) {
             context.response().putHeader("WWW-Authenticate", CHALLENGE);
         }
         AdminKey key = loop.config().adminKey();
-        boolean mayNeedIt = problem.status() == 401 && key != null && isNobodyOfThisMachine(context.request());
-        Responses.fail(context, key != null && mayNeedIt ? problem.naming(key) : problem);
+        boolean mayNeedIt = problem.status() == 401 && key != null && isLocalAnonymous(context.request());
+        Responses.fail(context, key != null && mayNeedIt ? problem.withAdminKeyHint(key) : problem);
     }
 
     /**
      * Returns whether the request is local and has no credentials. Its sender may be able to read the admin key file.
      */
-    private static boolean isNobodyOfThisMachine(HttpServerRequest request) {
+    private static boolean isLocalAnonymous(HttpServerRequest request) {
         String address = request.remoteAddress().hostAddress();
         return address != null
-                && PeerAddress.loopback(address)
+                && PeerAddress.isLoopback(address)
                 && request.getHeader("Authorization") == null
                 && request.getHeader("Forwarded") == null
                 && request.getHeader("X-Forwarded-For") == null;
     }
 
     /** Returns why the caller is not an administrator, or null if it is one. */
-    private @Nullable ProblemException problem(AdminKey key, HttpServerRequest request) {
+    private @Nullable ProblemException adminKeyProblem(AdminKey key, HttpServerRequest request) {
         String credentials = request.getHeader("Authorization");
         if (credentials == null || !credentials.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return ProblemException.adminKeyRequired(
-                    "this operation requires the admin key" + where(key) + ": " + WHAT_TO_DO, key);
+                    "this operation requires the admin key" + where(key) + ": " + ADVICE, key);
         }
-        if (key.is(credentials.substring(SCHEME.length()).strip())) {
+        if (key.matches(credentials.substring(SCHEME.length()).strip())) {
             return null;
         }
         log.warn(
                 "wrong key",
-                "invalid admin key from " + loop.config().proxies().sender(request) + " for " + request.method() + " "
-                        + request.path());
-        return ProblemException.adminKeyRequired("invalid admin key" + where(key) + ": " + WHAT_TO_DO, key);
+                "invalid admin key from " + loop.config().proxies().clientAddress(request) + " for " + request.method()
+                        + " " + request.path());
+        return ProblemException.adminKeyRequired("invalid admin key" + where(key) + ": " + ADVICE, key);
     }
 
     private static String where(AdminKey key) {

@@ -35,12 +35,12 @@ public final class BodyFields {
     }
 
     /** Returns the {@link #VERSION} that the caller expects, or -1 if it is absent. */
-    public static int seen(JsonObject body) {
+    public static int expectedVersion(JsonObject body) {
         return body.containsKey(VERSION) ? number(body, VERSION, 0, Integer.MAX_VALUE, 0) : -1;
     }
 
     /** Runs a parser that reports invalid input with IllegalArgumentException. */
-    public static <T> T parsed(Supplier<T> parsing) {
+    public static <T> T parseOrReject(Supplier<T> parsing) {
         try {
             return parsing.get();
         } catch (IllegalArgumentException e) {

@@ -27,7 +27,7 @@ public interface CompatAdapter {
         return null;
     }
 
-    /** Opens any additional ports. Fails with {@link PortClosed}. */
+    /** Opens any additional ports. Fails with {@link PortUnavailableException}. */
     default Future<?> open() {
         return Future.succeededFuture();
     }
@@ -38,27 +38,27 @@ public interface CompatAdapter {
     }
 
     /** Thrown when the server cannot listen on a port that an adapter needs. */
-    final class PortClosed extends IOException {
+    final class PortUnavailableException extends IOException {
         private static final long serialVersionUID = 1;
 
-        public PortClosed(Throwable cause) {
+        public PortUnavailableException(Throwable cause) {
             super(cause.getMessage(), cause);
         }
     }
 
     /** Creates an adapter for each event loop of one HTTP server. */
-    interface ForLoops {
+    interface AdapterFactory {
         /** @param nacosPort the port for Nacos clients of version 2 or later */
-        CompatAdapter on(Vertx vertx, HttpLoopContext loop, SharedPort nacosPort);
+        CompatAdapter create(Vertx vertx, HttpLoopContext loop, SharedPort nacosPort);
     }
 
     /** The {@link ServiceLoader} interface. A build may omit the implementation. */
     interface Provider {
-        ForLoops serve(Set<OtherCenter> served, HttpDependencies dependencies);
+        AdapterFactory serve(Set<OtherCenter> served, HttpDependencies dependencies);
     }
 
     /** Loads the adapters. The module is required only if {@code served} is not empty. */
-    static ForLoops of(Set<OtherCenter> served, HttpDependencies dependencies) throws IOException {
+    static AdapterFactory of(Set<OtherCenter> served, HttpDependencies dependencies) throws IOException {
         Optional<Provider> provider = ServiceLoader.load(Provider.class, CompatAdapter.class.getClassLoader())
                 .findFirst();
         if (provider.isPresent()) {

@@ -30,20 +30,20 @@ public record CompatConfig(
         APOLLO("apollo"),
         NACOS("nacos");
 
-        private final String word;
+        private final String externalName;
 
-        OtherCenter(String word) {
-            this.word = word;
+        OtherCenter(String externalName) {
+            this.externalName = externalName;
         }
 
         /** Returns the name used in settings. */
-        public String word() {
-            return word;
+        public String externalName() {
+            return externalName;
         }
 
         /** Returns all names, in the syntax of the setting. */
-        public static String allWords() {
-            return Stream.of(values()).map(OtherCenter::word).collect(Collectors.joining(", "));
+        public static String allNames() {
+            return Stream.of(values()).map(OtherCenter::externalName).collect(Collectors.joining(", "));
         }
     }
 }

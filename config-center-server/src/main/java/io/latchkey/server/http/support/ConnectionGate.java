@@ -26,7 +26,7 @@ public final class ConnectionGate implements Predicate<Channel> {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(8 << 10, 16 << 10);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final RateLimitedLogger refusals = new RateLimitedLogger(ConnectionGate.class);
+    private final RateLimitedLogger rejections = new RateLimitedLogger(ConnectionGate.class);
     private final AtomicInteger open = new AtomicInteger();
     private final Set<ConnectionSlot> reserve = new LinkedHashSet<>();
     private final String port;
@@ -91,11 +91,11 @@ public final class ConnectionGate implements Predicate<Channel> {
     }
 
     private void warn(Channel accepted) {
-        String refusal = "Too many connections to " + port + " - " + open.get() + " are open, and the limit is " + max
+        String rejection = "Too many connections to " + port + " - " + open.get() + " are open, and the limit is " + max
                 + " (http.connectionsMax, less if memory or file descriptors run short); rejecting one from "
                 + accepted.remoteAddress();
-        refusals.warn("connections", refusal);
-        server.attention().happens("connections to " + port, refusal);
+        rejections.warn("connections", rejection);
+        server.alerts().raiseTransient("connections to " + port, rejection);
     }
 
     private void enterReserve(ConnectionSlot slot) {

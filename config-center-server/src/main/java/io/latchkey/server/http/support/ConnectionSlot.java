@@ -68,7 +68,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
         if (!channel.isOpen() || (more <= 0 && !grpc)) {
             return;
         }
-        if (more <= 0 || account.hasRoom(more) || (grpc && account.used() <= charge.bytes())) {
+        if (more <= 0 || account.hasCapacity(more) || (grpc && account.used() <= charge.bytes())) {
             charge.resize(wanted);
         } else {
             account.rejected();

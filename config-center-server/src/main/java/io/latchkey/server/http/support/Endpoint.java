@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
  *
  * @param template the path as written in the OpenAPI document; a trailing {@code {key}}, {@code {lock}} or {@code
  *     {election}} matches all remaining segments
- * @param need the permission required once users exist
+ * @param permission the permission required once users exist
  * @param query the accepted query parameters; others are rejected, so that a misspelled one is not silently ignored
  * @param content the body type, which is always JSON for POST
- * @param open whether unknown query parameters are ignored, because a third party builds the URL
+ * @param lenientQuery whether unknown query parameters are ignored, because a third party builds the URL
  * @param administrative whether it revokes something from other clients, in which case it requires the {@link AdminKey}
  *     while there are no users
  * @param essential whether it is served from reserved capacity when the server is at its connection or request limit
@@ -22,51 +22,56 @@ import java.util.regex.Pattern;
 public record Endpoint(
         HttpMethod method,
         String template,
-        RequiredPermission need,
+        RequiredPermission permission,
         Set<String> query,
-        Action action,
+        EndpointHandler action,
         RequestBodyType content,
-        boolean open,
+        boolean lenientQuery,
         boolean administrative,
         boolean essential) {
     /** Runs the operation on the event loop. {@link ProblemException#of} converts exceptions to responses. */
-    public interface Action {
+    public interface EndpointHandler {
         void perform(ApiRequest request);
     }
 
     public static Endpoint of(
-            HttpMethod method, String template, RequiredPermission need, Action action, String... query) {
+            HttpMethod method,
+            String template,
+            RequiredPermission permission,
+            EndpointHandler action,
+            String... query) {
         RequestBodyType content = method.equals(HttpMethod.POST) ? RequestBodyType.JSON : RequestBodyType.NONE;
-        return new Endpoint(method, template, need, Set.of(query), action, content, false, false, false);
+        return new Endpoint(method, template, permission, Set.of(query), action, content, false, false, false);
     }
 
     /** Creates an operation that reads the local tree or, on request, a linearizable one. */
-    public static Endpoint read(String template, RequiredPermission need, Action action, String... query) {
+    public static Endpoint read(
+            String template, RequiredPermission permission, EndpointHandler action, String... query) {
         List<String> all = new ArrayList<>(List.of(query));
         all.add(HttpLoopContext.CONSISTENCY);
-        return of(HttpMethod.GET, template, need, action, all.toArray(String[]::new));
+        return of(HttpMethod.GET, template, permission, action, all.toArray(String[]::new));
     }
 
     /** Returns a copy that accepts a body. */
-    public Endpoint taking(RequestBodyType body) {
-        return new Endpoint(method, template, need, query, action, body, open, administrative, essential);
+    public Endpoint withBody(RequestBodyType body) {
+        return new Endpoint(method, template, permission, query, action, body, lenientQuery, administrative, essential);
     }
 
     /** Returns a copy that ignores unknown query parameters. */
-    public Endpoint ignoringOthers() {
-        return new Endpoint(method, template, need, query, action, content, true, administrative, essential);
+    public Endpoint ignoringUnknownQuery() {
+        return new Endpoint(method, template, permission, query, action, content, true, administrative, essential);
     }
 
     /** Returns a copy that is restricted to administrators. */
     public Endpoint forAdministrators() {
-        return new Endpoint(method, template, need, query, action, content, open, true, essential);
+        return new Endpoint(method, template, permission, query, action, content, lenientQuery, true, essential);
     }
 
     /**
      * Returns a copy marked as essential: a probe, monitoring, a lease renewal, or an operation that frees resources.
      */
     public Endpoint asEssential() {
-        return new Endpoint(method, template, need, query, action, content, open, administrative, true);
+        return new Endpoint(method, template, permission, query, action, content, lenientQuery, administrative, true);
     }
 
     /** Returns the path in vertx-web syntax. */

@@ -18,7 +18,7 @@ public final class EntityTag {
     }
 
     /** Returns whether {@code If-None-Match}, a list of tags or {@code *}, matches the current tag. */
-    public static boolean known(@Nullable String ifNoneMatch, String tag) {
+    public static boolean matchesIfNoneMatch(@Nullable String ifNoneMatch, String tag) {
         if (ifNoneMatch == null) {
             return false;
         }

@@ -39,18 +39,19 @@ public final class HttpAuthenticator {
 
     public HttpAuthenticator(HttpLoopContext loop) {
         this.loop = loop;
-        this.use = new LoginActivityTracker(loop.view(), loop.config().lasting().signInIdleMs());
+        this.use =
+                new LoginActivityTracker(loop.view(), loop.config().lifetimes().signInIdleMs());
     }
 
     /** Returns the policy in this event loop's current tree. */
-    AccessPolicy rights() {
-        return loop.rights(loop.latest());
+    AccessPolicy policy() {
+        return loop.policy(loop.latest());
     }
 
     /** Authenticates a request. Fails with {@link ProblemException} if its credentials are invalid. */
-    Future<Authentication> of(HttpServerRequest request) {
+    Future<Authentication> authenticate(HttpServerRequest request) {
         String sent = request.getHeader("Authorization");
-        if (rights().isOpen()) {
+        if (policy().isOpen()) {
             return Future.succeededFuture(Authentication.of(Identity.ANYBODY));
         } else if (startsWith(sent, BEARER)) {
             return token(sent.substring(BEARER.length()).strip());
@@ -66,7 +67,7 @@ public final class HttpAuthenticator {
             if (session == null) {
                 return certificate(request.connection());
             } else if (attended) {
-                use.used(session);
+                use.recordUse(session);
             }
             return session;
         });
@@ -78,36 +79,36 @@ public final class HttpAuthenticator {
 
     private Future<Authentication> token(String text) {
         AdminKey key = loop.config().adminKey();
-        if (key != null && key.is(text)) {
+        if (key != null && key.matches(text)) {
             return Future.succeededFuture(Authentication.of(Identity.ADMIN_KEY));
         }
         TokenFormat token = TokenFormat.parse(text);
         if (token == null) {
-            return refused(
+            return rejection(
                     "the credential is neither an access token nor the admin key; use the complete token printed by"
                             + " 'latchkey tokens create'");
         }
-        Authentication here = rights().proof(token, loop.wallClockMs());
+        Authentication here = policy().authenticate(token, loop.wallClockMs());
         // This server may lag behind the one that created the token.
         return here != null
-                ? Future.succeededFuture(used(here))
+                ? Future.succeededFuture(recordUse(here))
                 : synced().compose(tree -> {
-                    Authentication there = loop.rights(tree).proof(token, loop.wallClockMs());
+                    Authentication there = loop.policy(tree).authenticate(token, loop.wallClockMs());
                     return there != null
-                            ? Future.succeededFuture(used(there))
-                            : refused("access token " + token.id()
+                            ? Future.succeededFuture(recordUse(there))
+                            : rejection("access token " + token.id()
                                     + " is unknown, revoked or expired; create a new token");
                 });
     }
 
     /** Records the use of the token, and returns the argument. */
-    public Authentication used(Authentication proof) {
-        loop.passwords().tokens().used(proof, loop.wallClockMs());
-        return proof;
+    public Authentication recordUse(Authentication authentication) {
+        loop.passwords().tokens().recordUse(authentication, loop.wallClockMs());
+        return authentication;
     }
 
     private Future<DataTree> synced() {
-        return loop.timed(loop.view().sync());
+        return loop.withTimeout(loop.view().sync());
     }
 
     private Future<Authentication> password(String encoded, HttpServerRequest request) {
@@ -115,33 +116,33 @@ public final class HttpAuthenticator {
         try {
             text = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            return refused("the Authorization: Basic header is not valid Base64");
+            return rejection("the Authorization: Basic header is not valid Base64");
         }
         int colon = text.indexOf(':');
         return colon < 0
-                ? refused("the Authorization: Basic header must contain user:password")
+                ? rejection("the Authorization: Basic header must contain user:password")
                 : password(
                         text.substring(0, colon),
                         text.substring(colon + 1),
-                        loop.config().proxies().sender(request));
+                        loop.config().proxies().clientAddress(request));
     }
 
     /** Authenticates a user by password. */
     public Future<Authentication> password(String name, String password, String address) {
-        PasswordChecker.Attempt by =
-                new PasswordChecker.Attempt(name, address, RequestAttribution.HTTP, loop.wallClockMs());
+        PasswordChecker.SignInAttempt by =
+                new PasswordChecker.SignInAttempt(name, address, RequestAttribution.HTTP, loop.wallClockMs());
         // This server may lag behind the one that created the user or changed the password.
         return loop.passwords()
-                .check(by, password, rights(), () -> synced().map(loop::rights))
+                .check(by, password, policy(), () -> synced().map(loop::policy))
                 .compose(result -> switch (result.outcome()) {
                     case RIGHT ->
                         Future.succeededFuture(
                                 result.user() == null
                                         ? Authentication.of(Identity.NOBODY)
                                         : Authentication.password(result.user()));
-                    case WRONG -> refused("invalid user name or password");
+                    case WRONG -> rejection("invalid user name or password");
                     case TOO_MANY ->
-                        Future.failedFuture(ProblemException.tooManyGuesses(
+                        Future.failedFuture(ProblemException.tooManyAttempts(
                                 "too many failed sign-in attempts from your IP address; retry in a minute"));
                     case BUSY ->
                         Future.failedFuture(
@@ -151,21 +152,21 @@ public final class HttpAuthenticator {
 
     private Future<@Nullable Authentication> session(String secret) {
         DataTree tree = loop.latest();
-        Authentication session = AccessStore.session(tree, secret, loop.rights(tree));
+        Authentication session = AccessStore.authenticateSession(tree, secret, loop.policy(tree));
         // The session may have just started or ended on another server.
         return session != null
                 ? Future.succeededFuture(session)
-                : synced().map(synced -> AccessStore.session(synced, secret, loop.rights(synced)));
+                : synced().map(synced -> AccessStore.authenticateSession(synced, secret, loop.policy(synced)));
     }
 
     /**
      * Authenticates a connection by its client certificate, for protocols whose requests have no HTTP credentials.
      */
-    public AuthenticatedCaller of(HttpConnection connection, String channel) {
-        AccessPolicy rights = rights();
+    public AuthenticatedCaller authenticate(HttpConnection connection, String channel) {
+        AccessPolicy policy = policy();
         return new AuthenticatedCaller(
-                rights.isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
-                rights,
+                policy.isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
+                policy,
                 new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""));
     }
 
@@ -175,11 +176,11 @@ public final class HttpAuthenticator {
      */
     private Authentication certificate(HttpConnection connection) {
         ServerTls tls = loop.config().tls();
-        User user = tls == null ? null : rights().named(tls.namesOf(connection.sslSession()));
+        User user = tls == null ? null : policy().firstLocalUser(tls.namesOf(connection.sslSession()));
         return user == null ? Authentication.of(Identity.NOBODY) : Authentication.certificate(user);
     }
 
-    private static <T> Future<T> refused(String why) {
-        return Future.failedFuture(ProblemException.signIn(why));
+    private static <T> Future<T> rejection(String reason) {
+        return Future.failedFuture(ProblemException.unauthenticated(reason));
     }
 }

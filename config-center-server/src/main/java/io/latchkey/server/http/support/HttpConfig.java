@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param loops the number of event loops, at least 1
  * @param adminKey if null, every client is an administrator until a user exists
  * @param tls null for plaintext
- * @param lasting the lifetimes of sessions and tokens
+ * @param lifetimes the lifetimes of sessions and tokens
  * @param proxies the proxies whose forwarding headers are trusted
- * @param clientsOf the other configuration centers whose clients are served
- * @param beside the other clusters that the admin UI shows
+ * @param compat the other configuration centers whose clients are served
+ * @param remoteClusters the other clusters that the admin UI shows
  */
 public record HttpConfig(
         String address,
@@ -26,19 +26,19 @@ public record HttpConfig(
         HttpLimits limits,
         @Nullable AdminKey adminKey,
         @Nullable ServerTls tls,
-        Lasting lasting,
+        Lifetimes lifetimes,
         TrustedProxies proxies,
-        CompatConfig clientsOf,
-        RemoteClusters beside) {
+        CompatConfig compat,
+        RemoteClusters remoteClusters) {
     /**
      * Lifetime settings.
      *
-     * @param strictSeconds the HSTS max-age, or 0 to disable HSTS
+     * @param hstsMaxAgeSeconds the HSTS max-age, or 0 to disable HSTS
      * @param signInIdleMs the idle timeout of a browser session, or 0 for none
      * @param tokenLives the token lifetime policy
      */
-    public record Lasting(int strictSeconds, int signInIdleMs, TokenLifetimePolicy tokenLives) {
-        public static final Lasting USUAL = new Lasting(0, 0, TokenLifetimePolicy.USUAL);
+    public record Lifetimes(int hstsMaxAgeSeconds, int signInIdleMs, TokenLifetimePolicy tokenLives) {
+        public static final Lifetimes USUAL = new Lifetimes(0, 0, TokenLifetimePolicy.USUAL);
     }
 
     public HttpConfig {
@@ -59,17 +59,17 @@ public record HttpConfig(
                 HttpLimits.DEFAULT,
                 null,
                 null,
-                Lasting.USUAL,
+                Lifetimes.USUAL,
                 TrustedProxies.NONE,
                 CompatConfig.NONE,
                 RemoteClusters.NONE);
     }
 
     /** Applies the options common to all HTTP ports. */
-    public HttpServerOptions on(HttpServerOptions options) {
+    public HttpServerOptions applyTo(HttpServerOptions options) {
         options.setTcpNoDelay(true).setIdleTimeout(limits.idleTimeoutMs()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         if (tls != null) {
-            tls.on(options)
+            tls.configureServer(options)
                     .setUseAlpn(true)
                     .setSslHandshakeTimeout(limits.handshakeTimeoutMs())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
@@ -78,7 +78,7 @@ public record HttpConfig(
     }
 
     public HttpConfig withLimits(HttpLimits others) {
-        return new HttpConfig(address, port, loops, others, adminKey, tls, lasting, proxies, clientsOf, beside);
+        return new HttpConfig(address, port, loops, others, adminKey, tls, lifetimes, proxies, compat, remoteClusters);
     }
 
     /** @param bytes see {@link HttpLimits#memoryBytes} */
@@ -87,14 +87,14 @@ public record HttpConfig(
     }
 
     public HttpConfig withAdminKey(@Nullable AdminKey key) {
-        return new HttpConfig(address, port, loops, limits, key, tls, lasting, proxies, clientsOf, beside);
+        return new HttpConfig(address, port, loops, limits, key, tls, lifetimes, proxies, compat, remoteClusters);
     }
 
     public HttpConfig withTls(@Nullable ServerTls with) {
-        return new HttpConfig(address, port, loops, limits, adminKey, with, lasting, proxies, clientsOf, beside);
+        return new HttpConfig(address, port, loops, limits, adminKey, with, lifetimes, proxies, compat, remoteClusters);
     }
 
     public TokenLifetimePolicy tokenLives() {
-        return lasting.tokenLives();
+        return lifetimes.tokenLives();
     }
 }

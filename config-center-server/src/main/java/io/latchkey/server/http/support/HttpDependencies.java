@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the membership and the status of the peers
  * @param clients the client protocol connections to this server; called on event loops and must not block
- * @param refusals the client protocol's rejection count since startup; thread-safe
+ * @param rejections the client protocol's rejection count since startup; thread-safe
  * @param report builds the client port's report from an event loop's view; called on that loop
  * @param locks the lock monitor, started by its owner
  * @param deliveries the subscribers and their delivery status
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param leases grants leases to lock clients
  * @param passwords checks passwords for all ports
  * @param provider the SSO provider, or null
- * @param attention the active alerts
- * @param past this server's history of the cluster
+ * @param alerts the active alerts
+ * @param clusterHistory this server's history of the cluster
  * @param certificates the certificates of the non-HTTP ports, keyed by settings prefix
  * @param usage counts the connections and requests of the HTTP server
  */
@@ -46,7 +46,7 @@ public record HttpDependencies(
         ZabServer engine,
         ClusterView cluster,
         Supplier<List<ClientConnection>> clients,
-        LongSupplier refusals,
+        LongSupplier rejections,
         Function<LocalTreeView, ServerReport> report,
         LockMonitor locks,
         DeliveryTable deliveries,
@@ -54,8 +54,8 @@ public record HttpDependencies(
         LeaseService leases,
         PasswordChecker passwords,
         @Nullable OidcProvider provider,
-        ActiveAlerts attention,
-        ClusterHistory past,
+        ActiveAlerts alerts,
+        ClusterHistory clusterHistory,
         Map<String, ServerTls> certificates,
         HttpUsage usage) {
     public HttpDependencies {
@@ -63,7 +63,7 @@ public record HttpDependencies(
     }
 
     public MemoryLedger ledger() {
-        return cluster.status().room().ledger();
+        return cluster.status().capacity().ledger();
     }
 
     /** Returns the certificates of all TLS ports, in a fixed order. */

@@ -7,7 +7,7 @@ package io.latchkey.server.http.support;
  * @param streamsMax the maximum number of event streams and long polls
  * @param heartbeatMs the heartbeat interval of an idle event stream
  * @param idleTimeoutMs the time after which an idle connection is closed; greater than {@code heartbeatMs}
- * @param answerTimeoutMs the time after which a write is reported with an unknown outcome
+ * @param responseTimeoutMs the time after which a write is reported with an unknown outcome
  * @param valueBytesMax the maximum size of a value
  * @param memoryBytes the approximate memory limit for all in-flight requests and responses
  */
@@ -16,7 +16,7 @@ public record HttpLimits(
         int streamsMax,
         int heartbeatMs,
         int idleTimeoutMs,
-        int answerTimeoutMs,
+        int responseTimeoutMs,
         int valueBytesMax,
         long memoryBytes) {
     public static final HttpLimits DEFAULT = new HttpLimits(1_000, 500, 15_000, 60_000, 20_000, 1_000_000, 64 << 20);
@@ -28,10 +28,10 @@ public record HttpLimits(
     /** The body, its parsed form and the resulting transaction. */
     static final int COPIES = 4;
 
-    private static final int ANSWER_BYTES_MAX = 16_000_000;
+    private static final int RESPONSE_BYTES_MAX = 16_000_000;
 
     public HttpLimits {
-        if (connectionsMax < 1 || streamsMax < 1 || valueBytesMax < 1 || answerTimeoutMs < 1) {
+        if (connectionsMax < 1 || streamsMax < 1 || valueBytesMax < 1 || responseTimeoutMs < 1) {
             throw new IllegalArgumentException("HTTP API limits must be at least 1");
         }
         if (heartbeatMs < 1 || idleTimeoutMs <= heartbeatMs) {
@@ -42,17 +42,17 @@ public record HttpLimits(
     /** Returns a copy with different limits for connections and waiting requests. */
     public HttpLimits withConnections(int connections, int streams) {
         return new HttpLimits(
-                connections, streams, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, memoryBytes);
+                connections, streams, heartbeatMs, idleTimeoutMs, responseTimeoutMs, valueBytesMax, memoryBytes);
     }
 
     public HttpLimits withMemory(long bytes) {
         return new HttpLimits(
-                connectionsMax, streamsMax, heartbeatMs, idleTimeoutMs, answerTimeoutMs, valueBytesMax, bytes);
+                connectionsMax, streamsMax, heartbeatMs, idleTimeoutMs, responseTimeoutMs, valueBytesMax, bytes);
     }
 
     /** Returns the maximum size of the values in one response. Clients page for more. */
-    public long answerBytesMax() {
-        return Math.min(ANSWER_BYTES_MAX, memoryBytes / COPIES);
+    public long responseBytesMax() {
+        return Math.min(RESPONSE_BYTES_MAX, memoryBytes / COPIES);
     }
 
     /** Returns the TLS handshake timeout. */

@@ -54,7 +54,7 @@ public record HttpLoopContext(
         String reason = cluster()
                 .status()
                 .features()
-                .whyUnsupported(feature, cluster().membership().of(latest()));
+                .unsupportedReason(feature, cluster().membership().of(latest()));
         if (reason != null) {
             throw ProblemException.conflict(reason);
         }
@@ -65,31 +65,31 @@ public record HttpLoopContext(
     }
 
     /** Audits a read if the namespace requires it. */
-    public void noteRead(DataTree tree, Resource target, boolean allowed, AuthenticatedCaller visitor) {
-        passwords().audit().reads().note(tree, target, allowed, visitor::provenance);
+    public void auditRead(DataTree tree, Resource target, boolean allowed, AuthenticatedCaller caller) {
+        passwords().audit().reads().recordRead(tree, target, allowed, caller::attribution);
     }
 
     public PasswordChecker passwords() {
         return dependencies.passwords();
     }
 
-    public AccessPolicy rights(DataTree tree) {
+    public AccessPolicy policy(DataTree tree) {
         return access.of(tree);
     }
 
     /** Changes users, roles or tokens on behalf of the caller, unless the caller's credential is no longer valid. */
     public Future<DataTree> changeAccess(ApiRequest request, AccessChange.Plan plan) {
-        serving();
-        AuthenticatedCaller visitor = request.visitor();
-        return accessWriter.perform(visitor.provenance(), change -> {
-            change.require(visitor.proof());
+        requireServing();
+        AuthenticatedCaller caller = request.caller();
+        return accessWriter.perform(caller.attribution(), change -> {
+            change.requireValidCredential(caller.authentication());
             plan.add(change);
         });
     }
 
     /** Submits a change. Reads that follow the response see it. */
     public Future<Committed> submit(Submission change) {
-        return timed(view.submit(change)).onSuccess(committed -> reads.show(committed.zxid()));
+        return withTimeout(view.submit(change)).onSuccess(committed -> reads.beforeExpose(committed.zxid()));
     }
 
     /** Returns this event loop's latest tree, even if the server is not serving. */
@@ -103,8 +103,8 @@ public record HttpLoopContext(
      * contains everything committed before the request arrived.
      */
     public void read(ApiRequest request, Function<DataTree, ApiResponse> reading) {
-        request.answer(tree(request).map(tree -> {
-            reads.show(tree.zxid());
+        request.respond(tree(request).map(tree -> {
+            reads.beforeExpose(tree.zxid());
             return reading.apply(tree);
         }));
     }
@@ -113,31 +113,31 @@ public record HttpLoopContext(
      * Like {@link #read}, but on a worker thread, for slow reads. Trees are immutable, so the event loop continues to
      * serve clients and peers.
      */
-    public void survey(ApiRequest request, Function<DataTree, ApiResponse> reading) {
-        request.answer(tree(request).compose(tree -> {
-            reads.show(tree.zxid());
+    public void readInBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
+        request.respond(tree(request).compose(tree -> {
+            reads.beforeExpose(tree.zxid());
             return reads.throttled(() -> request.context().vertx().executeBlocking(() -> reading.apply(tree), false));
         }));
     }
 
-    /** Like {@link #survey(ApiRequest, Function)}, but on a pool that other requests cannot occupy. */
-    public void survey(ApiRequest request, WorkerPool pool, Function<DataTree, ApiResponse> reading) {
-        request.answer(tree(request).compose(tree -> {
-            reads.show(tree.zxid());
+    /** Like {@link #readInBackground(ApiRequest, Function)}, but on a pool that other requests cannot occupy. */
+    public void readInBackground(ApiRequest request, WorkerPool pool, Function<DataTree, ApiResponse> reading) {
+        request.respond(tree(request).compose(tree -> {
+            reads.beforeExpose(tree.zxid());
             return pool.run(request.context().vertx(), () -> reading.apply(tree));
         }));
     }
 
     public Future<DataTree> tree(ApiRequest request) {
-        serving();
+        requireServing();
         String consistency = request.query(CONSISTENCY);
         if (consistency == null || consistency.equals(LOCAL)) {
-            return timed(reads.tree());
+            return withTimeout(reads.tree());
         } else if (!consistency.equals(LINEARIZABLE)) {
             throw ProblemException.badRequest(
                     "consistency must be " + LOCAL + " or " + LINEARIZABLE + ", but is '" + consistency + "'");
         }
-        return timed(view.sync());
+        return withTimeout(view.sync());
     }
 
     /** Returns this server's wall clock, in epoch milliseconds. */
@@ -146,7 +146,7 @@ public record HttpLoopContext(
     }
 
     /** @throws ProblemException if this server does not serve */
-    public void serving() {
+    public void requireServing() {
         view.catchUp();
         if (!view.state().serving()) {
             throw ProblemException.notServing();
@@ -154,12 +154,12 @@ public record HttpLoopContext(
     }
 
     /** Completes when the condition holds, or fails on a timeout. */
-    public Future<Void> awaited(BooleanSupplier condition) {
+    public Future<Void> awaitCondition(BooleanSupplier condition) {
         Future<Void> awaited = reads.until(condition);
-        return timed(awaited).onFailure(late -> reads.forget(awaited));
+        return withTimeout(awaited).onFailure(late -> reads.cancel(awaited));
     }
 
-    public <T> Future<T> timed(Future<T> future) {
-        return future.timeout(config.limits().answerTimeoutMs(), TimeUnit.MILLISECONDS);
+    public <T> Future<T> withTimeout(Future<T> future) {
+        return future.timeout(config.limits().responseTimeoutMs(), TimeUnit.MILLISECONDS);
     }
 }

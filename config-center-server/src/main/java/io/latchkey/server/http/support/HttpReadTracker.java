@@ -22,19 +22,19 @@ import java.util.function.Supplier;
  * any loop has exposed. Confined to the event loop.
  */
 public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopObserver {
-    private static final int SURVEYS_MAX = 4;
+    private static final int BACKGROUND_READS_MAX = 4;
 
     private final LocalTreeView view;
-    private final AtomicLong shown;
+    private final AtomicLong exposedZxid;
     private final Map<Promise<Void>, BooleanSupplier> waiters = new LinkedHashMap<>();
     private int needs;
-    private final Deque<Runnable> queuedSurveys = new ArrayDeque<>();
-    private int surveys;
+    private final Deque<Runnable> queuedReads = new ArrayDeque<>();
+    private int activeReads;
 
-    /** @param shown the highest zxid exposed by any of the server's event loops */
-    public HttpReadTracker(LocalTreeView view, AtomicLong shown) {
+    /** @param exposedZxid the highest zxid exposed by any of the server's event loops */
+    public HttpReadTracker(LocalTreeView view, AtomicLong exposedZxid) {
         this.view = view;
-        this.shown = shown;
+        this.exposedZxid = exposedZxid;
         view.setEager(false);
         view.addObserver(this);
     }
@@ -44,7 +44,7 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
      * catch up on demand.
      */
     @Override
-    public void need() {
+    public void onFeedAdded() {
         needs++;
         view.setEager(true);
     }
@@ -57,14 +57,14 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
 
     /** Must be called before the tree at this zxid is exposed to a client. */
     @Override
-    public void show(long zxid) {
-        shown.accumulateAndGet(zxid, Math::max);
+    public void beforeExpose(long zxid) {
+        exposedZxid.accumulateAndGet(zxid, Math::max);
     }
 
     /** Returns the current tree, which is at least as new as any already exposed. Usually completes immediately. */
     public Future<DataTree> tree() {
         view.catchUp();
-        long floor = shown.get();
+        long floor = exposedZxid.get();
         return until(() -> view.tree().zxid() >= floor || !view.state().serving())
                 .map(done -> {
                     if (view.tree().zxid() < floor) {
@@ -86,12 +86,12 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
         }
         Promise<Void> promise = Promise.promise();
         waiters.put(promise, condition);
-        need();
+        onFeedAdded();
         return promise.future();
     }
 
     /** Cancels a wait started by {@link #until}. */
-    public void forget(Future<Void> future) {
+    public void cancel(Future<Void> future) {
         for (Promise<Void> promise : List.copyOf(waiters.keySet())) {
             if (promise.future() == future) {
                 remove(promise);
@@ -105,18 +105,18 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
      */
     <T> Future<T> throttled(Supplier<Future<T>> survey) {
         Promise<T> result = Promise.promise();
-        queuedSurveys.add(() -> survey.get().andThen(result).onComplete(done -> {
-            surveys--;
-            startSurveys();
+        queuedReads.add(() -> survey.get().andThen(result).onComplete(done -> {
+            activeReads--;
+            startBackgroundReads();
         }));
-        startSurveys();
+        startBackgroundReads();
         return result.future();
     }
 
-    private void startSurveys() {
-        while (surveys < SURVEYS_MAX && !queuedSurveys.isEmpty()) {
-            surveys++;
-            queuedSurveys.remove().run();
+    private void startBackgroundReads() {
+        while (activeReads < BACKGROUND_READS_MAX && !queuedReads.isEmpty()) {
+            activeReads++;
+            queuedReads.remove().run();
         }
     }
 

@@ -50,14 +50,14 @@ public final class ProblemException extends RuntimeException {
      * @param writing whether the request may have changed something
      */
     public static ProblemException of(Throwable failure, boolean writing) {
-        if (failure instanceof ProblemException refusal) {
-            return refusal;
-        } else if (failure instanceof ConfigWriteException refusal) {
-            return of(refusal);
-        } else if (failure instanceof AccessChangeException refusal) {
-            String detail = String.valueOf(refusal.getMessage());
-            return refusal.isMissing() ? notFound(detail) : conflict(detail);
-        } else if (failure instanceof ForcedReleases.NoSuchEntry gone) {
+        if (failure instanceof ProblemException rejection) {
+            return rejection;
+        } else if (failure instanceof ConfigWriteException rejection) {
+            return of(rejection);
+        } else if (failure instanceof AccessChangeException rejection) {
+            String detail = String.valueOf(rejection.getMessage());
+            return rejection.isMissing() ? notFound(detail) : conflict(detail);
+        } else if (failure instanceof ForcedReleases.NoSuchEntryException gone) {
             return notFound(String.valueOf(gone.getMessage()));
         } else if (failure instanceof NotServingException notServing) {
             return notServing.outcomeUnknown() && writing ? outcomeUnknown() : notServing();
@@ -84,18 +84,18 @@ public final class ProblemException extends RuntimeException {
         return of(500, "internal", "Internal server error", "see the server log for details");
     }
 
-    private static ProblemException of(ConfigWriteException refusal) {
-        String detail = refusal.detail();
-        return switch (refusal.why()) {
+    private static ProblemException of(ConfigWriteException rejection) {
+        String detail = rejection.detail();
+        return switch (rejection.reason()) {
             case NO_NAMESPACE, NO_KEY, NO_SUCH_VERSION -> notFound(detail);
             case NAMESPACE_NOT_EMPTY, VERSION_HAS_NO_VALUE, PARENT_IS_EPHEMERAL, NOT_ACCEPTED -> conflict(detail);
-            case CONDITION_FAILED -> preconditionFailed(detail, refusal.presentVersion());
+            case CONDITION_FAILED -> preconditionFailed(detail, rejection.currentVersion());
             case NAMESPACE_EXISTS -> of(412, "exists-already", "Already exists", detail);
             case TOO_CONTENDED -> overloaded(detail);
             case TOO_LARGE -> tooLarge(detail);
             case CHANGED_SINCE -> {
                 JsonArray keys = ApiJson.array(
-                        refusal.conflicts(),
+                        rejection.conflicts(),
                         conflict -> new JsonObject().put("key", conflict.key()).put("version", conflict.version()));
                 yield new ProblemException(
                         409, "changed-since", "Concurrent modification", detail, Map.of("keys", keys));
@@ -103,7 +103,7 @@ public final class ProblemException extends RuntimeException {
             case HISTORY_GONE -> of(410, "history-gone", "History no longer available", detail);
             case REVIEW_NEEDED -> of(409, "review-needed", "Review required", detail);
             case MALFORMED -> {
-                JsonArray findings = ApiJson.array(refusal.findings(), ValidationIssue::json);
+                JsonArray findings = ApiJson.array(rejection.findings(), ValidationIssue::json);
                 yield new ProblemException(
                         422,
                         "malformed",
@@ -134,7 +134,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** The client used {@code http://} instead of {@code https://}, or vice versa. */
-    public static ProblemException otherScheme(String detail) {
+    public static ProblemException wrongScheme(String detail) {
         return of(400, "other-scheme", "TLS mismatch", detail);
     }
 
@@ -143,11 +143,11 @@ public final class ProblemException extends RuntimeException {
     }
 
     static ProblemException adminKeyRequired(String detail, AdminKey key) {
-        return of(401, "admin-key-required", "Admin key required", detail).naming(key);
+        return of(401, "admin-key-required", "Admin key required", detail).withAdminKeyHint(key);
     }
 
     /** Returns a copy that includes the location of the admin key on the server's host. */
-    ProblemException naming(AdminKey key) {
+    ProblemException withAdminKeyHint(AdminKey key) {
         return key.file() == null
                 ? this
                 : new ProblemException(
@@ -159,7 +159,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** The request has no valid credentials. */
-    public static ProblemException signIn(String detail) {
+    public static ProblemException unauthenticated(String detail) {
         return of(401, "sign-in-required", "Authentication required", detail);
     }
 
@@ -173,7 +173,7 @@ public final class ProblemException extends RuntimeException {
         return of(403, "wrong-password", "Incorrect password", detail);
     }
 
-    static ProblemException tooManyGuesses(String detail) {
+    static ProblemException tooManyAttempts(String detail) {
         return of(429, "too-many-guesses", "Too many failed sign-in attempts", detail);
     }
 
@@ -198,7 +198,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** @param longestMs the maximum lifetime of a token created by this caller */
-    public static ProblemException outlivesMaker(long longestMs) {
+    public static ProblemException outlivesCreator(long longestMs) {
         return new ProblemException(
                 409,
                 "conflict",
@@ -209,7 +209,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** @param holder the lock holder as shown in lock lists, or null if the lock was just released */
-    public static ProblemException held(String detail, @Nullable JsonObject holder, int waiting) {
+    public static ProblemException lockHeld(String detail, @Nullable JsonObject holder, int waiting) {
         Map<String, Object> more =
                 holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
         return new ProblemException(409, "held", "Lock is held", detail, more);
@@ -267,7 +267,8 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** @param cluster the remote cluster that the request was sent to */
-    public static ProblemException elsewhere(String cluster, int status, String type, String title, String detail) {
+    public static ProblemException fromRemoteCluster(
+            String cluster, int status, String type, String title, String detail) {
         return new ProblemException(status, type, title, detail, Map.of("cluster", cluster));
     }
 
@@ -276,7 +277,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Returns whether a retry may succeed. */
-    public boolean temporary() {
+    public boolean isRetryable() {
         return status == 503;
     }
 

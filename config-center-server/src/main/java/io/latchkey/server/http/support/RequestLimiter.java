@@ -46,8 +46,8 @@ public final class RequestLimiter {
     public void enter(RoutingContext context) {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = ConnectionSlot.of(request.connection());
-        Visit visit = new Visit(slot);
-        context.put(Visit.NAME, visit);
+        InFlightRequest visit = new InFlightRequest(slot);
+        context.put(InFlightRequest.NAME, visit);
         context.response().endHandler(ended -> visit.end()).closeHandler(closed -> visit.close());
         if (slot != null) {
             slot.headDecoded();
@@ -61,7 +61,7 @@ public final class RequestLimiter {
     }
 
     /** A client that pipelines requests without reading the responses would otherwise queue output without a bound. */
-    private void awaitUncongested(RoutingContext context, Visit visit, ConnectionSlot slot, long waitMs) {
+    private void awaitUncongested(RoutingContext context, InFlightRequest visit, ConnectionSlot slot, long waitMs) {
         context.vertx().setTimer(waitMs, timer -> {
             if (slot.isCongested()) {
                 awaitUncongested(context, visit, slot, Math.min(2 * waitMs, CONGESTION_WAIT_MS_MAX));
@@ -72,19 +72,19 @@ public final class RequestLimiter {
         });
     }
 
-    private void admit(RoutingContext context, Visit visit) {
+    private void admit(RoutingContext context, InFlightRequest visit) {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = visit.slot;
         boolean inReserve = slot != null && !slot.isAdmitted();
         long bytes = headBytes(request);
-        String refusal;
+        String rejection;
         if (inReserve) {
-            refusal = "the server has reached its limit of HTTP connections (http.connectionsMax)";
+            rejection = "the server has reached its limit of HTTP connections (http.connectionsMax)";
         } else if (usage.requests.get() >= limits.connectionsMax()) {
-            refusal =
+            rejection =
                     "the limit of " + limits.connectionsMax() + " concurrent requests is reached (http.connectionsMax)";
         } else if (!ledger.httpClients.tryChargeReserved(bytes)) {
-            refusal = "the memory for HTTP requests is exhausted";
+            rejection = "the memory for HTTP requests is exhausted";
         } else {
             visit.headBytes = bytes;
             visit.count(usage.requests);
@@ -101,7 +101,7 @@ public final class RequestLimiter {
             }
             context.next();
         } else {
-            Responses.fail(context, ProblemException.overloaded(refusal + "; nothing was changed, so retry later"));
+            Responses.fail(context, ProblemException.overloaded(rejection + "; nothing was changed, so retry later"));
         }
     }
 
@@ -180,38 +180,38 @@ public final class RequestLimiter {
     }
 
     /** Runs an action once, when the response is complete or the client has disconnected. */
-    public static void onOver(RoutingContext context, Runnable action) {
-        Visit visit = visit(context);
+    public static void onComplete(RoutingContext context, Runnable action) {
+        InFlightRequest visit = visit(context);
         if (visit.over) {
             action.run();
         } else {
-            visit.onOver.add(action);
+            visit.onComplete.add(action);
         }
     }
 
-    private static Visit visit(RoutingContext context) {
-        return context.get(Visit.NAME);
+    private static InFlightRequest visit(RoutingContext context) {
+        return context.get(InFlightRequest.NAME);
     }
 
     /** One request, until it is answered or its client has disconnected. */
-    private final class Visit {
+    private final class InFlightRequest {
         private static final String NAME = "visit";
 
         private final List<Runnable> onClose = new ArrayList<>(1);
-        private final List<Runnable> onOver = new ArrayList<>(2);
+        private final List<Runnable> onComplete = new ArrayList<>(2);
         private final @Nullable ConnectionSlot slot;
         private long headBytes;
         private long bodyBytes;
         private boolean waiting;
         private boolean over;
 
-        Visit(@Nullable ConnectionSlot slot) {
+        InFlightRequest(@Nullable ConnectionSlot slot) {
             this.slot = slot;
         }
 
         void count(AtomicInteger counter) {
             counter.incrementAndGet();
-            onOver.add(counter::decrementAndGet);
+            onComplete.add(counter::decrementAndGet);
         }
 
         void expectBody(long length) {
@@ -264,7 +264,7 @@ public final class RequestLimiter {
                 over = true;
                 ledger.httpClients.release(headBytes);
                 shrinkBody(0);
-                onOver.forEach(Runnable::run);
+                onComplete.forEach(Runnable::run);
             }
         }
 

@@ -12,13 +12,13 @@ public final class RequestTrace {
     private RequestTrace() {}
 
     /** Reads the trace header and passes the request on. */
-    public static void take(RoutingContext context) {
+    public static void capture(RoutingContext context) {
         String trace = TraceContext.read(context.request().getHeader(TraceContext.HEADER));
         if (trace != null) {
             context.response().putHeader(TraceContext.HEADER, trace);
             context.put(TRACE, new TraceLogContext(TraceContext.traceId(trace)));
         }
-        of(context).during(context::next);
+        of(context).runWith(context::next);
     }
 
     /** Returns the context to restore whenever a request resumes after an asynchronous step. */

@@ -9,9 +9,9 @@ import java.util.function.Function;
  *
  * @param target extracts the resource from the request
  */
-public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Resource> target) {
+public record RequiredPermission(Coverage kind, Action verb, Function<ApiRequest, Resource> target) {
     /** How much of the resource the permission must cover. */
-    public enum Kind {
+    public enum Coverage {
         /** No permission is required. */
         NOTHING,
         /** The caller must be authenticated. The operation checks the rest. */
@@ -23,21 +23,21 @@ public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Re
     }
 
     public static final RequiredPermission NOTHING =
-            new RequiredPermission(Kind.NOTHING, Action.READ, request -> Resource.ENSEMBLE);
+            new RequiredPermission(Coverage.NOTHING, Action.READ, request -> Resource.ENSEMBLE);
     public static final RequiredPermission SIGNED_IN =
-            new RequiredPermission(Kind.SIGNED_IN, Action.READ, request -> Resource.ENSEMBLE);
+            new RequiredPermission(Coverage.SIGNED_IN, Action.READ, request -> Resource.ENSEMBLE);
 
     /** The operation checks the permission itself, because the resource is in the body. */
-    public static RequiredPermission inside(Action verb) {
-        return new RequiredPermission(Kind.SIGNED_IN, verb, request -> Resource.ENSEMBLE);
+    public static RequiredPermission checkedByHandler(Action verb) {
+        return new RequiredPermission(Coverage.SIGNED_IN, verb, request -> Resource.ENSEMBLE);
     }
 
-    public static RequiredPermission ensemble(Action verb) {
-        return new RequiredPermission(Kind.ALL, verb, request -> Resource.ENSEMBLE);
+    public static RequiredPermission cluster(Action verb) {
+        return new RequiredPermission(Coverage.ALL, verb, request -> Resource.ENSEMBLE);
     }
 
     public static RequiredPermission namespace(Action verb) {
-        return new RequiredPermission(Kind.ALL, verb, request -> Resource.namespace(request.namespace()));
+        return new RequiredPermission(Coverage.ALL, verb, request -> Resource.namespace(request.namespace()));
     }
 
     /** Requires access to some keys of a namespace. */
@@ -47,22 +47,22 @@ public record RequiredPermission(Kind kind, Action verb, Function<ApiRequest, Re
 
     /** Requires access to some keys of a namespace. The operation checks which, because they are in the body. */
     public static RequiredPermission someKeys(Action verb) {
-        return new RequiredPermission(Kind.SOME, verb, request -> Resource.namespace(request.namespace()));
+        return new RequiredPermission(Coverage.SOME, verb, request -> Resource.namespace(request.namespace()));
     }
 
     public static RequiredPermission key(Action verb) {
         return new RequiredPermission(
-                Kind.ALL,
+                Coverage.ALL,
                 verb,
                 request -> Resource.key(request.key().namespace(), request.key().key()));
     }
 
     /** Requires access to all locks. */
     public static RequiredPermission locks(Action verb) {
-        return new RequiredPermission(Kind.ALL, verb, request -> Resource.lock(""));
+        return new RequiredPermission(Coverage.ALL, verb, request -> Resource.lock(""));
     }
 
     public static RequiredPermission someLocks(Action verb) {
-        return new RequiredPermission(Kind.SOME, verb, request -> Resource.lock(""));
+        return new RequiredPermission(Coverage.SOME, verb, request -> Resource.lock(""));
     }
 }

@@ -44,7 +44,7 @@ public final class ResponseQueue {
     private boolean full;
     private boolean ending;
     private boolean discarded;
-    private Runnable onRoom = () -> {};
+    private Runnable onDrain = () -> {};
 
     ResponseQueue(PendingOutput output, HttpServerResponse response, @Nullable ConnectionSlot slot) {
         this.output = output;
@@ -55,8 +55,8 @@ public final class ResponseQueue {
     }
 
     /** Sets the action that runs when the queue has drained after {@link #isFull} returned true. */
-    public void onRoom(Runnable action) {
-        onRoom = action;
+    public void onDrain(Runnable action) {
+        onDrain = action;
     }
 
     /** Whether the producer of a stream must pause. */
@@ -165,7 +165,7 @@ public final class ResponseQueue {
         pump();
         if (full && !discarded && unsentBytes <= UNSENT_BYTES_MAX / 2 && ownCharge.bytes() == 0) {
             full = false;
-            onRoom.run();
+            onDrain.run();
         }
     }
 
@@ -179,7 +179,7 @@ public final class ResponseQueue {
     void abort() {
         discard();
         if (slot == null) {
-            Responses.breakOff(response);
+            Responses.abort(response);
         } else {
             slot.close();
         }

@@ -43,7 +43,7 @@ public final class Responses {
     }
 
     /** Aborts a response when it is too late for an error status, so that it does not look complete. */
-    public static void breakOff(HttpServerResponse response) {
+    public static void abort(HttpServerResponse response) {
         response.reset(INTERNAL_ERROR);
     }
 
@@ -53,10 +53,10 @@ public final class Responses {
             return;
         }
         if (response.headWritten()) {
-            breakOff(response);
+            abort(response);
             return;
         }
-        if (problem.temporary()) {
+        if (problem.isRetryable()) {
             response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
         }
         response.setStatusCode(problem.status()).putHeader("Content-Type", ProblemException.CONTENT_TYPE);

@@ -46,8 +46,8 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
         return NetUtil.isValidIpV4Address(text) || NetUtil.isValidIpV6Address(text);
     }
 
-    public String sender(HttpServerRequest request) {
-        return sender(
+    public String clientAddress(HttpServerRequest request) {
+        return clientAddress(
                 request.remoteAddress().hostAddress(),
                 networks.isEmpty() ? List.of() : request.headers().getAll(SENDER));
     }
@@ -58,7 +58,7 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
      * @param address the socket's remote address
      * @param headers the X-Forwarded-For headers; each proxy appends the address of its own peer
      */
-    public String sender(String address, List<String> headers) {
+    public String clientAddress(String address, List<String> headers) {
         String sender = address;
         String[] hops = String.join(",", headers).split(",", -1);
         for (int i = hops.length - 1; i >= 0 && trusts(sender); i--) {
@@ -78,7 +78,7 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     }
 
     /** Returns whether the client uses TLS, at least as far as a trusted proxy. */
-    public boolean encrypted(HttpServerRequest request) {
+    public boolean isSecure(HttpServerRequest request) {
         return request.isSSL()
                 || ("https".equalsIgnoreCase(request.getHeader(SCHEME))
                         && trusts(request.remoteAddress().hostAddress()));

@@ -47,17 +47,17 @@ public final class AccessChange {
      */
     public static final int PERSONAL_TOKENS_MAX = 100;
 
-    private static final int TIDIED_MAX = 100;
+    private static final int CLEANUP_BATCH_MAX = 100;
 
     private final DataTree tree;
-    private final AccessPolicy rights;
+    private final AccessPolicy policy;
     private final TokenLineage families;
     private final AccessRequests requests = new AccessRequests();
 
     private AccessChange(DataTree tree) {
         this.tree = tree;
-        rights = AccessStore.read(tree);
-        families = new TokenLineage(rights);
+        policy = AccessStore.read(tree);
+        families = new TokenLineage(policy);
     }
 
     /** Describes the change to apply. */
@@ -73,15 +73,15 @@ public final class AccessChange {
         return change.requests.all;
     }
 
-    public AccessPolicy rights() {
-        return rights;
+    public AccessPolicy policy() {
+        return policy;
     }
 
     /** Rejects the change if the caller's credential is no longer valid. */
-    public void require(Authentication proof) {
-        String why = proof.whyInvalid(tree, rights);
-        if (why != null) {
-            throw AccessChangeException.conflict(why);
+    public void requireValidCredential(Authentication authentication) {
+        String reason = authentication.invalidReason(tree, policy);
+        if (reason != null) {
+            throw AccessChangeException.conflict(reason);
         }
     }
 
@@ -90,16 +90,16 @@ public final class AccessChange {
      *
      * @param seen the expected version, or -1 for any
      */
-    public void requireSeenUser(String name, int seen) {
-        requireSeen("user '" + name + "'", AccessStore.versionOfUser(tree, name), seen);
+    public void requireUserVersion(String name, int seen) {
+        requireVersion("user '" + name + "'", AccessStore.versionOfUser(tree, name), seen);
     }
 
     /** Rejects the change if the role was modified concurrently. */
-    public void requireSeenRole(String name, int seen) {
-        requireSeen("role '" + name + "'", AccessStore.versionOfRole(tree, name), seen);
+    public void requireRoleVersion(String name, int seen) {
+        requireVersion("role '" + name + "'", AccessStore.versionOfRole(tree, name), seen);
     }
 
-    private static void requireSeen(String what, int now, int seen) {
+    private static void requireVersion(String what, int now, int seen) {
         if (seen >= 0 && seen != now) {
             throw AccessChangeException.conflict(
                     what + " was " + (seen == 0 ? "created " : now == 0 ? "deleted " : "changed ")
@@ -117,7 +117,7 @@ public final class AccessChange {
         for (User user : changed) {
             user.roles().forEach(this::requireRole);
             User before = users.put(user.name(), user);
-            if (before != null && before.hasToSignInAgain(user)) {
+            if (before != null && before.requiresReauthentication(user)) {
                 endSignIns(user.name());
             }
             requests.store(AccessStore.USERS, user.name(), AccessStore.encode(user));
@@ -133,12 +133,12 @@ public final class AccessChange {
      * @return the person's user names
      */
     public Set<String> signOut(String name, boolean disable) {
-        if (rights.user(name) == null) {
+        if (policy.user(name) == null) {
             throw AccessChangeException.missing("user '" + name + "' not found");
         }
-        Set<String> names = LinkedIdentities.of(tree, rights).names(name);
+        Set<String> names = LinkedIdentities.of(tree, policy).names(name);
         put(names.stream()
-                .map(rights::user)
+                .map(policy::user)
                 .filter(Objects::nonNull)
                 .map(user -> user.signOut(disable))
                 .toList());
@@ -157,11 +157,11 @@ public final class AccessChange {
      *
      * @param name the name from the provider, which may already be taken locally
      */
-    public void person(OidcUser who, String name, List<String> roles) {
-        User there = rights.user(who.account());
+    public void provisionOidcUser(OidcUser who, String name, List<String> roles) {
+        User there = policy.user(who.account());
         OidcUser before = there == null ? null : there.person();
         if (there == null || before == null) {
-            newPerson(who, name, roles);
+            createOidcUser(who, name, roles);
             return;
         } else if (there.disabled()) {
             throw AccessChangeException.conflict("user '" + there.name() + "' is disabled; contact an administrator");
@@ -170,7 +170,7 @@ public final class AccessChange {
         if (!now.equals(there)) {
             put(now);
         }
-        OidcUser seen = before.seen(who);
+        OidcUser seen = before.withSignIn(who);
         if (!seen.equals(before)) {
             requests.change(OidcAccounts.path(who.account()), OidcAccounts.encode(there.name(), seen));
         }
@@ -180,8 +180,8 @@ public final class AccessChange {
      * Removes the roles, sessions and personal tokens of a person that the provider no longer accepts. Does nothing for
      * an unknown account.
      */
-    public void expel(ProviderAccount account) {
-        User there = rights.user(account);
+    public void deprovision(ProviderAccount account) {
+        User there = policy.user(account);
         if (there != null) {
             endSignIns(there.name());
             if (!there.roles().isEmpty()) {
@@ -190,20 +190,21 @@ public final class AccessChange {
         }
     }
 
-    private void newPerson(OidcUser who, String name, List<String> roles) {
+    private void createOidcUser(OidcUser who, String name, List<String> roles) {
         ProviderAccount account = who.account();
-        User other = rights.users().stream()
-                .filter(user -> user.disabled() && mayBe(user, account, name))
+        User other = policy.users().stream()
+                .filter(user -> user.disabled() && mayMatchLegacyUser(user, account, name))
                 .findFirst()
                 .orElse(null);
         if (other != null) {
             throw AccessChangeException.conflict("the disabled user '" + other.name()
                     + "' may be the same person; an administrator must enable or delete that user first");
         }
-        String free = OidcAccounts.freeName(
+        String free = OidcAccounts.availableName(
                 name,
                 account.issuer(),
-                taken -> rights.user(taken) != null || !families.ofMaker(taken).isEmpty());
+                taken ->
+                        policy.user(taken) != null || !families.createdBy(taken).isEmpty());
         put(new User(free, null, null, roles, false, 0, who));
         String path = OidcAccounts.path(account);
         if (tree.node(path) != null) {
@@ -216,7 +217,7 @@ public final class AccessChange {
      * Returns whether an apparently new account may belong to the user. Earlier releases did not record which users
      * came from the provider, and the provider's URL may have changed since.
      */
-    private static boolean mayBe(User user, ProviderAccount account, String name) {
+    private static boolean mayMatchLegacyUser(User user, ProviderAccount account, String name) {
         ProviderAccount before = user.account();
         return before == null ? user.name().equals(name) : before.subject().equals(account.subject());
     }
@@ -228,13 +229,13 @@ public final class AccessChange {
      *     again
      * @param by the caller
      */
-    public void samePerson(String user, String as, Identity by) {
-        if (!as.isEmpty() && !as.equals(user) && rights.user(as) == null) {
+    public void linkUsers(String user, String as, Identity by) {
+        if (!as.isEmpty() && !as.equals(user) && policy.user(as) == null) {
             throw AccessChangeException.missing("cannot link " + user + " to user '" + as + "': user not found");
         }
-        LinkedIdentities now = LinkedIdentities.of(tree, rights);
+        LinkedIdentities now = LinkedIdentities.of(tree, policy);
         Set<String> names = now.names(user);
-        if (by.kind() == Identity.Kind.USER
+        if (by.kind() == Identity.IdentityType.USER
                 && names.size() > 1
                 && names.contains(by.name())
                 && (as.isEmpty() || as.equals(user) || !names.contains(as))) {
@@ -271,7 +272,7 @@ public final class AccessChange {
 
     /** Revokes the application tokens that the user created. */
     public void removeTokensOf(String user) {
-        remove(families.ofMaker(user));
+        remove(families.createdBy(user));
     }
 
     public void put(Role role) {
@@ -283,7 +284,7 @@ public final class AccessChange {
     }
 
     public void removeRole(String name) {
-        Role role = rights.role(name);
+        Role role = policy.role(name);
         if (role == null) {
             throw AccessChangeException.missing("role '" + name + "' not found");
         } else if (role.isBuiltIn()) {
@@ -292,8 +293,8 @@ public final class AccessChange {
             throw AccessChangeException.conflict("role '" + name + "' is built in and already has its default rules");
         }
         List<String> holders = new ArrayList<>();
-        rights.users().stream().filter(user -> user.roles().contains(name)).forEach(user -> holders.add(user.name()));
-        rights.tokens().stream()
+        policy.users().stream().filter(user -> user.roles().contains(name)).forEach(user -> holders.add(user.name()));
+        policy.tokens().stream()
                 .filter(token -> !token.ended() && token.roles().contains(name))
                 .forEach(token -> holders.add("token " + token.id()));
         if (!holders.isEmpty()) {
@@ -308,8 +309,8 @@ public final class AccessChange {
         if (!token.user().isEmpty()) {
             endOldest(token);
         } else {
-            String maker = families.maker(token);
-            if (families.ofMaker(maker).size() >= TOKENS_MAX) {
+            String maker = families.rootCreator(token);
+            if (families.createdBy(maker).size() >= TOKENS_MAX) {
                 throw AccessChangeException.conflict(maker + " has reached the limit of " + TOKENS_MAX
                         + " valid tokens; revoke unused ones (latchkey tokens list), and set an expiry on new ones");
             }
@@ -321,7 +322,7 @@ public final class AccessChange {
     private void endOldest(Token next) {
         List<Token> own = families.ofUser(next.user());
         List<Token> others = own.stream()
-                .filter(token -> families.with(List.of(token)).stream()
+                .filter(token -> families.withDescendants(List.of(token)).stream()
                         .noneMatch(made -> made.id().equals(next.source())))
                 .toList();
         int tooMany = own.size() + 1 - PERSONAL_TOKENS_MAX;
@@ -335,7 +336,7 @@ public final class AccessChange {
 
     /** Revokes a token and all tokens created with it. */
     public void removeToken(String id) {
-        Token token = rights.token(id);
+        Token token = policy.token(id);
         if (token == null) {
             throw AccessChangeException.missing(
                     "token '" + id + "' not found; the ID is the part between the first two underscores");
@@ -344,7 +345,7 @@ public final class AccessChange {
     }
 
     private void remove(List<Token> tokens) {
-        families.with(tokens).forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
+        families.withDescendants(tokens).forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
     }
 
     /**
@@ -365,40 +366,43 @@ public final class AccessChange {
      * Ends expired tokens, the tokens created with them, and expired browser sessions. Ended tokens stay listed for a
      * while, so that users can see why an application is rejected.
      */
-    public void endOverdue(long nowMs, CredentialReaper.Limits limits) {
-        List<Token> due = families.due(nowMs, limits.unseenDays()).stream()
-                .limit(TIDIED_MAX)
+    public void endExpired(long nowMs, CredentialReaper.Limits limits) {
+        List<Token> due = families.dueForExpiry(nowMs, limits.unseenDays()).stream()
+                .limit(CLEANUP_BATCH_MAX)
                 .toList();
-        families.neverSeen().stream().limit(TIDIED_MAX).forEach(user -> beginToCount(user, nowMs));
-        for (Token token : families.with(due)) {
+        families.usersWithoutRecordedSignIn().stream()
+                .limit(CLEANUP_BATCH_MAX)
+                .forEach(user -> startTrackingSignIns(user, nowMs));
+        for (Token token : families.withDescendants(due)) {
             if (!token.ended()) {
                 requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token.end(nowMs)));
             }
         }
-        rights.tokens().stream()
-                .filter(token -> token.isOld(nowMs))
-                .limit(TIDIED_MAX)
+        policy.tokens().stream()
+                .filter(token -> token.isPastRetention(nowMs))
+                .limit(CLEANUP_BATCH_MAX)
                 .forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
-        AccessStore.overdueSessions(tree, nowMs, limits.idleMs(), TIDIED_MAX).forEach(requests::delete);
+        AccessStore.expiredSessions(tree, nowMs, limits.idleMs(), CLEANUP_BATCH_MAX)
+                .forEach(requests::delete);
     }
 
     /** Starts tracking the last provider sign-in of a user who existed before an upgrade. */
-    private void beginToCount(User user, long nowMs) {
+    private void startTrackingSignIns(User user, long nowMs) {
         OidcUser before = Objects.requireNonNull(user.person());
         OidcUser now = new OidcUser(before.account(), before.names(), TimeUnit.MILLISECONDS.toDays(nowMs));
         requests.change(OidcAccounts.path(now.account()), OidcAccounts.encode(user.name(), now));
     }
 
     /** Records the day on which each token was used, if it is later than the stored day. */
-    void noteUses(Map<String, Long> days) {
-        TokenUsageTracker.Noted before = TokenUsageTracker.Noted.in(tree);
+    void recordTokenUsage(Map<String, Long> days) {
+        TokenUsageTracker.UsageData before = TokenUsageTracker.UsageData.readFrom(tree);
         long today = days.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        TokenUsageTracker.Noted now = before.with(days, rights, today);
-        String path = AccessStore.ROOT + "/" + TokenUsageTracker.Noted.NAME;
+        TokenUsageTracker.UsageData now = before.with(days, policy, today);
+        String path = AccessStore.ROOT + "/" + TokenUsageTracker.UsageData.NAME;
         if (now.equals(before)) {
             return;
         } else if (tree.node(path) == null) {
-            requests.add(AccessStore.ROOT, TokenUsageTracker.Noted.NAME, now.encode());
+            requests.add(AccessStore.ROOT, TokenUsageTracker.UsageData.NAME, now.encode());
         } else {
             requests.change(path, now.encode());
         }
@@ -406,12 +410,12 @@ public final class AccessChange {
 
     private Map<String, User> users() {
         Map<String, User> users = new HashMap<>();
-        rights.users().forEach(user -> users.put(user.name(), user));
+        policy.users().forEach(user -> users.put(user.name(), user));
         return users;
     }
 
     private void requireRole(String name) {
-        if (rights.role(name) == null) {
+        if (policy.role(name) == null) {
             throw AccessChangeException.conflict(
                     "role '" + name + "' not found"); // The caller may not be allowed to see which roles exist.
         }

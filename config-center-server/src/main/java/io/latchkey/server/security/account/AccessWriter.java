@@ -27,7 +27,7 @@ public final class AccessWriter {
     static final int QUEUED_PER_CALLER_MAX = 256;
 
     private static final int QUEUED_MAX = 4_096;
-    private static final int ROUNDS_MAX = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
     private final LocalTreeView view;
     /** Queued changes by caller, in the order of the callers' next turns. */
@@ -93,7 +93,7 @@ public final class AccessWriter {
                     if (error == ErrorCode.OK) {
                         return Future.succeededFuture(committed.tree());
                     }
-                    return round < ROUNDS_MAX
+                    return round < ATTEMPTS_MAX
                             ? attempt(by, plan, committed.tree(), round + 1)
                             : Future.failedFuture(AccessChangeException.conflict(
                                     "the change was rejected with " + error + "; retry"));

@@ -23,13 +23,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class CredentialReaper {
     private static final Logger log = LoggerFactory.getLogger(CredentialReaper.class);
-    private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(3);
+    private static final long SWEEP_INTERVAL_MS = TimeUnit.SECONDS.toMillis(3);
 
     private final LocalTreeView view;
     private final AccessStore access = new AccessStore();
     private final AccessWriter writer;
     private final Limits limits;
-    private final SteadyTime time;
+    private final JumpFilteringClock time;
     private boolean ending;
 
     /**
@@ -41,16 +41,16 @@ public final class CredentialReaper {
     public record Limits(long idleMs, int unseenDays) {}
 
     /**
-     * Nothing expires until {@link #look} is called.
+     * Nothing expires until {@link #sweep} is called.
      *
      * @param wallMs the wall clock, in epoch milliseconds
      * @param nanos a clock like {@link System#nanoTime}
      */
     public CredentialReaper(LocalTreeView view, Limits limits, LongSupplier wallMs, LongSupplier nanos) {
-        this(view, limits, new SteadyTime(wallMs, nanos, new ActiveAlerts()));
+        this(view, limits, new JumpFilteringClock(wallMs, nanos, new ActiveAlerts()));
     }
 
-    private CredentialReaper(LocalTreeView view, Limits limits, SteadyTime time) {
+    private CredentialReaper(LocalTreeView view, Limits limits, JumpFilteringClock time) {
         this.view = view;
         this.writer = new AccessWriter(view);
         this.limits = limits;
@@ -58,37 +58,37 @@ public final class CredentialReaper {
     }
 
     /**
-     * Calls {@link #look} every few seconds on the given event loop, until Vert.x closes.
+     * Calls {@link #sweep} every few seconds on the given event loop, until Vert.x closes.
      *
      * @param attention receives an alert when the clock jumps
      */
-    public static void end(Vertx vertx, Context loop, ZabServer engine, Limits limits, ActiveAlerts attention) {
+    public static void schedule(Vertx vertx, Context loop, ZabServer engine, Limits limits, ActiveAlerts attention) {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
         view.setEager(false);
-        CredentialReaper overdue =
-                new CredentialReaper(view, limits, new SteadyTime(WallClock::nowMs, System::nanoTime, attention));
-        vertx.setPeriodic(LOOK_MS, timer -> overdue.look());
+        CredentialReaper overdue = new CredentialReaper(
+                view, limits, new JumpFilteringClock(WallClock::nowMs, System::nanoTime, attention));
+        vertx.setPeriodic(SWEEP_INTERVAL_MS, timer -> overdue.sweep());
     }
 
-    private boolean isAnyOverdue(long nowMs) {
-        AccessPolicy rights = access.of(view.tree());
-        TokenLineage families = new TokenLineage(rights);
-        return rights.tokens().stream().anyMatch(token -> token.isOld(nowMs))
-                || !families.due(nowMs, limits.unseenDays()).isEmpty()
-                || !families.neverSeen().isEmpty()
-                || !AccessStore.overdueSessions(view.tree(), nowMs, limits.idleMs(), 1)
+    private boolean isAnyExpired(long nowMs) {
+        AccessPolicy policy = access.of(view.tree());
+        TokenLineage families = new TokenLineage(policy);
+        return policy.tokens().stream().anyMatch(token -> token.isPastRetention(nowMs))
+                || !families.dueForExpiry(nowMs, limits.unseenDays()).isEmpty()
+                || !families.usersWithoutRecordedSignIn().isEmpty()
+                || !AccessStore.expiredSessions(view.tree(), nowMs, limits.idleMs(), 1)
                         .isEmpty();
     }
 
     /** Ends all expired credentials if this server is the leader. */
-    public Future<?> look() {
+    public Future<?> sweep() {
         long nowMs = time.nowMs();
         view.catchUp();
-        if (ending || !view.state().serving() || !view.state().leading() || !isAnyOverdue(nowMs)) {
+        if (ending || !view.state().serving() || !view.state().leading() || !isAnyExpired(nowMs)) {
             return Future.succeededFuture();
         }
         ending = true;
-        return writer.perform(RequestAttribution.SERVER, change -> change.endOverdue(nowMs, limits))
+        return writer.perform(RequestAttribution.SERVER, change -> change.endExpired(nowMs, limits))
                 .onComplete(done -> {
                     ending = false;
                     if (done.failed()) {
@@ -103,11 +103,11 @@ public final class CredentialReaper {
      * A wall clock that filters out jumps, because one server decides expiry for the whole cluster. After a jump, it
      * keeps to the previous time for a day, so that an operator can correct the clock. Confined to one thread.
      */
-    static final class SteadyTime {
-        private static final Logger log = LoggerFactory.getLogger(SteadyTime.class);
-        private static final String TROUBLE = "clock";
+    static final class JumpFilteringClock {
+        private static final Logger log = LoggerFactory.getLogger(JumpFilteringClock.class);
+        private static final String ALERT = "clock";
         private static final long STEP_MS_MAX = TimeUnit.MINUTES.toMillis(1);
-        private static final long DOUBTED_MS = TimeUnit.DAYS.toMillis(1);
+        private static final long JUMP_GRACE_MS = TimeUnit.DAYS.toMillis(1);
 
         private final LongSupplier wallMs;
         private final LongSupplier nanos;
@@ -115,8 +115,8 @@ public final class CredentialReaper {
         /** Wall-clock time minus monotonic time. */
         private long offsetMs;
 
-        private boolean doubts;
-        private long doubtsSinceMs;
+        private boolean jumpSuspected;
+        private long jumpSuspectedSinceMs;
 
         /**
          * Assumes that the current wall-clock time is correct.
@@ -125,7 +125,7 @@ public final class CredentialReaper {
          * @param nanos a monotonic clock with an arbitrary origin
          * @param attention holds an alert while a jump is being ignored
          */
-        SteadyTime(LongSupplier wallMs, LongSupplier nanos, ActiveAlerts attention) {
+        JumpFilteringClock(LongSupplier wallMs, LongSupplier nanos, ActiveAlerts attention) {
             this.attention = attention;
             this.wallMs = wallMs;
             this.nanos = nanos;
@@ -142,25 +142,25 @@ public final class CredentialReaper {
             long offsetNowMs = wallMs.getAsLong() - elapsedMs;
             long jumpMs = offsetNowMs - offsetMs;
             if (Math.abs(jumpMs) <= STEP_MS_MAX) {
-                believe(offsetNowMs);
-            } else if (!doubts) {
-                doubts = true;
-                doubtsSinceMs = elapsedMs;
+                acceptWallClock(offsetNowMs);
+            } else if (!jumpSuspected) {
+                jumpSuspected = true;
+                jumpSuspectedSinceMs = elapsedMs;
                 String what = "this server's clock jumped by " + TimeUnit.MILLISECONDS.toSeconds(jumpMs)
                         + " s; token expiry ignores the jump for one day. Correct the clock if it is wrong";
-                attention.lasts(TROUBLE, what);
+                attention.raise(ALERT, what);
                 log.warn("{}", what);
-            } else if (elapsedMs - doubtsSinceMs >= DOUBTED_MS) {
-                believe(offsetNowMs);
+            } else if (elapsedMs - jumpSuspectedSinceMs >= JUMP_GRACE_MS) {
+                acceptWallClock(offsetNowMs);
             }
             return elapsedMs + offsetMs;
         }
 
-        private void believe(long offsetNowMs) {
+        private void acceptWallClock(long offsetNowMs) {
             offsetMs = offsetNowMs;
-            if (doubts) {
-                doubts = false;
-                attention.over(TROUBLE);
+            if (jumpSuspected) {
+                jumpSuspected = false;
+                attention.clear(ALERT);
             }
         }
     }

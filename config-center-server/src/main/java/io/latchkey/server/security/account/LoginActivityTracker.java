@@ -17,31 +17,31 @@ import org.slf4j.LoggerFactory;
  */
 public final class LoginActivityTracker {
     private static final Logger log = LoggerFactory.getLogger(LoginActivityTracker.class);
-    private static final int TOLD_MAX = 10_000;
+    private static final int REPORTED_MAX = 10_000;
     /** The number of reports per idle timeout. */
-    private static final int PARTS = 10;
+    private static final int REPORTS_PER_TIMEOUT = 10;
 
     private final LocalTreeView view;
     private final boolean idles;
-    private final Cache<String, Boolean> told;
+    private final Cache<String, Boolean> reported;
 
     /** @param idleMs the idle timeout, or 0 for none */
     public LoginActivityTracker(LocalTreeView view, long idleMs) {
         this.view = view;
         this.idles = idleMs > 0;
-        told = Caffeine.newBuilder()
-                .maximumSize(TOLD_MAX)
-                .expireAfterWrite(Math.max(1, idleMs / PARTS), TimeUnit.MILLISECONDS)
+        reported = Caffeine.newBuilder()
+                .maximumSize(REPORTED_MAX)
+                .expireAfterWrite(Math.max(1, idleMs / REPORTS_PER_TIMEOUT), TimeUnit.MILLISECONDS)
                 .build();
     }
 
     /** Records a use of the browser session. */
-    public void used(Authentication session) {
-        if (!idles || told.getIfPresent(session.detail()) != null) {
+    public void recordUse(Authentication session) {
+        if (!idles || reported.getIfPresent(session.detail()) != null) {
             return;
         }
-        told.put(session.detail(), true);
-        Request use = AccessStore.use(view.tree(), session.detail());
+        reported.put(session.detail(), true);
+        Request use = AccessStore.touchSession(view.tree(), session.detail());
         if (use != null) {
             view.submit(Submission.ofServer(use))
                     .onFailure(e ->

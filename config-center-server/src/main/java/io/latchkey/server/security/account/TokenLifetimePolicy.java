@@ -21,16 +21,16 @@ public record TokenLifetimePolicy(int days, int daysMax, int unseenDays) {
     public static final TokenLifetimePolicy USUAL = new TokenLifetimePolicy(365, 0, 7);
 
     /** Returns the default lifetime. */
-    public long usualMs() {
-        return Math.min(TimeUnit.DAYS.toMillis(days), longestMs());
+    public long defaultLifetimeMs() {
+        return Math.min(TimeUnit.DAYS.toMillis(days), maxLifetimeMs());
     }
 
     /**
      * Returns the token's current expiry time in epoch milliseconds, or 0 if it does not expire. Each SSO sign-in
      * extends the user's personal tokens.
      */
-    public long endMs(Token token, AccessPolicy rights) {
-        User user = rights.user(token.user());
+    public long effectiveExpiryMs(Token token, AccessPolicy policy) {
+        User user = policy.user(token.user());
         OidcUser person = user == null ? null : user.person();
         if (token.ended() || person == null || person.seenDay() == 0 || unseenDays == 0) {
             return token.expiresMs();
@@ -40,7 +40,7 @@ public record TokenLifetimePolicy(int days, int daysMax, int unseenDays) {
     }
 
     /** Returns the maximum lifetime, or {@link Long#MAX_VALUE} if non-expiring tokens are allowed. */
-    public long longestMs() {
+    public long maxLifetimeMs() {
         return daysMax == 0 ? Long.MAX_VALUE : TimeUnit.DAYS.toMillis(daysMax);
     }
 }

@@ -37,17 +37,17 @@ public final class TokenUsageTracker {
      * Records that a credential was presented or is still in use by a connection. Ignores credentials other than
      * tokens.
      */
-    public void used(Authentication proof, long nowMs) {
-        if (proof.means() != Authentication.Means.TOKEN) {
+    public void recordUse(Authentication authentication, long nowMs) {
+        if (authentication.credentialType() != Authentication.CredentialType.TOKEN) {
             return;
         }
         long today = TimeUnit.MILLISECONDS.toDays(nowMs);
-        Long known = days.get(proof.detail());
+        Long known = days.get(authentication.detail());
         if (known == null || known < today) {
             if (days.size() >= TOKENS_MAX) {
                 days.clear(); // Many are obsolete, and the rest are recorded again on their next use.
             }
-            days.put(proof.detail(), today);
+            days.put(authentication.detail(), today);
             changed.set(true);
         }
     }
@@ -59,7 +59,7 @@ public final class TokenUsageTracker {
         }
         Map<String, Long> noted = Map.copyOf(days);
         return new AccessWriter(view)
-                .perform(RequestAttribution.SERVER, change -> change.noteUses(noted))
+                .perform(RequestAttribution.SERVER, change -> change.recordTokenUsage(noted))
                 .onFailure(e -> {
                     changed.set(true);
                     log.debug("cannot record token usage; will retry: {}", e.toString());
@@ -72,7 +72,7 @@ public final class TokenUsageTracker {
      * @param sinceDay the epoch day on which tracking started, or 0 if it has not
      * @param days the day of last use, by token ID
      */
-    public record Noted(long sinceDay, Map<String, Long> days) {
+    public record UsageData(long sinceDay, Map<String, Long> days) {
         /** A single znode holds all tokens, because earlier releases would audit each change to a child znode. */
         static final String NAME = "uses";
 
@@ -80,12 +80,12 @@ public final class TokenUsageTracker {
         private static final String SINCE = "since";
         private static final String DAYS = "days";
 
-        public static Noted in(DataTree tree) {
+        public static UsageData readFrom(DataTree tree) {
             JsonObject json = Objects.requireNonNullElseGet(AccessStore.json(tree.node(PATH)), JsonObject::new);
             Map<String, Long> days = new HashMap<>();
             JsonObject stored = json.getJsonObject(DAYS, new JsonObject());
             stored.fieldNames().forEach(id -> days.put(id, stored.getLong(id)));
-            return new Noted(json.getLong(SINCE, 0L), days);
+            return new UsageData(json.getLong(SINCE, 0L), days);
         }
 
         /**
@@ -94,17 +94,17 @@ public final class TokenUsageTracker {
          * @param today the start of tracking for data not recorded before; if there are more tokens than fit, none may
          *     be reported as unused
          */
-        Noted with(Map<String, Long> later, AccessPolicy rights, long today) {
+        UsageData with(Map<String, Long> later, AccessPolicy policy, long today) {
             Map<String, Long> all = new HashMap<>(days);
             later.forEach((id, day) -> all.merge(id, day, Math::max));
-            all.keySet().removeIf(id -> rights.token(id) == null);
+            all.keySet().removeIf(id -> policy.token(id) == null);
             boolean tooMany = all.size() > TOKENS_MAX;
             if (tooMany) {
                 all.keySet()
                         .retainAll(
                                 all.keySet().stream().sorted().limit(TOKENS_MAX).toList());
             }
-            return new Noted(sinceDay == 0 || tooMany ? today : sinceDay, all);
+            return new UsageData(sinceDay == 0 || tooMany ? today : sinceDay, all);
         }
 
         byte[] encode() {
@@ -122,18 +122,18 @@ public final class TokenUsageTracker {
     }
 
     /** Finds tokens that may no longer be needed. */
-    public static final class TokenCensus {
+    public static final class UnusedTokenFinder {
         /** A user without an SSO sign-in for this many days is presumed to have left. */
-        private static final int GONE_DAYS = 90;
+        private static final int INACTIVE_DAYS = 90;
 
         private final TokenLineage families;
-        private final TokenUsageTracker.Noted uses;
+        private final TokenUsageTracker.UsageData uses;
         private final long nowMs;
 
-        /** @param rights the policy of that tree */
-        public TokenCensus(DataTree tree, AccessPolicy rights, long nowMs) {
-            this.families = new TokenLineage(rights);
-            this.uses = TokenUsageTracker.Noted.in(tree);
+        /** @param policy the policy of that tree */
+        public UnusedTokenFinder(DataTree tree, AccessPolicy policy, long nowMs) {
+            this.families = new TokenLineage(policy);
+            this.uses = TokenUsageTracker.UsageData.readFrom(tree);
             this.nowMs = nowMs;
         }
 
@@ -144,14 +144,14 @@ public final class TokenUsageTracker {
          * @param unusedDays the days since its last use, or 0 if not yet known
          * @param makerGone whether its creator can no longer sign in or has long been inactive
          */
-        public record State(@Nullable Long lastUsedMs, long unusedDays, boolean makerGone) {}
+        public record TokenUsage(@Nullable Long lastUsedMs, long unusedDays, boolean makerGone) {}
 
-        public State of(Token token) {
+        public TokenUsage of(Token token) {
             Long day = uses.days().get(token.id());
-            return new State(
+            return new TokenUsage(
                     day == null ? null : TimeUnit.DAYS.toMillis(day),
                     uses.unusedDays(token, TimeUnit.MILLISECONDS.toDays(nowMs)),
-                    families.isOrphan(token, nowMs, GONE_DAYS));
+                    families.isOrphan(token, nowMs, INACTIVE_DAYS));
         }
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class PasswordChecker {
     private static final int THREADS = 2;
     private static final int WAITING_MAX = 200;
-    private static final int REMEMBERED_MAX = 10_000;
+    private static final int CACHE_SIZE_MAX = 10_000;
     private static final int PASSWORD_MAX = 1_000;
     private static final String MAC = "HmacSHA256";
 
@@ -38,7 +38,7 @@ public final class PasswordChecker {
     private final int rounds;
     private final PasswordHash.Hashing hashing;
     /** A hash that matches no password. It is checked for unknown users, so that they take as long as known ones. */
-    private final String nobodys;
+    private final String dummyHash;
 
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec key;
@@ -46,8 +46,8 @@ public final class PasswordChecker {
     private final SignInThrottle throttle = new SignInThrottle();
     private final AuditEventRecorder audit = new AuditEventRecorder(System::nanoTime);
     private final TokenUsageTracker tokens = new TokenUsageTracker();
-    private final Cache<String, String> remembered =
-            Caffeine.newBuilder().maximumSize(REMEMBERED_MAX).build();
+    private final Cache<String, String> verifiedCache =
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
 
     /** @param rounds {@link PasswordHash#ROUNDS}, or fewer in tests */
     public PasswordChecker(Vertx vertx, int rounds) {
@@ -57,7 +57,7 @@ public final class PasswordChecker {
     PasswordChecker(Vertx vertx, int rounds, PasswordHash.Hashing hashing) {
         this.rounds = rounds;
         this.hashing = hashing;
-        nobodys = "pbkdf2-sha256:" + rounds + ":AAAAAAAAAAAAAAAAAAAAAA:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+        dummyHash = "pbkdf2-sha256:" + rounds + ":AAAAAAAAAAAAAAAAAAAAAA:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
         workers = vertx.createSharedWorkerExecutor("passwords", THREADS);
         byte[] secret = new byte[32];
         random.nextBytes(secret);
@@ -79,9 +79,9 @@ public final class PasswordChecker {
      * A sign-in attempt.
      *
      * @param address the client's address
-     * @param door the channel, for the audit log
+     * @param channel the channel, for the audit log
      */
-    public record Attempt(String name, String address, String door, long nowMs) {}
+    public record SignInAttempt(String name, String address, String channel, long nowMs) {}
 
     /** @param user the user at the time of the check, or null if there is no such user */
     public record Result(Outcome outcome, @Nullable User user) {}
@@ -89,46 +89,50 @@ public final class PasswordChecker {
     /** Verifies a user's password. */
     public interface Comparison {
         /** Returns null if too many password checks are in progress. */
-        Future<@Nullable Boolean> fits(AccessPolicy rights);
+        Future<@Nullable Boolean> matches(AccessPolicy policy);
     }
 
-    /** Like {@link #check(Attempt, String, AccessPolicy, Supplier)}, for a policy known to be current. */
+    /** Like {@link #check(SignInAttempt, String, AccessPolicy, Supplier)}, for a policy known to be current. */
     public Future<Outcome> check(
-            String name, AccessPolicy rights, String password, String address, String door, long nowMs) {
-        return check(new Attempt(name, address, door, nowMs), password, rights, () -> Future.succeededFuture(rights))
+            String name, AccessPolicy policy, String password, String address, String channel, long nowMs) {
+        return check(
+                        new SignInAttempt(name, address, channel, nowMs),
+                        password,
+                        policy,
+                        () -> Future.succeededFuture(policy))
                 .map(Result::outcome);
     }
 
     /**
      * Checks a password. For every user, this takes as long as the most expensive stored hash.
      *
-     * @param rights the policy that contains the user, if it exists
-     * @param newest see {@link #judge}
+     * @param policy the policy that contains the user, if it exists
+     * @param newest see {@link #verifyThrottled}
      */
     public Future<Result> check(
-            Attempt by, String password, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest) {
+            SignInAttempt by, String password, AccessPolicy policy, Supplier<Future<AccessPolicy>> newest) {
         String memory = memory(by.name(), password);
-        User known = rights.user(by.name());
-        if (known != null && stored(known).equals(remembered.getIfPresent(memory))) {
+        User known = policy.user(by.name());
+        if (known != null && stored(known).equals(verifiedCache.getIfPresent(memory))) {
             return Future.succeededFuture(new Result(Outcome.RIGHT, known));
         }
         if (password.length() > PASSWORD_MAX) {
             return Future.succeededFuture(new Result(Outcome.WRONG, null));
         }
-        return judge(by, rights, newest, then -> {
+        return verifyThrottled(by, policy, newest, then -> {
             String stored = stored(then.user(by.name()));
             int roundsInAll = Math.max(rounds, then.passwordRounds);
-            return work(() -> PasswordHash.fits(password, stored, roundsInAll, hashing) && !stored.equals(nobodys))
+            return work(() -> PasswordHash.matches(password, stored, roundsInAll, hashing) && !stored.equals(dummyHash))
                     .onSuccess(right -> {
                         if (right != null && right) {
-                            remembered.put(memory, stored);
+                            verifiedCache.put(memory, stored);
                         }
                     });
         });
     }
 
     private String stored(@Nullable User user) {
-        return user == null || user.disabled() || user.password() == null ? nobodys : user.password();
+        return user == null || user.disabled() || user.password() == null ? dummyHash : user.password();
     }
 
     /**
@@ -137,25 +141,25 @@ public final class PasswordChecker {
      * @param newest supplies the latest committed policy, because this server may not yet have applied a new user or
      *     password; called only if the local check fails
      */
-    public Future<Result> judge(
-            Attempt by, AccessPolicy rights, Supplier<Future<AccessPolicy>> newest, Comparison comparison) {
+    public Future<Result> verifyThrottled(
+            SignInAttempt by, AccessPolicy policy, Supplier<Future<AccessPolicy>> newest, Comparison comparison) {
         if (throttle.waitMs(by.name(), by.address(), by.nowMs()) > 0) {
             return Future.succeededFuture(new Result(Outcome.TOO_MANY, null));
         }
-        User user = rights.user(by.name());
+        User user = policy.user(by.name());
         return comparison
-                .fits(rights)
+                .matches(policy)
                 .compose(right -> right == null || right
-                        ? Future.succeededFuture(judged(by, user, right))
-                        : newest.get().otherwise(rights).compose(then -> {
+                        ? Future.succeededFuture(recordOutcome(by, user, right))
+                        : newest.get().otherwise(policy).compose(then -> {
                             User now = then.user(by.name());
                             return Objects.equals(now, user)
-                                    ? Future.succeededFuture(judged(by, user, false))
-                                    : comparison.fits(then).map(rightNow -> judged(by, now, rightNow));
+                                    ? Future.succeededFuture(recordOutcome(by, user, false))
+                                    : comparison.matches(then).map(rightNow -> recordOutcome(by, now, rightNow));
                         }));
     }
 
-    private Result judged(Attempt by, @Nullable User user, @Nullable Boolean right) {
+    private Result recordOutcome(SignInAttempt by, @Nullable User user, @Nullable Boolean right) {
         if (right == null) {
             return new Result(Outcome.BUSY, null);
         } else if (right) {
@@ -163,7 +167,7 @@ public final class PasswordChecker {
             return new Result(Outcome.RIGHT, user);
         }
         throttle.failed(by.name(), by.address(), by.nowMs());
-        audit.refused(by.name(), user != null, by.address(), by.door());
+        audit.recordFailedSignIn(by.name(), user != null, by.address(), by.channel());
         return new Result(Outcome.WRONG, null);
     }
 
@@ -171,8 +175,8 @@ public final class PasswordChecker {
      * Returns the hash to store. Fails with {@link AccessChangeException} if too many password operations are in
      * progress.
      */
-    public Future<String> make(String password) {
-        return work(() -> PasswordHash.make(password, rounds, random)).map(hash -> {
+    public Future<String> hashPassword(String password) {
+        return work(() -> PasswordHash.create(password, rounds, random)).map(hash -> {
             if (hash == null) {
                 throw AccessChangeException.conflict("too many password checks are in progress; retry shortly");
             }

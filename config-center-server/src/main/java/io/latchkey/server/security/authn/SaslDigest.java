@@ -40,7 +40,7 @@ public final class SaslDigest {
      *
      * @param proof proves that this server also knows the secret
      */
-    public record Signed(String user, byte[] proof) {}
+    public record VerifiedResponse(String user, byte[] proof) {}
 
     /**
      * Returns the secret to store for a password. Clients disagree about non-ASCII characters: Java follows RFC 2831
@@ -49,7 +49,7 @@ public final class SaslDigest {
      */
     public static String secret(String user, String password) {
         String all = hash(user.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8));
-        String narrow = hash(narrow(user), narrow(password));
+        String narrow = hash(latin1IfPossible(user), latin1IfPossible(password));
         return all.equals(narrow) ? all : all + " " + narrow;
     }
 
@@ -58,7 +58,7 @@ public final class SaslDigest {
     }
 
     /** Encodes the text as ISO 8859-1 if it is representable. */
-    private static byte[] narrow(String text) {
+    private static byte[] latin1IfPossible(String text) {
         boolean fits = StandardCharsets.ISO_8859_1.newEncoder().canEncode(text);
         return text.getBytes(fits ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
     }
@@ -70,7 +70,7 @@ public final class SaslDigest {
 
     /** Returns the user that a response claims to be from, or an empty string. */
     public static String user(byte[] response) {
-        return directives(text(response)).getOrDefault("username", "");
+        return directives(decode(response)).getOrDefault("username", "");
     }
 
     /**
@@ -79,8 +79,8 @@ public final class SaslDigest {
      * @param secrets returns a user's {@link #secret}, or null if there is none
      * @return null if the response is invalid
      */
-    public @Nullable Signed check(byte[] response, Function<String, @Nullable String> secrets) {
-        Map<String, String> said = directives(text(response));
+    public @Nullable VerifiedResponse check(byte[] response, Function<String, @Nullable String> secrets) {
+        Map<String, String> said = directives(decode(response));
         String user = said.getOrDefault("username", "");
         String secret = secrets.apply(user);
         boolean sound = said.getOrDefault("nonce", "").equals(nonce)
@@ -101,14 +101,14 @@ public final class SaslDigest {
                     said.getOrDefault("response", "").getBytes(StandardCharsets.US_ASCII));
             if (right) {
                 String proof = "rspauth=" + digest(key, said, ":" + SERVICE);
-                return new Signed(user, proof.getBytes(StandardCharsets.UTF_8));
+                return new VerifiedResponse(user, proof.getBytes(StandardCharsets.UTF_8));
             }
         }
         return null;
     }
 
     /** Some clients send UTF-8 without declaring it. */
-    private static String text(byte[] response) {
+    private static String decode(byte[] response) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

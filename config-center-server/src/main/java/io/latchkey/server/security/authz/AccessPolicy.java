@@ -1,8 +1,8 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
-import io.latchkey.server.security.authz.ReadScope.Sight;
-import io.latchkey.server.security.authz.ReadScope.VerbScope;
+import io.latchkey.server.security.authz.ReadScope.ActionScope;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,11 +29,11 @@ public final class AccessPolicy {
     private final Map<String, User> users;
     private final Map<String, Role> roles; // The custom roles.
     /** The custom roles, plus the assigned roles from {@link Role#ofNamespace}. */
-    private final Map<String, Role> usable;
+    private final Map<String, Role> assignableRoles;
 
     private final Map<String, Token> tokens;
     /** The effective roles of tokens that were created with other tokens, computed on first use. */
-    private final Map<String, List<Role>> limited = new ConcurrentHashMap<>();
+    private final Map<String, List<Role>> derivedTokenRoles = new ConcurrentHashMap<>();
 
     /** The highest round count among the stored password hashes. */
     public final int passwordRounds;
@@ -45,7 +45,7 @@ public final class AccessPolicy {
         this.users = new TreeMap<>(users);
         this.roles = new TreeMap<>(roles);
         this.tokens = new TreeMap<>(tokens);
-        this.usable = new HashMap<>(roles);
+        this.assignableRoles = new HashMap<>(roles);
         users.values().forEach(user -> user.roles().forEach(this::use));
         tokens.values().forEach(token -> token.roles().forEach(this::use));
         this.passwordRounds = users.values().stream()
@@ -56,9 +56,9 @@ public final class AccessPolicy {
     }
 
     private void use(String name) {
-        Role role = usable.containsKey(name) ? null : Role.ofNamespace(name);
+        Role role = assignableRoles.containsKey(name) ? null : Role.ofNamespace(name);
         if (role != null) {
-            usable.put(name, role);
+            assignableRoles.put(name, role);
         }
     }
 
@@ -92,7 +92,7 @@ public final class AccessPolicy {
      * Returns the first user with one of these names who may sign in, or null. SSO users are excluded, because their
      * names are assigned externally.
      */
-    public @Nullable User named(List<String> names) {
+    public @Nullable User firstLocalUser(List<String> names) {
         return names.stream()
                 .map(users::get)
                 .filter(user -> user != null && !user.disabled() && user.account() == null)
@@ -104,14 +104,14 @@ public final class AccessPolicy {
     public List<Role> roles() {
         List<Role> all = new ArrayList<>(new TreeMap<>(Role.BUILT_IN).values());
         if (isAnonymousFree()) {
-            all.add(Role.FREE);
+            all.add(Role.DEFAULT_ANONYMOUS);
         }
         all.addAll(roles.values());
         return all;
     }
 
     public @Nullable Role role(String name) {
-        return find(List.of(name), usable).stream().findFirst().orElseGet(() -> Role.ofNamespace(name));
+        return find(List.of(name), assignableRoles).stream().findFirst().orElseGet(() -> Role.ofNamespace(name));
     }
 
     /**
@@ -126,7 +126,7 @@ public final class AccessPolicy {
             if (role != null) {
                 found.add(role);
             } else if (name.equals(Role.ANONYMOUS)) {
-                found.add(Role.FREE);
+                found.add(Role.DEFAULT_ANONYMOUS);
             }
         }
         return found;
@@ -137,20 +137,20 @@ public final class AccessPolicy {
     }
 
     /** Authenticates a token. Returns null if it is unknown, revoked or expired, or if its user may not sign in. */
-    public @Nullable Authentication proof(TokenFormat text, long nowMs) {
+    public @Nullable Authentication authenticate(TokenFormat text, long nowMs) {
         Token token = tokens.get(text.id());
         if (token == null || !text.hasHash(token.hash())) {
             return null;
         }
         Identity who = token.user().isEmpty() ? Identity.token(token.id()) : Identity.user(token.user());
         return !token.isExpired(nowMs) && isValid(who, nowMs)
-                ? new Authentication(who, Authentication.Means.TOKEN, token.id())
+                ? new Authentication(who, Authentication.CredentialType.TOKEN, token.id())
                 : null;
     }
 
     /** Returns the valid application tokens that the user created, directly or through other such tokens. */
-    public List<Token> tokensMadeBy(String user) {
-        return new TokenLineage(this).ofMaker(user);
+    public List<Token> tokensCreatedBy(String user) {
+        return new TokenLineage(this).createdBy(user);
     }
 
     /**
@@ -158,16 +158,16 @@ public final class AccessPolicy {
      * ones, the identity's own, and those that mention only names it can read. An identity that may modify roles sees
      * all of them.
      */
-    public boolean shows(Identity who, Role role) {
+    public boolean canViewRole(Identity who, Role role) {
         return isOpen()
                 || role.isBuiltIn()
-                || role.equals(Role.FREE)
+                || role.equals(Role.DEFAULT_ANONYMOUS)
                 || decide(who, Action.ADMINISTER, Resource.ENSEMBLE).allowed()
                 || rolesOf(who).contains(role)
                 || (!role.rules().isEmpty()
                         && role.rules().stream()
                                 .allMatch(rule -> decide(
-                                                who, Action.READ, rule.scope().inTree())
+                                                who, Action.READ, rule.scope().asPathResource())
                                         .allowed()));
     }
 
@@ -199,7 +199,7 @@ public final class AccessPolicy {
 
     /** Makes an authorization decision. All such decisions go through this method. */
     public Decision decide(Identity who, Action verb, Resource target) {
-        if (who.kind() == Identity.Kind.ANYBODY && isOpen()) {
+        if (who.kind() == Identity.IdentityType.ANYBODY && isOpen()) {
             return new Decision(true, "authentication is disabled because no users exist");
         }
         for (Role role : rolesOf(who)) {
@@ -209,11 +209,11 @@ public final class AccessPolicy {
                 }
             }
         }
-        return new Decision(false, "no rule of " + named(who) + " allows: " + new Permission(verb, target));
+        return new Decision(false, "no rule of " + firstLocalUser(who) + " allows: " + new Permission(verb, target));
     }
 
     /** @param who an {@link Identity} as named in audit records */
-    public boolean administers(String who) {
+    public boolean isAdministrator(String who) {
         String token = Identity.token("").toString();
         Identity identity = who.startsWith(token) ? Identity.token(who.substring(token.length())) : Identity.user(who);
         return who.equals(Identity.ADMIN_KEY.toString())
@@ -227,7 +227,7 @@ public final class AccessPolicy {
     /** Returns the roles that apply on the client port: the identity's own roles plus {@code anonymous}. */
     private List<Role> rolesOfClient(Identity who) {
         List<Role> roles = new ArrayList<>(rolesOf(who));
-        roles.add(this.roles.getOrDefault(Role.ANONYMOUS, Role.FREE));
+        roles.add(this.roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS));
         return roles;
     }
 
@@ -237,41 +237,43 @@ public final class AccessPolicy {
     }
 
     /** Returns whether the action is allowed on the client port for anything at or under the target. */
-    boolean reachesForClient(Identity who, Action verb, Resource target) {
+    boolean allowsClientAnyUnder(Identity who, Action verb, Resource target) {
         return reach(rolesOfClient(who), verb, target);
     }
 
     /**
      * Returns the visibility of a znode on the client port that follows from write permission on it or on a descendant.
      */
-    Sight toWriteByClient(Identity who, String path) {
+    Visibility visibilityFromWriteAccess(Identity who, String path) {
         Resource target = Resource.path(path);
-        Action verb = Action.toWrite(target);
+        Action verb = Action.requiredToWrite(target);
         if (AccessStore.isSecret(path)) {
-            return Sight.NOTHING;
+            return Visibility.NOTHING;
         } else if (freeForClients || allowsClient(who, verb, target)) {
-            return Sight.ALL;
+            return Visibility.ALL;
         }
-        return reachesForClient(who, verb, target) && !Resource.leadsNowhere(path) ? Sight.WAY : Sight.NOTHING;
+        return allowsClientAnyUnder(who, verb, target) && !Resource.isTerminalPath(path)
+                ? Visibility.WAY
+                : Visibility.NOTHING;
     }
 
     /** Returns the scope that the identity may read over HTTP. */
-    public ReadScope readBy(Identity who) {
-        return who.kind() == Identity.Kind.ANYBODY && isOpen()
+    public ReadScope httpReadScope(Identity who) {
+        return who.kind() == Identity.IdentityType.ANYBODY && isOpen()
                 ? ReadScope.ALL
                 : new ReadScope(rules(rolesOf(who)).toList());
     }
 
     /** Returns the scope that the identity may read on the client port. */
-    ReadScope readByClient(Identity who) {
+    ReadScope clientReadScope(Identity who) {
         return freeForClients
                 ? ReadScope.ALL
                 : new ReadScope(rules(rolesOfClient(who)).toList());
     }
 
     /** Returns the scope that roles allow the identity to write on the client port. */
-    VerbScope writtenByClient(Identity who) {
-        return new VerbScope(
+    ActionScope clientWriteScope(Identity who) {
+        return new ActionScope(
                 Action.WRITE, Action.LOCK, rules(rolesOfClient(who)).toList());
     }
 
@@ -279,8 +281,8 @@ public final class AccessPolicy {
      * Returns whether the action is allowed on anything at or under the target, in which case the identity may know
      * that the target exists.
      */
-    public boolean reaches(Identity who, Action verb, Resource target) {
-        return (who.kind() == Identity.Kind.ANYBODY && isOpen()) || reach(rolesOf(who), verb, target);
+    public boolean allowsAnyUnder(Identity who, Action verb, Resource target) {
+        return (who.kind() == Identity.IdentityType.ANYBODY && isOpen()) || reach(rolesOf(who), verb, target);
     }
 
     private static boolean allow(List<Role> roles, Action verb, Resource target) {
@@ -296,9 +298,9 @@ public final class AccessPolicy {
     }
 
     /** Returns the person accountable for an identity. For an application, this is the creator of its root token. */
-    public String person(Identity who) {
-        Token token = who.kind() == Identity.Kind.TOKEN ? tokens.get(who.name()) : null;
-        return token == null ? who.toString() : new TokenLineage(this).maker(token);
+    public String accountablePerson(Identity who) {
+        Token token = who.kind() == Identity.IdentityType.TOKEN ? tokens.get(who.name()) : null;
+        return token == null ? who.toString() : new TokenLineage(this).rootCreator(token);
     }
 
     /**
@@ -309,7 +311,7 @@ public final class AccessPolicy {
     public boolean isHuman(String who) {
         User user = users.get(who);
         return user == null
-                ? User.isName(who) && !who.equals(Identity.ANYBODY.toString())
+                ? User.isValidName(who) && !who.equals(Identity.ANYBODY.toString())
                 : user.password() != null || user.person() != null;
     }
 
@@ -320,7 +322,7 @@ public final class AccessPolicy {
             case ADMIN_KEY -> List.of(KEY_HOLDER);
             case USER -> {
                 User user = users.get(who.name());
-                yield user == null || user.disabled() ? List.of() : find(user.roles(), usable);
+                yield user == null || user.disabled() ? List.of() : find(user.roles(), assignableRoles);
             }
             case TOKEN -> {
                 Token token = tokens.get(who.name());
@@ -329,7 +331,7 @@ public final class AccessPolicy {
         };
     }
 
-    private String named(Identity who) {
+    private String firstLocalUser(Identity who) {
         List<String> names = rolesOf(who).stream().map(Role::name).toList();
         return who + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
     }
@@ -345,26 +347,26 @@ public final class AccessPolicy {
      */
     private List<Role> effectiveRoles(Token token) {
         if (token.source().isEmpty()) {
-            return find(token.roles(), usable);
+            return find(token.roles(), assignableRoles);
         }
         Deque<Token> chain = new ArrayDeque<>();
         Token first = token;
-        while (first != null && !first.source().isEmpty() && !limited.containsKey(first.id())) {
+        while (first != null && !first.source().isEmpty() && !derivedTokenRoles.containsKey(first.id())) {
             chain.push(first);
             first = chain.size() > tokens.size() ? null : tokens.get(first.source());
         }
         List<Role> above = first == null || first.ended()
                 ? List.of()
-                : limited.getOrDefault(first.id(), find(first.roles(), usable));
+                : derivedTokenRoles.getOrDefault(first.id(), find(first.roles(), assignableRoles));
         for (Token created : chain) {
-            above = within(above, find(created.roles(), usable));
-            limited.put(created.id(), above);
+            above = restrictTo(above, find(created.roles(), assignableRoles));
+            derivedTokenRoles.put(created.id(), above);
         }
         return above;
     }
 
     /** Returns the roles without the rules that exceed those of {@code above}. */
-    private static List<Role> within(List<Role> above, List<Role> roles) {
+    private static List<Role> restrictTo(List<Role> above, List<Role> roles) {
         return roles.stream()
                 .map(role -> above.contains(role)
                         ? role
@@ -380,7 +382,7 @@ public final class AccessPolicy {
     /**
      * An authorization decision.
      *
-     * @param because a human-readable reason: the granting rule and role, or the missing permission
+     * @param reason a human-readable reason: the granting rule and role, or the missing permission
      */
-    public record Decision(boolean allowed, String because) {}
+    public record Decision(boolean allowed, String reason) {}
 }

@@ -58,13 +58,13 @@ public final class AccessStore {
     private @Nullable ZNode aboveRoot;
     private @Nullable ZNode root;
     private List<ZNode> sources = List.of();
-    private AccessPolicy rights = AccessPolicy.OPEN;
+    private AccessPolicy policy = AccessPolicy.OPEN;
 
     /** Returns the policy in the tree, reparsing it only when it has changed. Not thread-safe. */
     public AccessPolicy of(DataTree tree) {
         ZNode above = tree.node(ABOVE_ROOT);
         if (above == aboveRoot) { // The common case; this is called for every write.
-            return rights;
+            return policy;
         }
         aboveRoot = above;
         ZNode now = tree.node(ROOT);
@@ -72,9 +72,9 @@ public final class AccessStore {
             root = now;
             List<ZNode> before = sources;
             sources = sources(tree);
-            rights = sources.equals(before) ? rights : read(tree);
+            policy = sources.equals(before) ? policy : read(tree);
         }
-        return rights;
+        return policy;
     }
 
     /** Returns the znodes that the policy is read from. Successive trees share unchanged znodes. */
@@ -92,7 +92,7 @@ public final class AccessStore {
 
     private static AccessPolicy build(DataTree tree) {
         Map<String, User> users = all(tree, USERS, PARSED_USERS, AccessStore::user);
-        OidcAccounts.join(tree, users);
+        OidcAccounts.attachAccounts(tree, users);
         return new AccessPolicy(
                 users,
                 all(tree, ROLES, PARSED_ROLES, AccessStore::role),
@@ -221,7 +221,7 @@ public final class AccessStore {
 
     private static JsonArray rules(Role role, boolean forCandidates) {
         return new JsonArray(role.rules().stream()
-                .filter(rule -> rule.isForCandidates() == forCandidates)
+                .filter(rule -> rule.isElectionRule() == forCandidates)
                 .map(Permission::toString)
                 .toList());
     }
@@ -259,22 +259,22 @@ public final class AccessStore {
      * Authenticates a browser session secret. Returns null if the session has ended or was invalidated by a password
      * change.
      */
-    public static @Nullable Authentication session(DataTree tree, String secret, AccessPolicy rights) {
+    public static @Nullable Authentication authenticateSession(DataTree tree, String secret, AccessPolicy policy) {
         String name = TokenFormat.hash(secret);
-        LoginSession session = session(tree.node(SESSIONS + "/" + name));
-        return session != null && hasSession(tree, name, rights)
-                ? new Authentication(Identity.user(session.user()), Authentication.Means.SESSION, name)
+        LoginSession session = authenticateSession(tree.node(SESSIONS + "/" + name));
+        return session != null && hasSession(tree, name, policy)
+                ? new Authentication(Identity.user(session.user()), Authentication.CredentialType.SESSION, name)
                 : null;
     }
 
     /** Returns whether a valid session with this name exists. */
-    static boolean hasSession(DataTree tree, String name, AccessPolicy rights) {
-        LoginSession session = session(tree.node(SESSIONS + "/" + name));
-        User user = session == null ? null : rights.user(session.user());
+    static boolean hasSession(DataTree tree, String name, AccessPolicy policy) {
+        LoginSession session = authenticateSession(tree.node(SESSIONS + "/" + name));
+        User user = session == null ? null : policy.user(session.user());
         return session != null && user != null && !user.disabled() && session.isOf(user);
     }
 
-    private static @Nullable LoginSession session(@Nullable ZNode node) {
+    private static @Nullable LoginSession authenticateSession(@Nullable ZNode node) {
         JsonObject json = json(node);
         return json == null
                 ? null
@@ -289,22 +289,22 @@ public final class AccessStore {
      * Returns the request that marks a session as used, resetting its idle timeout, or null if there is no such
      * session.
      */
-    public static @Nullable Request use(DataTree tree, String name) {
+    public static @Nullable Request touchSession(DataTree tree, String name) {
         ZNode node = tree.node(SESSIONS + "/" + name);
         return node == null ? null : new Request.SetData(SESSIONS + "/" + name, node.data(), Request.ANY_VERSION);
     }
 
     /** Returns a batch of expired sessions. */
-    public static List<String> overdueSessions(DataTree tree, long nowMs, long idleMs, int max) {
+    public static List<String> expiredSessions(DataTree tree, long nowMs, long idleMs, int max) {
         return sessionPaths(tree)
-                .filter(path -> isOverdue(tree.node(path), nowMs, idleMs))
+                .filter(path -> isExpired(tree.node(path), nowMs, idleMs))
                 .limit(max)
                 .toList();
     }
 
     /** Returns the user of the session at the path, or null if there is none. */
     public static @Nullable String userOfSession(DataTree tree, String path) {
-        LoginSession session = path.startsWith(SESSIONS + "/") ? session(tree.node(path)) : null;
+        LoginSession session = path.startsWith(SESSIONS + "/") ? authenticateSession(tree.node(path)) : null;
         return session == null ? null : session.user();
     }
 
@@ -320,8 +320,8 @@ public final class AccessStore {
         return names.stream().map(name -> SESSIONS + "/" + name);
     }
 
-    private static boolean isOverdue(@Nullable ZNode node, long nowMs, long idleMs) {
-        LoginSession session = session(node);
+    private static boolean isExpired(@Nullable ZNode node, long nowMs, long idleMs) {
+        LoginSession session = authenticateSession(node);
         return node != null
                 && session != null
                 && (nowMs >= session.untilMs()

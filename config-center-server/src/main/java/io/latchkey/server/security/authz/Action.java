@@ -14,19 +14,19 @@ public enum Action {
      * Returns the action required to modify a resource's znode. Permission to acquire a lock allows writing to its
      * queue.
      */
-    static Action toWrite(Resource target) {
-        return target.kind() == Resource.Kind.LOCK ? LOCK : WRITE;
+    static Action requiredToWrite(Resource target) {
+        return target.kind() == Resource.ResourceType.LOCK ? LOCK : WRITE;
     }
 
     /** Returns the name used in rules. */
-    public String word() {
+    public String externalName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** @throws IllegalArgumentException if the action is unknown; the message lists the valid ones */
     static Action parse(String word) {
         for (Action verb : values()) {
-            if (verb.word().equals(word)) {
+            if (verb.externalName().equals(word)) {
                 return verb;
             }
         }

@@ -1,8 +1,8 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.security.authz.ReadScope.Sight;
-import io.latchkey.server.security.authz.ReadScope.VerbScope;
+import io.latchkey.server.security.authz.ReadScope.ActionScope;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -26,14 +26,15 @@ public final class ClientPortAuthorizer implements WriteRule {
     private static final String SOME_NUMBER = "0000000000";
 
     private final AccessStore access = new AccessStore();
-    private final ClientWrites writes = new ClientWrites();
+    private final WriteScopeCache writes = new WriteScopeCache();
 
     /** Returns the caller authenticated as {@code who}, replacing any earlier user or token. */
-    public static Caller signedIn(Caller caller, Identity who) {
+    public static Caller withIdentity(Caller caller, Identity who) {
         List<Id> ids = new ArrayList<>(caller.ids());
         ids.removeIf(ClientPortAuthorizer::isOwn);
         ids.add(new Id(
-                who.kind() == Identity.Kind.TOKEN ? RequestAttribution.TOKEN : RequestAttribution.USER, who.name()));
+                who.kind() == Identity.IdentityType.TOKEN ? RequestAttribution.TOKEN : RequestAttribution.USER,
+                who.name()));
         return new Caller(List.copyOf(ids), caller.trusted());
     }
 
@@ -43,7 +44,7 @@ public final class ClientPortAuthorizer implements WriteRule {
 
     /** Returns the user or token that authenticated on a connection. */
     public static Identity identity(Caller caller) {
-        Id own = own(caller);
+        Id own = identityId(caller);
         if (own == null) {
             return Identity.NOBODY;
         }
@@ -51,7 +52,7 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /** Returns the ID of the authenticated user or token, or null if the caller is unauthenticated. */
-    static @Nullable Id own(Caller caller) {
+    static @Nullable Id identityId(Caller caller) {
         List<Id> ids = caller.ids();
         for (int i = 0; i < ids.size(); i++) { // Avoid an iterator, because this runs for every write.
             if (isOwn(ids.get(i))) {
@@ -62,29 +63,29 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /** Returns whether only ACLs govern this client's access. */
-    public static boolean isFree(AccessPolicy rights, Caller caller) {
-        return rights.freeForClients || caller.trusted();
+    public static boolean isAclOnly(AccessPolicy policy, Caller caller) {
+        return policy.freeForClients || caller.trusted();
     }
 
     /** Returns whether the client is authenticated as an identity that may change the cluster membership. */
-    public static boolean administersServer(AccessPolicy rights, Caller caller) {
-        return rights.allowsClient(identity(caller), Action.ADMINISTER, Resource.ENSEMBLE);
+    public static boolean administersServer(AccessPolicy policy, Caller caller) {
+        return policy.allowsClient(identity(caller), Action.ADMINISTER, Resource.ENSEMBLE);
     }
 
     @Override
     public @Nullable ErrorCode forbids(DataTree before, Request op, Context context) {
         String path = path(op);
-        AccessPolicy rights = access.of(before);
-        if (path == null || isFree(rights, context.caller())) {
+        AccessPolicy policy = access.of(before);
+        if (path == null || isAclOnly(policy, context.caller())) {
             return null;
         }
         if (!path.startsWith("/")) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        Sight written = writes.of(rights, context.caller()).of(path);
-        return allows(rights, written, before, op, path, context)
+        Visibility written = writes.of(policy, context.caller()).of(path);
+        return allows(policy, written, before, op, path, context)
                         || ElectionWritePolicy.allows(
-                                rights, identity(context.caller()), before, op, path, context.sessionId())
+                                policy, identity(context.caller()), before, op, path, context.sessionId())
                 ? null
                 : ErrorCode.NO_AUTH;
     }
@@ -98,12 +99,12 @@ public final class ClientPortAuthorizer implements WriteRule {
         if (!isNamespace(create.path())) {
             return null;
         }
-        AccessPolicy rights = access.of(after);
+        AccessPolicy policy = access.of(after);
         ZNode made = after.node(create.path());
         return made == null
-                        || isFree(rights, context.caller())
+                        || isAclOnly(policy, context.caller())
                         || hasValue(made)
-                        || rights.allowsClient(
+                        || policy.allowsClient(
                                 identity(context.caller()), Action.ADMINISTER, Resource.path(create.path()))
                 ? null
                 : ErrorCode.NO_AUTH;
@@ -133,24 +134,24 @@ public final class ClientPortAuthorizer implements WriteRule {
 
     /** @param written the client's write access to the path */
     private static boolean allows(
-            AccessPolicy rights, Sight written, DataTree before, Request op, String path, Context context) {
+            AccessPolicy policy, Visibility written, DataTree before, Request op, String path, Context context) {
         boolean deletes = op instanceof Request.Delete;
-        if (written == Sight.ALL && !deletes) {
+        if (written == Visibility.ALL && !deletes) {
             return true;
         }
         Identity who = identity(context.caller());
         Resource target = Resource.path(path);
         if (op instanceof Request.Check check) {
-            return rights.allowsClient(who, Action.READ, target)
+            return policy.allowsClient(who, Action.READ, target)
                     || (check.version() == Request.ANY_VERSION
-                            && rights.readByClient(who).of(path) == Sight.WAY);
+                            && policy.clientReadScope(who).of(path) == Visibility.WAY);
         } else if (op instanceof Request.Create create) {
-            boolean administered = isNamespace(path) && rights.allowsClient(who, Action.ADMINISTER, target);
-            return isFolder(create) && (administered || written == Sight.WAY);
-        } else if (deletes && (isNamespace(path) || isOthers(before, target, path, context.sessionId()))) {
-            return rights.allowsClient(who, Action.ADMINISTER, target);
+            boolean administered = isNamespace(path) && policy.allowsClient(who, Action.ADMINISTER, target);
+            return isFolder(create) && (administered || written == Visibility.WAY);
+        } else if (deletes && (isNamespace(path) || isForeignQueueEntry(before, target, path, context.sessionId()))) {
+            return policy.allowsClient(who, Action.ADMINISTER, target);
         }
-        return written == Sight.ALL;
+        return written == Visibility.ALL;
     }
 
     /**
@@ -164,8 +165,8 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     /** Returns whether the path is the queue entry of another lock holder or waiter. */
-    private static boolean isOthers(DataTree before, Resource target, String path, long sessionId) {
-        ZNode node = target.kind() == Resource.Kind.LOCK ? before.node(path) : null;
+    private static boolean isForeignQueueEntry(DataTree before, Resource target, String path, long sessionId) {
+        ZNode node = target.kind() == Resource.ResourceType.LOCK ? before.node(path) : null;
         return node != null && node.owner() != 0 && node.owner() != sessionId;
     }
 
@@ -173,30 +174,30 @@ public final class ClientPortAuthorizer implements WriteRule {
      * Caches the write scopes of all clients for the leader, which needs one for every write. Recomputed only when the
      * policy changes. Confined to one thread.
      */
-    static final class ClientWrites {
+    static final class WriteScopeCache {
         /** The maximum number of cached users and tokens. Exceeding it clears the cache. */
-        static final int REMEMBERED_MAX = 10_000;
+        static final int CACHE_SIZE_MAX = 10_000;
 
         private static final Id NOBODY = new Id("", "");
 
         /** Keyed by the ID of the user or token. */
-        private final Map<Id, VerbScope> scopes = new HashMap<>();
+        private final Map<Id, ActionScope> scopes = new HashMap<>();
 
-        private @Nullable AccessPolicy rights;
+        private @Nullable AccessPolicy policy;
 
-        VerbScope of(AccessPolicy now, Caller caller) {
-            if (now != rights) {
+        ActionScope of(AccessPolicy now, Caller caller) {
+            if (now != policy) {
                 scopes.clear();
-                rights = now;
+                policy = now;
             }
-            Id own = ClientPortAuthorizer.own(caller);
+            Id own = ClientPortAuthorizer.identityId(caller);
             Id key = own == null ? NOBODY : own;
-            VerbScope known = scopes.get(key);
-            return known == null ? remember(key, now.writtenByClient(ClientPortAuthorizer.identity(caller))) : known;
+            ActionScope known = scopes.get(key);
+            return known == null ? remember(key, now.clientWriteScope(ClientPortAuthorizer.identity(caller))) : known;
         }
 
-        private VerbScope remember(Id key, VerbScope scope) {
-            if (scopes.size() >= REMEMBERED_MAX) {
+        private ActionScope remember(Id key, ActionScope scope) {
+            if (scopes.size() >= CACHE_SIZE_MAX) {
                 scopes.clear();
             }
             scopes.put(key, scope);
@@ -213,32 +214,32 @@ public final class ClientPortAuthorizer implements WriteRule {
      * be a configuration key. For a caller that may write only under those parents, they are created as folders, which
      * have no value.
      */
-    public static Request withFolders(Request request, AccessPolicy rights, Caller caller) {
-        if (isFree(rights, caller)) {
+    public static Request withFolders(Request request, AccessPolicy policy, Caller caller) {
+        if (isAclOnly(policy, caller)) {
             return request;
         } else if (request instanceof Request.Multi multi) {
             List<Request> ops = multi.ops().stream()
-                    .map(op -> withFolders(op, rights, caller))
+                    .map(op -> withFolders(op, policy, caller))
                     .toList();
             return new Request.Multi(ops);
         }
-        return request instanceof Request.Create create && isParent(create, rights, caller)
+        return request instanceof Request.Create create && isParent(create, policy, caller)
                 ? new Request.Create(create.path(), null, create.acl(), create.mode())
                 : request;
     }
 
-    private static boolean isParent(Request.Create create, AccessPolicy rights, Caller caller) {
+    private static boolean isParent(Request.Create create, AccessPolicy policy, Caller caller) {
         return isFolder(create)
-                && Resource.path(create.path()).kind() == Resource.Kind.CONFIG
-                && rights.toWriteByClient(identity(caller), create.path()) == Sight.WAY;
+                && Resource.path(create.path()).kind() == Resource.ResourceType.CONFIG
+                && policy.visibilityFromWriteAccess(identity(caller), create.path()) == Visibility.WAY;
     }
 
     /**
      * Determines what one client on the client port may see. The scope is recomputed only when the policy changes or
      * the client authenticates. Confined to one thread.
      */
-    public static final class ClientReads {
-        private @Nullable AccessPolicy rights;
+    public static final class ReadScopeCache {
+        private @Nullable AccessPolicy policy;
         private @Nullable Caller caller;
         private ReadScope scope = ReadScope.ALL;
 
@@ -246,9 +247,9 @@ public final class ClientPortAuthorizer implements WriteRule {
         @SuppressWarnings(
                 "ReferenceEquality") // Each authentication creates a new caller, and comparing the IDs would be slower.
         public ReadScope scope(AccessPolicy now, Caller asking) {
-            if (now != rights || asking != caller) {
-                scope = asking.trusted() ? ReadScope.ALL : now.readByClient(ClientPortAuthorizer.identity(asking));
-                rights = now;
+            if (now != policy || asking != caller) {
+                scope = asking.trusted() ? ReadScope.ALL : now.clientReadScope(ClientPortAuthorizer.identity(asking));
+                policy = now;
                 caller = asking;
             }
             return scope;
@@ -258,8 +259,10 @@ public final class ClientPortAuthorizer implements WriteRule {
          * Returns the visibility of a znode that follows from write permission. An HTTP client that may write a key can
          * learn as much through conditional writes.
          */
-        public static Sight toWrite(AccessPolicy now, Caller asking, String path) {
-            return asking.trusted() ? Sight.ALL : now.toWriteByClient(ClientPortAuthorizer.identity(asking), path);
+        public static Visibility visibilityFromWriteAccess(AccessPolicy now, Caller asking, String path) {
+            return asking.trusted()
+                    ? Visibility.ALL
+                    : now.visibilityFromWriteAccess(ClientPortAuthorizer.identity(asking), path);
         }
     }
 }

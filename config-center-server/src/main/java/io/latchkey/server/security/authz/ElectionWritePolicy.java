@@ -22,30 +22,30 @@ final class ElectionWritePolicy {
      * @param path the operation's path
      * @param sessionId the requesting session
      */
-    static boolean allows(AccessPolicy rights, Identity who, DataTree before, Request op, String path, long sessionId) {
+    static boolean allows(AccessPolicy policy, Identity who, DataTree before, Request op, String path, long sessionId) {
         if (op instanceof Request.Create create) {
             return create.mode().kind() == NodeKind.EPHEMERAL
-                    ? mayStand(rights, who, ZPath.parent(path)) && isLast(before, create)
-                    : mayMakeQueue(rights, who, path);
+                    ? mayJoin(policy, who, ZPath.parent(path)) && isLast(before, create)
+                    : mayCreateQueue(policy, who, path);
         } else if (op instanceof Request.Delete) {
-            return mayStand(rights, who, ZPath.parent(path)) && isOwn(before, path, sessionId);
+            return mayJoin(policy, who, ZPath.parent(path)) && isOwn(before, path, sessionId);
         } else if (op instanceof Request.SetData) {
-            return (mayStand(rights, who, path) && leads(before, path, sessionId))
-                    || (mayStand(rights, who, ZPath.parent(path)) && isOwn(before, path, sessionId));
+            return (mayJoin(policy, who, path) && leads(before, path, sessionId))
+                    || (mayJoin(policy, who, ZPath.parent(path)) && isOwn(before, path, sessionId));
         }
         return false;
     }
 
-    private static boolean mayMakeQueue(AccessPolicy rights, Identity who, String path) {
+    private static boolean mayCreateQueue(AccessPolicy policy, Identity who, String path) {
         Resource election = Resource.electionAt(path);
         return election != null
                 && EntryName.parse(ZPath.name(path)) == null // Such a znode would stay in the queue indefinitely.
-                && rights.reachesForClient(who, Action.LOCK, election);
+                && policy.allowsClientAnyUnder(who, Action.LOCK, election);
     }
 
-    private static boolean mayStand(AccessPolicy rights, Identity who, String queue) {
+    private static boolean mayJoin(AccessPolicy policy, Identity who, String queue) {
         Resource election = Resource.electionAt(queue);
-        return election != null && rights.allowsClient(who, Action.LOCK, election);
+        return election != null && policy.allowsClient(who, Action.LOCK, election);
     }
 
     /** Returns whether the name carries the next sequence number. A lower number would overtake other candidates. */

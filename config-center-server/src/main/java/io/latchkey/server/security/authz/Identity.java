@@ -6,9 +6,9 @@ package io.latchkey.server.security.authz;
  *
  * @param name the user name or token ID; empty for all other kinds
  */
-public record Identity(Kind kind, String name) {
+public record Identity(IdentityType kind, String name) {
     /** How the identity was authenticated. */
-    public enum Kind {
+    public enum IdentityType {
         /** No users exist, so every client may do everything that does not require the admin key. */
         ANYBODY,
         /** Users exist, but the client is unauthenticated. */
@@ -19,16 +19,16 @@ public record Identity(Kind kind, String name) {
         ADMIN_KEY
     }
 
-    public static final Identity ANYBODY = new Identity(Kind.ANYBODY, "");
-    public static final Identity NOBODY = new Identity(Kind.NOBODY, "");
-    public static final Identity ADMIN_KEY = new Identity(Kind.ADMIN_KEY, "");
+    public static final Identity ANYBODY = new Identity(IdentityType.ANYBODY, "");
+    public static final Identity NOBODY = new Identity(IdentityType.NOBODY, "");
+    public static final Identity ADMIN_KEY = new Identity(IdentityType.ADMIN_KEY, "");
 
     public static Identity user(String name) {
-        return new Identity(Kind.USER, name);
+        return new Identity(IdentityType.USER, name);
     }
 
     public static Identity token(String id) {
-        return new Identity(Kind.TOKEN, id);
+        return new Identity(IdentityType.TOKEN, id);
     }
 
     /** Returns the name used in responses and audit records. */

@@ -25,32 +25,32 @@ public final class LinkedIdentities {
 
     private static final String AS = "as";
 
-    private final Map<String, String> said = new HashMap<>();
+    private final Map<String, String> explicitLink = new HashMap<>();
     /** All names of each user's person. Linked users share one set. */
     private final Map<String, Set<String>> names = new HashMap<>();
 
-    private LinkedIdentities(DataTree tree, AccessPolicy rights) {
-        for (User user : rights.users()) {
+    private LinkedIdentities(DataTree tree, AccessPolicy policy) {
+        for (User user : policy.users()) {
             names.put(user.name(), new TreeSet<>(Set.of(user.name())));
             String as = read(tree, user.name());
             if (as != null) {
-                said.put(user.name(), as);
+                explicitLink.put(user.name(), as);
             }
         }
-        said.forEach(this::join);
-        findByName(rights.users().stream()
-                .filter(user -> !user.name().equals(said.get(user.name())))
+        explicitLink.forEach(this::link);
+        findByName(policy.users().stream()
+                .filter(user -> !user.name().equals(explicitLink.get(user.name())))
                 .toList());
     }
 
     /** Builds the links for the users in the tree. */
-    public static LinkedIdentities in(DataTree tree) {
+    public static LinkedIdentities from(DataTree tree) {
         return of(tree, AccessStore.read(tree));
     }
 
-    /** @param rights the policy of that tree */
-    public static LinkedIdentities of(DataTree tree, AccessPolicy rights) {
-        return new LinkedIdentities(tree, rights);
+    /** @param policy the policy of that tree */
+    public static LinkedIdentities of(DataTree tree, AccessPolicy policy) {
+        return new LinkedIdentities(tree, policy);
     }
 
     /** Ignores a link that was set for an earlier user with the same name. */
@@ -66,7 +66,7 @@ public final class LinkedIdentities {
     }
 
     /** Links two names, either of which may belong to a deleted user. */
-    private void join(String one, String other) {
+    private void link(String one, String other) {
         Set<String> all = names.get(one);
         Set<String> more = names.get(other);
         if (all != null && more != null && all != more) {
@@ -90,7 +90,7 @@ public final class LinkedIdentities {
                         user); // Matches across a corrected provider URL.
             }
         }
-        atProvider.values().forEach(same -> same.forEach(name -> join(same.get(0), name)));
+        atProvider.values().forEach(same -> same.forEach(name -> link(same.get(0), name)));
         for (User user : users) {
             OidcUser person = user.person();
             if (person != null) {
@@ -99,7 +99,7 @@ public final class LinkedIdentities {
                 known.stream()
                         .flatMap(name -> List.of(name, name.replaceFirst("@.*", "")).stream())
                         .flatMap(name -> madeHere.getOrDefault(key(name), List.of()).stream())
-                        .forEach(name -> join(user.name(), name));
+                        .forEach(name -> link(user.name(), name));
             }
         }
     }
@@ -113,8 +113,8 @@ public final class LinkedIdentities {
     }
 
     /** Returns a user's explicit link: the linked user's name, or the user's own name if it is marked as distinct. */
-    public @Nullable String said(String user) {
-        return said.get(user);
+    public @Nullable String explicitLink(String user) {
+        return explicitLink.get(user);
     }
 
     /** Returns all names of the user's person, sorted. */

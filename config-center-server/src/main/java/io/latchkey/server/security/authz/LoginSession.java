@@ -11,15 +11,15 @@ package io.latchkey.server.security.authz;
 public record LoginSession(String user, String passwordMark, long untilMs, boolean idles) {
     /** Creates a session for the user's current state. */
     public static LoginSession of(User user, long untilMs) {
-        return new LoginSession(user.name(), mark(user), untilMs, true);
+        return new LoginSession(user.name(), passwordFingerprint(user), untilMs, true);
     }
 
     boolean isOf(User now) {
-        return passwordMark.equals(mark(now));
+        return passwordMark.equals(passwordFingerprint(now));
     }
 
     /** Returns a fingerprint that changes with the password without revealing anything about it. */
-    private static String mark(User user) {
+    private static String passwordFingerprint(User user) {
         return TokenFormat.hash(String.valueOf(user.password()));
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.security.authz.ReadScope.Sight;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
@@ -17,17 +17,17 @@ public final class NodeVisibilityFilter {
 
     /** Returns the visible children. */
     public static Collection<String> childNames(ReadScope scope, String path, ZNode node) {
-        return seen(scope, path, node.childNames());
+        return filterVisible(scope, path, node.childNames());
     }
 
     /** @param names the names of children */
-    public static Collection<String> seen(ReadScope scope, String path, Collection<String> names) {
-        if (isWhole(scope, path)) {
+    public static Collection<String> filterVisible(ReadScope scope, String path, Collection<String> names) {
+        if (isSubtreeVisible(scope, path)) {
             return names;
         }
         List<String> seen = new ArrayList<>();
         for (String name : names) {
-            if (scope.of(ZPath.child(path, name)) != Sight.NOTHING) {
+            if (scope.of(ZPath.child(path, name)) != Visibility.NOTHING) {
                 seen.add(name);
             }
         }
@@ -35,8 +35,8 @@ public final class NodeVisibilityFilter {
     }
 
     /** Returns whether the entire subtree is visible. */
-    private static boolean isWhole(ReadScope scope, String path) {
-        return scope == ReadScope.ALL || (!ReadScope.isAboveAll(path) && scope.of(path) == Sight.ALL);
+    private static boolean isSubtreeVisible(ReadScope scope, String path) {
+        return scope == ReadScope.ALL || (!ReadScope.isCommonAncestor(path) && scope.of(path) == Visibility.ALL);
     }
 
     /**
@@ -45,31 +45,34 @@ public final class NodeVisibilityFilter {
      */
     public static Stat stat(ReadScope scope, String path, ZNode node) {
         Stat stat = node.stat();
-        if (isWhole(scope, path)) {
+        if (isSubtreeVisible(scope, path)) {
             return stat;
         }
         int children = childNames(scope, path, node).size();
-        if (scope.of(path) == Sight.ALL) {
+        if (scope.of(path) == Visibility.ALL) {
             return stat.withChildren(stat.cversion(), children);
         }
         return new Stat(stat.czxid(), stat.czxid(), stat.ctime(), stat.ctime(), 0, 0, 0, 0, 0, children, stat.czxid());
     }
 
     /** Returns the number of visible descendants. */
-    public static int countBelow(ReadScope scope, String path, ZNode node) {
+    public static int countVisibleDescendants(ReadScope scope, String path, ZNode node) {
         int count = 0;
         for (String name : childNames(scope, path, node)) {
             ZNode child = node.child(name);
             if (child != null) {
                 String at = ZPath.child(path, name);
-                count += 1 + (isWhole(scope, at) ? allBelow(child) : countBelow(scope, at, child));
+                count += 1
+                        + (isSubtreeVisible(scope, at)
+                                ? countDescendants(child)
+                                : countVisibleDescendants(scope, at, child));
             }
         }
         return count;
     }
 
     /** Returns the total number of descendants. */
-    public static int allBelow(ZNode top) {
+    public static int countDescendants(ZNode top) {
         List<ZNode> left = new ArrayList<>(List.of(top));
         int count = 0;
         while (!left.isEmpty()) {

@@ -40,7 +40,7 @@ public final class OidcAccounts {
     }
 
     /** Attaches the provider account to each user that has one. */
-    static void join(DataTree tree, Map<String, User> users) {
+    static void attachAccounts(DataTree tree, Map<String, User> users) {
         ZNode accounts = tree.node(PATH);
         ZNode parent = tree.node(AccessStore.USERS);
         if (accounts == null || parent == null) {
@@ -65,7 +65,7 @@ public final class OidcAccounts {
     /**
      * Returns the name for a new user: the provider's name, with the provider's host appended if it is already taken.
      */
-    public static String freeName(String wished, String issuer, Predicate<String> taken) {
+    public static String availableName(String wished, String issuer, Predicate<String> taken) {
         String name = wished;
         for (int i = 1; taken.test(name); i++) {
             String end = (i == 1 ? "" : "-" + i) + "@" + host(issuer);

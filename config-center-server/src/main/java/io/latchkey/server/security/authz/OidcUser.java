@@ -19,7 +19,7 @@ public record OidcUser(ProviderAccount account, List<String> names, long seenDay
     }
 
     /** Returns whether the last SSO sign-in was more than {@code days} days ago. */
-    boolean isUnseen(long nowMs, int days) {
+    boolean isInactive(long nowMs, int days) {
         return seenDay > 0 && TimeUnit.MILLISECONDS.toDays(nowMs) > seenDay + days;
     }
 
@@ -27,7 +27,7 @@ public record OidcUser(ProviderAccount account, List<String> names, long seenDay
      * Returns this user updated with a new sign-in. Old names are kept, so that a rename does not create a different
      * person.
      */
-    public OidcUser seen(OidcUser now) {
+    public OidcUser withSignIn(OidcUser now) {
         Set<String> all = new LinkedHashSet<>(names);
         all.addAll(now.names);
         return new OidcUser(account, all.stream().limit(NAMES_MAX).toList(), Math.max(seenDay, now.seenDay));

@@ -16,8 +16,8 @@ public final class PasswordHash {
     /** As recommended by OWASP. */
     public static final int ROUNDS = 600_000;
 
-    /** Describes the rule that {@link #isPassword} enforces. */
-    public static final String PASSWORD = "a password must have 8 to 1000 characters";
+    /** Describes the rule that {@link #isValidPassword} enforces. */
+    public static final String PASSWORD_RULE = "a password must have 8 to 1000 characters";
 
     private static final String SCHEME = "pbkdf2-sha256";
     private static final int SALT_BYTES = 16;
@@ -27,11 +27,11 @@ public final class PasswordHash {
 
     private PasswordHash() {}
 
-    public static boolean isPassword(String text) {
+    public static boolean isValidPassword(String text) {
         return text.length() >= PASSWORD_MIN && text.length() <= PASSWORD_MAX;
     }
 
-    public static String make(String password, int rounds, SecureRandom random) {
+    public static String create(String password, int rounds, SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         Base64.Encoder text = Base64.getEncoder().withoutPadding();
@@ -54,7 +54,7 @@ public final class PasswordHash {
      *
      * @param roundsInAll at least the round count of the stored hash
      */
-    public static boolean fits(String password, String stored, int roundsInAll, Hashing hashing) {
+    public static boolean matches(String password, String stored, int roundsInAll, Hashing hashing) {
         String[] parts = stored.split(":", -1);
         if (parts.length != 4 || !parts[0].equals(SCHEME)) {
             throw new IllegalStateException("a password hash uses a scheme that this version does not support");

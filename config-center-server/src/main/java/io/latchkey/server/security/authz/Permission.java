@@ -27,39 +27,39 @@ public record Permission(Action verb, Resource scope) {
     }
 
     boolean covers(Action wanted, Resource target) {
-        if (isFor(wanted, target.kind())) {
+        if (appliesTo(wanted, target.kind())) {
             return names().covers(target.name(), 0);
-        } else if (isToQueue()) {
-            return reading().covers(wanted, target);
+        } else if (allowsQueueing()) {
+            return impliedReadRule().covers(wanted, target);
         }
         // Permission to write an election's znodes implies permission to join it.
         return wanted == Action.LOCK
-                && target.kind() == Resource.Kind.ELECTION
-                && covers(Action.WRITE, target.inTree());
+                && target.kind() == Resource.ResourceType.ELECTION
+                && covers(Action.WRITE, target.asPathResource());
     }
 
     /** Returns whether the rule allows joining elections, which earlier releases do not support. */
-    boolean isForCandidates() {
-        return scope.kind() == Resource.Kind.ELECTION;
+    boolean isElectionRule() {
+        return scope.kind() == Resource.ResourceType.ELECTION;
     }
 
     /** Returns whether the rule allows joining lock or election queues. */
-    private boolean isToQueue() {
-        return isForCandidates() || (verb == Action.LOCK && scope.kind() == Resource.Kind.LOCK);
+    private boolean allowsQueueing() {
+        return isElectionRule() || (verb == Action.LOCK && scope.kind() == Resource.ResourceType.LOCK);
     }
 
     /** Returns the implied rule that lets queue members see each other. */
-    private Permission reading() {
-        return new Permission(Action.READ, scope.inTree());
+    private Permission impliedReadRule() {
+        return new Permission(Action.READ, scope.asPathResource());
     }
 
     /** Splits the rule into rules with one action and one resource type each. */
     public List<Permission> parts() {
-        return isToQueue() ? List.of(this, reading()) : List.of(this);
+        return allowsQueueing() ? List.of(this, impliedReadRule()) : List.of(this);
     }
 
     /** Returns whether the rule applies to the action and resource type. */
-    boolean isFor(Action wanted, Resource.Kind kind) {
+    boolean appliesTo(Action wanted, Resource.ResourceType kind) {
         return verb == wanted && scope.kind() == kind;
     }
 
@@ -72,15 +72,15 @@ public record Permission(Action verb, Resource scope) {
      * visible.
      */
     boolean reachesBelow(Action wanted, Resource target) {
-        if (isToQueue() && wanted == Action.READ) {
-            return reading().reachesBelow(wanted, target);
+        if (allowsQueueing() && wanted == Action.READ) {
+            return impliedReadRule().reachesBelow(wanted, target);
         }
-        return isFor(wanted, target.kind()) && names().reachesBelow(target.name(), 0);
+        return appliesTo(wanted, target.kind()) && names().reachesBelow(target.name(), 0);
     }
 
     @Override
     public String toString() {
-        return verb.word() + " " + scope;
+        return verb.externalName() + " " + scope;
     }
 
     /**
@@ -90,32 +90,32 @@ public record Permission(Action verb, Resource scope) {
     static final class NamePattern {
         private static final String ANY_REST = "*";
 
-        private final String beginning;
+        private final String prefix;
         /** Whether any suffix matches, rather than only a further level. */
-        private final boolean open;
+        private final boolean wildcard;
 
         NamePattern(String text) {
-            open = text.isEmpty() || text.endsWith(ANY_REST);
-            beginning = text.endsWith(ANY_REST) ? text.substring(0, text.length() - 1) : text;
+            wildcard = text.isEmpty() || text.endsWith(ANY_REST);
+            prefix = text.endsWith(ANY_REST) ? text.substring(0, text.length() - 1) : text;
         }
 
         boolean coversAll() {
-            return beginning.isEmpty();
+            return prefix.isEmpty();
         }
 
         /** @param from the index at which the name starts; it extends to the end of the text */
         boolean covers(String text, int from) {
-            int end = from + beginning.length();
-            return text.startsWith(beginning, from) && (open || text.length() == end || text.charAt(end) == '/');
+            int end = from + prefix.length();
+            return text.startsWith(prefix, from) && (wildcard || text.length() == end || text.charAt(end) == '/');
         }
 
         /** Returns whether any name under this one is covered. */
         boolean reachesBelow(String text, int from) {
             int length = text.length() - from;
             return length == 0
-                    || (beginning.length() > length
-                            && beginning.charAt(length) == '/'
-                            && beginning.regionMatches(0, text, from, length));
+                    || (prefix.length() > length
+                            && prefix.charAt(length) == '/'
+                            && prefix.regionMatches(0, text, from, length));
         }
     }
 }

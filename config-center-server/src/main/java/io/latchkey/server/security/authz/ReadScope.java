@@ -13,45 +13,47 @@ public final class ReadScope {
     /** Everything except the paths that no client may read. */
     public static final ReadScope ALL = new ReadScope(List.of());
 
-    private final VerbScope allowed;
+    private final ActionScope allowed;
     /** The last path queried. A request queries the same path several times. */
     private @Nullable String lastPath;
 
-    private Sight lastSight = Sight.NOTHING;
+    private Visibility lastVisibility = Visibility.NOTHING;
 
     ReadScope(List<Permission> rules) {
-        allowed = new VerbScope(Action.READ, Action.READ, rules);
+        allowed = new ActionScope(Action.READ, Action.READ, rules);
     }
 
     /** Returns the visibility of the path, whether or not the znode exists. */
     @SuppressWarnings("ReferenceEquality") // An identity check suffices; comparing the contents is not worth the cost.
-    public Sight of(String path) {
+    public Visibility of(String path) {
         if (this == ALL) {
-            return AccessStore.isSecret(path) ? Sight.NOTHING : Sight.ALL; // This instance is shared between threads.
+            return AccessStore.isSecret(path)
+                    ? Visibility.NOTHING
+                    : Visibility.ALL; // This instance is shared between threads.
         }
         if (path != lastPath) {
-            lastSight = judged(path);
+            lastVisibility = evaluate(path);
             lastPath = path;
         }
-        return lastSight;
+        return lastVisibility;
     }
 
-    private Sight judged(String path) {
-        Sight sight = AccessStore.isSecret(path) ? Sight.NOTHING : allowed.of(path);
-        if (sight == Sight.NOTHING && isAboveAll(path)) {
+    private Visibility evaluate(String path) {
+        Visibility sight = AccessStore.isSecret(path) ? Visibility.NOTHING : allowed.of(path);
+        if (sight == Visibility.NOTHING && isCommonAncestor(path)) {
             boolean leadsOn = allowed.hasNames() || (path.length() <= 1 && allowed.hasPaths());
-            return leadsOn ? Sight.WAY : Sight.NOTHING;
+            return leadsOn ? Visibility.WAY : Visibility.NOTHING;
         }
-        return sight == Sight.WAY && Resource.leadsNowhere(path) ? Sight.NOTHING : sight;
+        return sight == Visibility.WAY && Resource.isTerminalPath(path) ? Visibility.NOTHING : sight;
     }
 
     /** Returns whether the path is a common ancestor of keys, locks and other znodes. */
-    static boolean isAboveAll(String path) {
+    static boolean isCommonAncestor(String path) {
         return path.length() <= 1 || path.equals("/latchkey");
     }
 
     /** How much of a path an identity may see. */
-    public enum Sight {
+    public enum Visibility {
         /** Nothing, not even whether it exists. */
         NOTHING,
         /** Only that it exists, as an ancestor of something visible. */
@@ -65,31 +67,31 @@ public final class ReadScope {
      * consults it. For each path, it gives the same result as the rules do for its {@link Resource}. Confined to one
      * thread.
      */
-    static final class VerbScope {
+    static final class ActionScope {
         private final NamePatterns keys;
         private final NamePatterns locks;
         private final NamePatterns paths;
         private final NamePatterns server;
 
         /** @param ofLocks the action required for lock queues */
-        VerbScope(Action verb, Action ofLocks, List<Permission> rules) {
-            keys = NamePatterns.of(verb, Resource.Kind.CONFIG, rules);
-            locks = NamePatterns.of(ofLocks, Resource.Kind.LOCK, rules);
-            paths = NamePatterns.of(verb, Resource.Kind.PATH, rules);
-            server = NamePatterns.of(verb, Resource.Kind.SERVER, rules);
+        ActionScope(Action verb, Action ofLocks, List<Permission> rules) {
+            keys = NamePatterns.of(verb, Resource.ResourceType.CONFIG, rules);
+            locks = NamePatterns.of(ofLocks, Resource.ResourceType.LOCK, rules);
+            paths = NamePatterns.of(verb, Resource.ResourceType.PATH, rules);
+            server = NamePatterns.of(verb, Resource.ResourceType.SERVER, rules);
         }
 
-        /** Returns {@link Sight#WAY} if the action is allowed only under the path. */
-        Sight of(String path) {
+        /** Returns {@link Visibility#WAY} if the action is allowed only under the path. */
+        Visibility of(String path) {
             if (Resource.endsWithName(path)) {
-                Resource.Kind kind = Resource.kindOf(path);
+                Resource.ResourceType kind = Resource.kindOf(path);
                 return part(kind).of(path, Resource.nameStart(kind, path));
             }
             Resource target = Resource.path(path);
             return part(target.kind()).of(target.name(), 0);
         }
 
-        private NamePatterns part(Resource.Kind kind) {
+        private NamePatterns part(Resource.ResourceType kind) {
             return switch (kind) {
                 case CONFIG -> keys;
                 case LOCK -> locks;
@@ -119,34 +121,34 @@ public final class ReadScope {
              * The most recently matched pattern, because most clients stay in one subtree. Never set if there is only
              * one pattern.
              */
-            private @Nullable NamePattern latest;
+            private @Nullable NamePattern lastMatch;
 
             private NamePatterns(NamePattern[] names) {
                 this.names = names;
             }
 
-            static NamePatterns of(Action verb, Resource.Kind kind, List<Permission> rules) {
+            static NamePatterns of(Action verb, Resource.ResourceType kind, List<Permission> rules) {
                 NamePattern[] names = rules.stream()
                         .flatMap(rule -> rule.parts().stream())
-                        .filter(rule -> rule.isFor(verb, kind))
+                        .filter(rule -> rule.appliesTo(verb, kind))
                         .map(Permission::names)
                         .toArray(NamePattern[]::new);
                 return Stream.of(names).anyMatch(NamePattern::coversAll) ? ALL : new NamePatterns(names);
             }
 
             /** @param from the index at which the name starts; it extends to the end of the text */
-            Sight of(String text, int from) {
-                NamePattern before = latest;
+            Visibility of(String text, int from) {
+                NamePattern before = lastMatch;
                 if (before != null && before.covers(text, from)) {
-                    return Sight.ALL;
+                    return Visibility.ALL;
                 }
-                Sight sight = Sight.NOTHING;
+                Visibility sight = Visibility.NOTHING;
                 for (NamePattern name : names) {
                     if (name.covers(text, from)) {
                         remember(name);
-                        return Sight.ALL;
+                        return Visibility.ALL;
                     } else if (name.reachesBelow(text, from)) {
-                        sight = Sight.WAY;
+                        sight = Visibility.WAY;
                     }
                 }
                 return sight;
@@ -158,7 +160,7 @@ public final class ReadScope {
 
             private void remember(NamePattern name) {
                 if (names.length > 1) {
-                    latest = name;
+                    lastMatch = name;
                 }
             }
         }

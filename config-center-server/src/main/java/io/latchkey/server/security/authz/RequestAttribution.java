@@ -11,9 +11,9 @@ import java.util.List;
  * that no client can forge.
  *
  * @param who the authenticated identity
- * @param door {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin has more detail
+ * @param entryPoint {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin has more detail
  */
-public record RequestAttribution(String who, String door, RequestOrigin origin) {
+public record RequestAttribution(String who, String entryPoint, RequestOrigin origin) {
     /** The channel of requests from the HTTP API and the admin UI. */
     public static final String HTTP = "http";
 
@@ -28,8 +28,8 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
 
     private static final String IP = "ip";
 
-    public RequestAttribution(String who, String address, String door) {
-        this(who, door, new RequestOrigin(address, "", ""));
+    public RequestAttribution(String who, String address, String entryPoint) {
+        this(who, entryPoint, new RequestOrigin(address, "", ""));
     }
 
     public String address() {
@@ -37,8 +37,8 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
     }
 
     /** Returns a copy attributed to an identity that has just authenticated. */
-    public RequestAttribution by(String name) {
-        return new RequestAttribution(name, door, origin);
+    public RequestAttribution withIdentity(String name) {
+        return new RequestAttribution(name, entryPoint, origin);
     }
 
     /** Returns a caller that bypasses ACLs. The server must already have checked permissions. */
@@ -48,7 +48,7 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
 
     /** Adds the request's origin for the audit log, without changing what the caller is permitted to do. */
     public Caller addOrigin(Caller caller) {
-        return RequestMetadata.ofOrigin(address(), door, origin.way(), origin.saysInShort())
+        return RequestMetadata.ofOrigin(address(), entryPoint, origin.channel(), origin.sanitizedClientInfo())
                 .addTo(caller);
     }
 
@@ -59,19 +59,19 @@ public record RequestAttribution(String who, String door, RequestOrigin origin) 
             return SERVER;
         }
         RequestMetadata metadata = RequestMetadata.of(caller);
-        String door = requireNonNullElse(metadata.port(), CLIENT_PORT);
-        boolean client = door.equals(CLIENT_PORT);
+        String entryPoint = requireNonNullElse(metadata.port(), CLIENT_PORT);
+        boolean client = entryPoint.equals(CLIENT_PORT);
         return new RequestAttribution(
                 who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // The only identity without a name.
-                door,
+                entryPoint,
                 new RequestOrigin(
                         requireNonNullElse(metadata.address(), find(caller, IP, "")),
                         requireNonNullElse(metadata.channel(), client ? CLIENT_PORT : ""),
-                        client ? claimed(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
+                        client ? claimedName(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
     }
 
     /** Returns the name that a client claims for ACLs, which need not be a user. */
-    private static String claimed(Caller caller, String who) {
+    private static String claimedName(Caller caller, String who) {
         String name = find(caller, "digest", "").replaceFirst(":.*", "");
         return name.isEmpty() || name.equals(who) ? "" : "digest " + name;
     }

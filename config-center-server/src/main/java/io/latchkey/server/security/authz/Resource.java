@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name levels separated by {@code /}, without a leading or trailing slash; empty for all resources of the type
  */
-public record Resource(Kind kind, String name) {
+public record Resource(ResourceType kind, String name) {
     /** Clients refer to the contents of these paths by name rather than by path. */
     private static final String CONFIG_ROOT = "config";
 
     private static final String LOCK_ROOT = "locks";
     private static final String ELECTION_ROOT = "elections";
     /** The subtree in which resource names are derived from paths. */
-    private static final String KEPT = "/latchkey/";
+    private static final String INTERNAL_ROOT = "/latchkey/";
 
     /**
      * Stands for data that does not reveal which keys or locks it concerns. No history has this name, so only rules for
@@ -26,7 +26,7 @@ public record Resource(Kind kind, String name) {
     private static final String OF_ALL = "~#";
 
     /** The resource type. */
-    public enum Kind {
+    public enum ResourceType {
         /** A configuration key, prefixed with its namespace. */
         CONFIG,
         LOCK,
@@ -40,7 +40,7 @@ public record Resource(Kind kind, String name) {
         /** The cluster: its members, sessions and metrics. This type has no names. */
         SERVER;
 
-        String word() {
+        String externalName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -50,63 +50,65 @@ public record Resource(Kind kind, String name) {
     }
 
     /** The whole cluster. */
-    public static final Resource ENSEMBLE = new Resource(Kind.SERVER, "");
+    public static final Resource ENSEMBLE = new Resource(ResourceType.SERVER, "");
 
     public static Resource namespace(String namespace) {
-        return new Resource(Kind.CONFIG, namespace);
+        return new Resource(ResourceType.CONFIG, namespace);
     }
 
     public static Resource key(String namespace, String key) {
-        return new Resource(Kind.CONFIG, namespace + "/" + key);
+        return new Resource(ResourceType.CONFIG, namespace + "/" + key);
     }
 
     public static Resource lock(String name) {
-        return new Resource(Kind.LOCK, name);
+        return new Resource(ResourceType.LOCK, name);
     }
 
     public static Resource election(String name) {
-        return new Resource(Kind.ELECTION, name);
+        return new Resource(ResourceType.ELECTION, name);
     }
 
     /** Returns the election whose queue is at this path, or null if the path is outside the election root. */
     static @Nullable Resource electionAt(String path) {
         String name = trimmed(path);
         return isAtOrBelow(name, ELECTION_ROOT)
-                ? new Resource(Kind.ELECTION, name.substring(ELECTION_ROOT.length()))
+                ? new Resource(ResourceType.ELECTION, name.substring(ELECTION_ROOT.length()))
                 : null;
     }
 
     /** Returns the path resource of an election. */
     private static Resource electionPath(String name) {
-        return new Resource(Kind.PATH, trimmed(ELECTION_ROOT + "/" + trimmed(name)));
+        return new Resource(ResourceType.PATH, trimmed(ELECTION_ROOT + "/" + trimmed(name)));
     }
 
     /**
      * Returns an election's path resource, which applies to reads and writes of its znodes. Other resources are
      * unchanged.
      */
-    Resource inTree() {
-        return kind == Kind.ELECTION ? electionPath(name) : this;
+    Resource asPathResource() {
+        return kind == ResourceType.ELECTION ? electionPath(name) : this;
     }
 
     /** Returns the resource at a path, so that a key or lock is the same resource over HTTP and on the client port. */
     public static Resource path(String path) {
         String name = trimmed(path);
         if (isAtOrBelow(name, CONFIG_ROOT)) {
-            return new Resource(Kind.CONFIG, name.substring(CONFIG_ROOT.length()));
+            return new Resource(ResourceType.CONFIG, name.substring(CONFIG_ROOT.length()));
         } else if (isAtOrBelow(name, LOCK_ROOT)) {
-            return new Resource(Kind.LOCK, name.substring(LOCK_ROOT.length()));
+            return new Resource(ResourceType.LOCK, name.substring(LOCK_ROOT.length()));
         }
-        return name.startsWith(KEPT.substring(1)) ? kept(name) : new Resource(Kind.PATH, name);
+        return name.startsWith(INTERNAL_ROOT.substring(1))
+                ? ofInternalPath(name)
+                : new Resource(ResourceType.PATH, name);
     }
 
-    private static Resource kept(String name) {
+    private static Resource ofInternalPath(String name) {
         ReservedPath claim = claim(name);
         if (claim == null) {
             return ENSEMBLE;
         }
         String below = trimmed(name.substring(claim.path().length() - 1));
-        return switch (claim.judgedBy()) {
+        return switch (claim.scope()) {
             case KEY -> ofHistory(below);
             case NAMESPACE -> {
                 int slash = below.indexOf('/');
@@ -130,10 +132,11 @@ public record Resource(Kind kind, String name) {
      * Returns whether the znode leads to no resource other than its own. A key's history is a single znode, regardless
      * of the keys under that key.
      */
-    static boolean leadsNowhere(String path) {
-        ReservedPath claim = path.startsWith(KEPT) ? claim(path.substring(1)) : null;
+    static boolean isTerminalPath(String path) {
+        ReservedPath claim = path.startsWith(INTERNAL_ROOT) ? claim(path.substring(1)) : null;
         return claim != null
-                && (claim.judgedBy() == ReservedPath.By.KEY || claim.judgedBy() == ReservedPath.By.NAMESPACE)
+                && (claim.scope() == ReservedPath.PermissionScope.KEY
+                        || claim.scope() == ReservedPath.PermissionScope.NAMESPACE)
                 && path.indexOf('/', claim.path().length() + 1) > 0;
     }
 
@@ -154,17 +157,17 @@ public record Resource(Kind kind, String name) {
      */
     static boolean endsWithName(String path) {
         int last = path.length() - 1;
-        return last > 0 && path.charAt(0) == '/' && path.charAt(last) != '/' && !path.startsWith(KEPT);
+        return last > 0 && path.charAt(0) == '/' && path.charAt(last) != '/' && !path.startsWith(INTERNAL_ROOT);
     }
 
-    static Kind kindOf(String path) {
+    static ResourceType kindOf(String path) {
         if (isAtOrBelow(path, 1, CONFIG_ROOT)) {
-            return Kind.CONFIG;
+            return ResourceType.CONFIG;
         }
-        return isAtOrBelow(path, 1, LOCK_ROOT) ? Kind.LOCK : Kind.PATH;
+        return isAtOrBelow(path, 1, LOCK_ROOT) ? ResourceType.LOCK : ResourceType.PATH;
     }
 
-    static int nameStart(Kind kind, String path) {
+    static int nameStart(ResourceType kind, String path) {
         return switch (kind) {
             case CONFIG -> Math.min(path.length(), CONFIG_ROOT.length() + 2);
             case LOCK -> Math.min(path.length(), LOCK_ROOT.length() + 2);
@@ -189,14 +192,14 @@ public record Resource(Kind kind, String name) {
      * @throws IllegalArgumentException if the type is unknown
      */
     public static Resource parse(Action verb, String text) {
-        if (text.equals(Kind.SERVER.word())) {
+        if (text.equals(ResourceType.SERVER.externalName())) {
             return ENSEMBLE;
         }
-        for (Kind kind : Kind.values()) {
-            if (kind != Kind.SERVER && text.startsWith(kind.word() + ":")) {
-                String name = text.substring(kind.word().length() + 1);
-                Resource target = kind == Kind.PATH ? path(name) : new Resource(kind, name);
-                return verb == Action.LOCK ? target : target.inTree();
+        for (ResourceType kind : ResourceType.values()) {
+            if (kind != ResourceType.SERVER && text.startsWith(kind.externalName() + ":")) {
+                String name = text.substring(kind.externalName().length() + 1);
+                Resource target = kind == ResourceType.PATH ? path(name) : new Resource(kind, name);
+                return verb == Action.LOCK ? target : target.asPathResource();
             }
         }
         int colon = text.indexOf(':');
@@ -204,7 +207,7 @@ public record Resource(Kind kind, String name) {
             throw new IllegalArgumentException("the resource type must be config, lock, election or path, but is '"
                     + text.substring(0, colon) + "'; a name without a type is also allowed");
         }
-        return new Resource(verb == Action.LOCK ? Kind.LOCK : Kind.CONFIG, text);
+        return new Resource(verb == Action.LOCK ? ResourceType.LOCK : ResourceType.CONFIG, text);
     }
 
     private static String trimmed(String name) {
@@ -215,6 +218,8 @@ public record Resource(Kind kind, String name) {
 
     @Override
     public String toString() {
-        return kind == Kind.SERVER ? kind.word() : kind.word() + ":" + (kind == Kind.PATH ? "/" : "") + name;
+        return kind == ResourceType.SERVER
+                ? kind.externalName()
+                : kind.externalName() + ":" + (kind == ResourceType.PATH ? "/" : "") + name;
     }
 }

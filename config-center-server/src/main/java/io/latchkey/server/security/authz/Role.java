@@ -20,7 +20,7 @@ public record Role(String name, List<Permission> rules) {
     static final Map<String, Role> BUILT_IN = builtIn();
 
     /** The default definition of {@link #ANONYMOUS}. */
-    public static final Role FREE = role(
+    public static final Role DEFAULT_ANONYMOUS = role(
             ANONYMOUS,
             List.of("read config:", "write config:", "read lock:", "lock lock:", "read path:/", "write path:/"));
 
@@ -50,9 +50,9 @@ public record Role(String name, List<Permission> rules) {
         return new Role(
                 name,
                 whole.rules().stream()
-                        .filter(rule -> rule.scope().kind() != Resource.Kind.PATH
-                                && rule.scope().kind() != Resource.Kind.SERVER)
-                        .map(rule -> rule.scope().kind() == Resource.Kind.CONFIG
+                        .filter(rule -> rule.scope().kind() != Resource.ResourceType.PATH
+                                && rule.scope().kind() != Resource.ResourceType.SERVER)
+                        .map(rule -> rule.scope().kind() == Resource.ResourceType.CONFIG
                                 ? new Permission(rule.verb(), Resource.namespace(namespace))
                                 : rule)
                         .toList());

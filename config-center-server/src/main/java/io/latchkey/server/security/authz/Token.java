@@ -31,7 +31,7 @@ public record Token(
     /** Exceeds typical clock jumps of a few hours or a day. */
     private static final long JUMP_MS = TimeUnit.HOURS.toMillis(25);
 
-    private static final long SHOWN_MS = TimeUnit.DAYS.toMillis(30);
+    private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(30);
 
     public Token {
         roles = List.copyOf(roles);
@@ -51,8 +51,8 @@ public record Token(
     }
 
     /** Returns whether the token expired so long ago that it need no longer be listed. */
-    public boolean isOld(long nowMs) {
-        return ended && nowMs - SHOWN_MS >= expiresMs;
+    public boolean isPastRetention(long nowMs) {
+        return ended && nowMs - RETENTION_MS >= expiresMs;
     }
 
     public Token end(long nowMs) {

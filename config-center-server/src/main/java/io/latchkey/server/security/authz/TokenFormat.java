@@ -20,17 +20,17 @@ public record TokenFormat(String id, String text) {
     private static final int SECRET_BYTES = 32;
     private static final int CHECK_LENGTH = 6;
 
-    public static TokenFormat make(SecureRandom random) {
+    public static TokenFormat generate(SecureRandom random) {
         StringBuilder id = new StringBuilder();
         for (int i = 0; i < ID_LENGTH; i++) {
             id.append(ID_LETTERS.charAt(random.nextInt(ID_LETTERS.length())));
         }
-        String body = id + "_" + secret(random);
-        return new TokenFormat(id.toString(), "lk_" + body + check(body));
+        String body = id + "_" + generateSecret(random);
+        return new TokenFormat(id.toString(), "lk_" + body + checksum(body));
     }
 
     /** Generates a 256-bit secret that is safe for headers and cookies. */
-    public static String secret(SecureRandom random) {
+    public static String generateSecret(SecureRandom random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
@@ -39,7 +39,7 @@ public record TokenFormat(String id, String text) {
     /** Returns null if the text is not a well-formed token. */
     public static @Nullable TokenFormat parse(String text) {
         Matcher form = FORM.matcher(text);
-        return form.matches() && check(form.group(1) + "_" + form.group(2)).equals(form.group(3))
+        return form.matches() && checksum(form.group(1) + "_" + form.group(2)).equals(form.group(3))
                 ? new TokenFormat(form.group(1), text)
                 : null;
     }
@@ -54,7 +54,7 @@ public record TokenFormat(String id, String text) {
                 hash(text).getBytes(StandardCharsets.US_ASCII), hash.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String check(String body) {
+    private static String checksum(String body) {
         return hash(body).substring(0, CHECK_LENGTH);
     }
 

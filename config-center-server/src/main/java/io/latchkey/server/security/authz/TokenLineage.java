@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks which tokens derive from which, and who created them. */
 public final class TokenLineage {
-    private final AccessPolicy rights;
+    private final AccessPolicy policy;
     private final Collection<Token> tokens;
     private final Map<String, List<Token>> bySource = new HashMap<>();
 
-    public TokenLineage(AccessPolicy rights) {
-        this.rights = rights;
-        this.tokens = rights.tokens();
+    public TokenLineage(AccessPolicy policy) {
+        this.policy = policy;
+        this.tokens = policy.tokens();
         for (Token token : tokens) {
             bySource.computeIfAbsent(token.source(), source -> new ArrayList<>())
                     .add(token);
@@ -29,7 +29,7 @@ public final class TokenLineage {
     }
 
     /** Returns the tokens and all tokens created with them. */
-    public Set<Token> with(Collection<Token> first) {
+    public Set<Token> withDescendants(Collection<Token> first) {
         Set<Token> found = new LinkedHashSet<>(first);
         Deque<Token> next = new ArrayDeque<>(first);
         while (!next.isEmpty()) {
@@ -43,15 +43,15 @@ public final class TokenLineage {
     }
 
     /** Returns the valid application tokens that an identity created, directly or through its tokens. */
-    public List<Token> ofMaker(String maker) {
+    public List<Token> createdBy(String maker) {
         return tokens.stream()
                 .filter(token -> !token.ended() && token.user().isEmpty())
-                .filter(token -> maker(token).equals(maker))
+                .filter(token -> rootCreator(token).equals(maker))
                 .toList();
     }
 
     /** Returns the creator of the token's root ancestor. */
-    public String maker(Token token) {
+    public String rootCreator(Token token) {
         Token first = token;
         Set<String> seen = new HashSet<>();
         for (Token above = source(first); above != null && seen.add(above.id()); above = source(above)) {
@@ -61,7 +61,7 @@ public final class TokenLineage {
     }
 
     private @Nullable Token source(Token token) {
-        return token.source().isEmpty() ? null : rights.token(token.source());
+        return token.source().isEmpty() ? null : policy.token(token.source());
     }
 
     /** Returns the user's valid personal tokens, oldest first. */
@@ -78,25 +78,25 @@ public final class TokenLineage {
      *
      * @param unseenDays see {@link TokenLifetimePolicy}
      */
-    public List<Token> due(long nowMs, int unseenDays) {
+    public List<Token> dueForExpiry(long nowMs, int unseenDays) {
         return tokens.stream()
                 .filter(token -> !token.ended()
-                        && (token.isDue(nowMs) || isLeftOver(token) || isUnseen(token, nowMs, unseenDays)))
+                        && (token.isDue(nowMs) || isLeftOver(token) || isUserInactive(token, nowMs, unseenDays)))
                 .toList();
     }
 
     /** Returns whether the token's user has not signed in through SSO for so long that they may have left. */
-    private boolean isUnseen(Token token, long nowMs, int unseenDays) {
-        User user = rights.user(token.user());
+    private boolean isUserInactive(Token token, long nowMs, int unseenDays) {
+        User user = policy.user(token.user());
         OidcUser person = user == null ? null : user.person();
-        return person != null && unseenDays > 0 && person.isUnseen(nowMs, unseenDays);
+        return person != null && unseenDays > 0 && person.isInactive(nowMs, unseenDays);
     }
 
     /** Returns the users with personal tokens whose last sign-in an earlier release did not record. */
-    public List<User> neverSeen() {
+    public List<User> usersWithoutRecordedSignIn() {
         return tokens.stream()
                 .filter(token -> !token.ended() && !token.user().isEmpty())
-                .map(token -> rights.user(token.user()))
+                .map(token -> policy.user(token.user()))
                 .filter(user ->
                         user != null && user.person() != null && user.person().seenDay() == 0)
                 .distinct()
@@ -110,18 +110,18 @@ public final class TokenLineage {
      * @param unseenDays the inactivity threshold
      */
     public boolean isOrphan(Token token, long nowMs, int unseenDays) {
-        String maker = maker(token);
-        User user = rights.user(maker);
+        String maker = rootCreator(token);
+        User user = policy.user(maker);
         if (user == null) {
             return !maker.equals(Identity.ADMIN_KEY.toString());
         }
         OidcUser person = user.person();
-        return user.disabled() || (person != null && (user.roles().isEmpty() || person.isUnseen(nowMs, unseenDays)));
+        return user.disabled() || (person != null && (user.roles().isEmpty() || person.isInactive(nowMs, unseenDays)));
     }
 
     private boolean isLeftOver(Token token) {
         Token source = source(token);
-        User user = rights.user(token.user());
+        User user = policy.user(token.user());
         return (!token.source().isEmpty() && (source == null || source.ended()))
                 || (!token.user().isEmpty() && (user == null || user.disabled()));
     }

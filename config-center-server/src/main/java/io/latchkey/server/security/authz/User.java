@@ -23,8 +23,8 @@ public record User(
         boolean disabled,
         int signedOut,
         @Nullable OidcUser person) {
-    /** Describes the rule that {@link #isName} enforces. */
-    public static final String NAME =
+    /** Describes the rule that {@link #isValidName} enforces. */
+    public static final String NAME_RULE =
             "a name must have 1 to 100 letters, digits or . _ @ + -, and start with a letter or digit";
 
     private static final Pattern NAMES = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._@+-]*");
@@ -40,7 +40,7 @@ public record User(
     }
 
     /** Returns whether the text is a valid user, role or token name. */
-    public static boolean isName(String text) {
+    public static boolean isValidName(String text) {
         return text.length() <= 100 && NAMES.matcher(text).matches();
     }
 
@@ -70,7 +70,7 @@ public record User(
     }
 
     /** Returns whether changing this user to {@code then} invalidates its existing sign-ins. */
-    public boolean hasToSignInAgain(User then) {
+    public boolean requiresReauthentication(User then) {
         return then.disabled() || signedOut != then.signedOut() || !Objects.equals(password, then.password());
     }
 }

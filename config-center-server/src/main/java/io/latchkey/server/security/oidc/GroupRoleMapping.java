@@ -23,11 +23,11 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
 
     private static final Pattern GAP = Pattern.compile("[\\s,]*+");
     /** Prefixes of the components of an LDAP distinguished name, which itself contains commas. */
-    private static final Set<String> PART_OF_A_NAME = Set.of("cn", "ou", "o", "dc", "c", "l", "uid");
+    private static final Set<String> DN_PREFIXES = Set.of("cn", "ou", "o", "dc", "c", "l", "uid");
 
     public GroupRoleMapping {
         Map<String, Set<String>> copy = new LinkedHashMap<>();
-        roles.forEach((group, its) -> copy.put(plain(group), Set.copyOf(its)));
+        roles.forEach((group, its) -> copy.put(normalize(group), Set.copyOf(its)));
         roles = Map.copyOf(copy);
     }
 
@@ -47,7 +47,7 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
             }
             String quoted = entry.group(1);
             String group = quoted == null ? entry.group(2) : quoted.replace("\"\"", "\"");
-            if (quoted == null && PART_OF_A_NAME.contains(group.toLowerCase(Locale.ROOT))) {
+            if (quoted == null && DN_PREFIXES.contains(group.toLowerCase(Locale.ROOT))) {
                 throw new IllegalArgumentException(
                         "a group name that contains commas must be quoted, as in \"CN=ops,OU=groups,DC=company\"=admin, but"
                                 + " found " + entry.group().strip());
@@ -63,9 +63,9 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
     }
 
     /** Returns the roles of a member of these groups. */
-    List<String> of(Collection<String> groups) {
+    List<String> rolesFor(Collection<String> groups) {
         Set<String> found = new LinkedHashSet<>();
-        groups.forEach(group -> found.addAll(roles.getOrDefault(plain(group), Set.of())));
+        groups.forEach(group -> found.addAll(roles.getOrDefault(normalize(group), Set.of())));
         return new ArrayList<>(found);
     }
 
@@ -73,7 +73,7 @@ public record GroupRoleMapping(Map<String, Set<String>> roles) {
      * Normalizes a Keycloak group path such as {@code /developers} or {@code /company/ops}. Only the leading slash may
      * be omitted, so that creating a nested group cannot confer the roles of a top-level one.
      */
-    private static String plain(String group) {
+    private static String normalize(String group) {
         return group.startsWith("/") ? group.substring(1) : group;
     }
 }

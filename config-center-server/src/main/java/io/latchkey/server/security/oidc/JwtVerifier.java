@@ -42,25 +42,25 @@ final class JwtVerifier {
     private final JWKSource<SecurityContext> keys;
 
     /** Keys are fetched on demand, and again when a token is signed with an unknown key. */
-    JwtVerifier(OidcDiscoveryMetadata provider, OidcHttpClient http) throws OidcProvider.Refused {
+    JwtVerifier(OidcDiscoveryMetadata provider, OidcHttpClient http) throws OidcProvider.SignInException {
         issuers = provider.issuers();
         try {
             keys = JWKSourceBuilder.create(URI.create(provider.keys()).toURL(), http)
                     .retrying(true)
                     .build();
         } catch (MalformedURLException | IllegalArgumentException e) {
-            throw OidcProvider.Refused.setUpWrongly("invalid jwks_uri '" + provider.keys() + "'");
+            throw OidcProvider.SignInException.misconfigured("invalid jwks_uri '" + provider.keys() + "'");
         }
     }
 
     /** Returns the claims of an ID token, which must have been issued for this client and this sign-in. */
-    Map<String, Object> identity(String token, String clientId, String nonce) throws OidcProvider.Refused {
+    Map<String, Object> verifyIdToken(String token, String clientId, String nonce) throws OidcProvider.SignInException {
         JWTClaimsSet exact = new JWTClaimsSet.Builder().claim("nonce", nonce).build();
         try {
             return claims(
                     token, IDENTITY, new DefaultJWTClaimsVerifier<>(clientId, exact, Set.of("sub", "exp", "iat")));
         } catch (ParseException | BadJOSEException | JOSEException e) {
-            throw OidcProvider.Refused.setUpWrongly(
+            throw OidcProvider.SignInException.misconfigured(
                     "the identity provider's token failed validation: " + e.getMessage());
         }
     }
@@ -68,7 +68,7 @@ final class JwtVerifier {
     /**
      * Returns the claims of another signed token for the same subject, or an empty map if this client cannot read it.
      */
-    Map<String, Object> more(String token, String subject) {
+    Map<String, Object> additionalClaims(String token, String subject) {
         JWTClaimsSet exact = new JWTClaimsSet.Builder().subject(subject).build();
         try {
             return claims(token, ANY, new DefaultJWTClaimsVerifier<>(exact, Set.of()));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param issuer the base URL of the discovery metadata
  * @param clientId the client ID registered for these servers
- * @param people the rules for accepting users
+ * @param userMapping the rules for accepting users
  * @param callback the redirect URI registered with the provider
  * @param scopes the scopes to request, or null for those usually needed for name and groups
  * @param authority the CA of the provider's certificate, or null for the JVM truststore
@@ -18,7 +18,7 @@ public record OidcConfig(
         String issuer,
         String clientId,
         String clientSecret,
-        People people,
+        UserMapping userMapping,
         String callback,
         @Nullable String scopes,
         @Nullable KeyStoreSource authority) {
@@ -33,7 +33,7 @@ public record OidcConfig(
      * @param roles the roles of each group; a user in none of these groups is rejected
      * @param tenants the accepted tenant IDs of a multi-tenant provider, otherwise empty
      */
-    public record People(String nameClaim, String groupsClaim, GroupRoleMapping roles, Set<String> tenants) {}
+    public record UserMapping(String nameClaim, String groupsClaim, GroupRoleMapping roles, Set<String> tenants) {}
 
     /** Omits the secret. */
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param userInfo the UserInfo endpoint, or null
  * @param keys the URL of the signing keys
  * @param scopes the supported scopes, or null if unspecified
- * @param proofs the supported client authentication methods, or null if unspecified
+ * @param authMethods the supported client authentication methods, or null if unspecified
  */
 record OidcDiscoveryMetadata(
         TrustedIssuers issuers,
@@ -25,23 +25,24 @@ record OidcDiscoveryMetadata(
         @Nullable String userInfo,
         String keys,
         @Nullable List<String> scopes,
-        @Nullable List<String> proofs) {
+        @Nullable List<String> authMethods) {
     /** The first scope is required. The others supply the name and groups where supported. */
-    private static final List<String> WANTED = List.of("openid", "profile", "email", "groups");
+    private static final List<String> PREFERRED_SCOPES = List.of("openid", "profile", "email", "groups");
 
     /**
      * Parses the metadata.
      *
      * @param tenants the tenants to accept from a multi-tenant provider
-     * @throws OidcProvider.Refused if the metadata is incomplete or belongs to another provider
+     * @throws OidcProvider.SignInException if the metadata is incomplete or belongs to another provider
      */
-    static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants) throws OidcProvider.Refused {
+    static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants)
+            throws OidcProvider.SignInException {
         TrustedIssuers issuers = TrustedIssuers.of(text(said, "issuer"), address, tenants);
         String authorization = text(said, "authorization_endpoint");
         String token = text(said, "token_endpoint");
         String keys = text(said, "jwks_uri");
         if (authorization == null || token == null || keys == null) {
-            throw OidcProvider.Refused.setUpWrongly("the OpenID Connect metadata of " + address
+            throw OidcProvider.SignInException.misconfigured("the OpenID Connect metadata of " + address
                     + " (http.oidcIssuer) lacks authorization_endpoint, token_endpoint or jwks_uri");
         }
         return new OidcDiscoveryMetadata(
@@ -68,10 +69,10 @@ record OidcDiscoveryMetadata(
     }
 
     /** Returns the default scopes. Some providers reject a request for an unsupported scope. */
-    String usualScopes() {
+    String defaultScopes() {
         return String.join(
                 " ",
-                WANTED.stream()
+                PREFERRED_SCOPES.stream()
                         .filter(scope -> scope.equals("openid") || scopes == null || scopes.contains(scope))
                         .toList());
     }
@@ -82,7 +83,7 @@ record OidcDiscoveryMetadata(
     }
 
     /** Returns whether the provider supports the client authentication method. */
-    boolean takes(String proof) {
-        return proofs == null || proofs.contains(proof);
+    boolean supportsAuthMethod(String proof) {
+        return authMethods == null || authMethods.contains(proof);
     }
 }

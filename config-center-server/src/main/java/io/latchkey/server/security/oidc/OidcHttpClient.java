@@ -21,25 +21,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP client for the identity provider. Thread-safe; all methods block. */
 final class OidcHttpClient implements ResourceRetriever {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** A user may be in 10,000 groups. */
     private static final int BYTES_MAX = 4 << 20;
 
-    private static final int WORDS_MAX = 400;
+    private static final int ERROR_LENGTH_MAX = 400;
 
     private final HttpClient http;
 
     /** @param status the HTTP status code */
-    record Answer(int status, String body) {
+    record ProviderResponse(int status, String body) {
         boolean isOk() {
             return status == 200;
         }
 
-        JsonObject json() throws OidcProvider.Refused {
+        JsonObject json() throws OidcProvider.SignInException {
             try {
                 return new JsonObject(body);
             } catch (DecodeException e) {
-                throw OidcProvider.Refused.setUpWrongly("the identity provider's response is not valid JSON");
+                throw OidcProvider.SignInException.misconfigured("the identity provider's response is not valid JSON");
             }
         }
 
@@ -48,7 +48,7 @@ final class OidcHttpClient implements ResourceRetriever {
             try {
                 JsonObject json = new JsonObject(body);
                 if (json.getValue("error") instanceof String error) {
-                    return words(error, json.getString("error_description"));
+                    return formatError(error, json.getString("error_description"));
                 }
             } catch (DecodeException | ClassCastException e) {
                 return "status " + status; // An HTML page.
@@ -59,36 +59,36 @@ final class OidcHttpClient implements ResourceRetriever {
 
     /** @param tls the trust configuration, or null for the JVM truststore */
     OidcHttpClient(@Nullable SSLContext tls) {
-        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
+        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
         http = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
     /** Formats an OAuth error for logs and users. */
-    static String words(String error, @Nullable String description) {
+    static String formatError(String error, @Nullable String description) {
         String text = description == null ? error : error + ": " + description;
         String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
-        return line.length() > WORDS_MAX ? line.substring(0, WORDS_MAX) + "..." : line;
+        return line.length() > ERROR_LENGTH_MAX ? line.substring(0, ERROR_LENGTH_MAX) + "..." : line;
     }
 
-    static HttpRequest.Builder to(String address) throws OidcProvider.Refused {
+    static HttpRequest.Builder requestTo(String address) throws OidcProvider.SignInException {
         try {
             return HttpRequest.newBuilder(URI.create(address));
         } catch (IllegalArgumentException e) {
-            throw OidcProvider.Refused.setUpWrongly("invalid identity provider URL '" + address + "'");
+            throw OidcProvider.SignInException.misconfigured("invalid identity provider URL '" + address + "'");
         }
     }
 
-    Answer ask(HttpRequest.Builder request) throws OidcProvider.Refused {
+    ProviderResponse fetch(HttpRequest.Builder request) throws OidcProvider.SignInException {
         URI address = request.build().uri();
         try {
             return send(request);
         } catch (SSLException e) {
-            throw OidcProvider.Refused.unreachable(
+            throw OidcProvider.SignInException.unreachable(
                     "TLS handshake with " + address.getHost() + " failed: " + TlsHandshakeDiagnostics.why(e)
                             + "; set http.oidcAuthority to the CA that signed its certificate",
                     e);
         } catch (IOException e) {
-            throw OidcProvider.Refused.unreachable(address.getHost() + " is not responding: " + reason(e), e);
+            throw OidcProvider.SignInException.unreachable(address.getHost() + " is not responding: " + reason(e), e);
         }
     }
 
@@ -96,16 +96,16 @@ final class OidcHttpClient implements ResourceRetriever {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
-    private Answer send(HttpRequest.Builder request) throws IOException {
+    private ProviderResponse send(HttpRequest.Builder request) throws IOException {
         try {
-            HttpResponse<InputStream> answer =
-                    http.send(request.timeout(PATIENCE).build(), BodyHandlers.ofInputStream());
-            try (InputStream body = answer.body()) {
+            HttpResponse<InputStream> response =
+                    http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofInputStream());
+            try (InputStream body = response.body()) {
                 byte[] bytes = body.readNBytes(BYTES_MAX + 1);
                 if (bytes.length > BYTES_MAX) {
                     throw new IOException("the response exceeds " + (BYTES_MAX >> 20) + " MiB");
                 }
-                return new Answer(answer.statusCode(), new String(bytes, StandardCharsets.UTF_8));
+                return new ProviderResponse(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -116,10 +116,10 @@ final class OidcHttpClient implements ResourceRetriever {
     /** Fetches the provider's keys, with the same timeout as other requests. */
     @Override
     public Resource retrieveResource(URL url) throws IOException {
-        Answer answer = send(HttpRequest.newBuilder(URI.create(url.toString())));
-        if (!answer.isOk()) {
-            throw new IOException(url + " returned status " + answer.status());
+        ProviderResponse response = send(HttpRequest.newBuilder(URI.create(url.toString())));
+        if (!response.isOk()) {
+            throw new IOException(url + " returned status " + response.status());
         }
-        return new Resource(answer.body(), "application/json");
+        return new Resource(response.body(), "application/json");
     }
 }

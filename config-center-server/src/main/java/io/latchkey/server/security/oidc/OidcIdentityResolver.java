@@ -17,48 +17,49 @@ import org.jspecify.annotations.Nullable;
  */
 record OidcIdentityResolver(
         String issuer,
-        OidcConfig.People people,
+        OidcConfig.UserMapping people,
         OidcHttpClient http,
         OidcDiscoveryMetadata provider,
         JwtVerifier tokens) {
-    private static final String USUAL_NAME = "preferred_username";
+    private static final String DEFAULT_NAME_CLAIM = "preferred_username";
     /** The maximum length of an email address. */
     private static final int NAME_MAX = 254;
     /**
      * The claims in which AD FS and other providers put the name. Names need not be unique, because the subject
      * identifies the user.
      */
-    private static final List<String> OTHER_NAMES = List.of("upn", "email", "unique_name");
+    private static final List<String> FALLBACK_NAME_CLAIMS = List.of("upn", "email", "unique_name");
 
     /**
      * @param identity the claims of the ID token
      * @param accessToken the token for requesting more claims, or null
      */
-    OidcProvider.Person find(Map<String, Object> identity, @Nullable String accessToken) throws OidcProvider.Refused {
+    OidcProvider.AuthenticatedUser find(Map<String, Object> identity, @Nullable String accessToken)
+            throws OidcProvider.SignInException {
         String subject = String.valueOf(identity.get("sub"));
         Claims claims = new Claims(List.of(identity));
-        String place = GroupOverage.place(claims, people.groupsClaim());
+        String place = GroupOverage.groupsUrl(claims, people.groupsClaim());
         if (accessToken != null) {
             if (place != null) {
-                claims = claims.and(GroupOverage.ask(http, place, accessToken, people.groupsClaim()));
+                claims = claims.and(GroupOverage.fetchGroups(http, place, accessToken, people.groupsClaim()));
             }
             if (name(claims) == null || claims.find(people.groupsClaim()) == null) {
                 claims = claims.and(userInfo(accessToken, subject));
             }
             if (claims.find(people.groupsClaim()) == null) {
-                claims = claims.and(tokens.more(accessToken, subject));
+                claims = claims.and(tokens.additionalClaims(accessToken, subject));
             }
         }
         String name = name(claims);
         if (name == null) {
-            throw OidcProvider.Refused.setUpWrongly("the identity provider did not return the claim '"
+            throw OidcProvider.SignInException.misconfigured("the identity provider did not return the claim '"
                     + people.nameClaim() + "' (http.oidcNameClaim); available claims: " + claims.names());
         }
         // Use the configured URL, which is stable for existing users. With multiple tenants, each has its own users.
-        String of = provider.issuers().several() ? String.valueOf(identity.get("iss")) : issuer;
+        String of = provider.issuers().multiTenant() ? String.valueOf(identity.get("iss")) : issuer;
         List<String> groups = claims.groups(people.groupsClaim());
-        OidcProvider.Person person = new OidcProvider.Person(
-                of, subject, name, names(claims, name), people.roles().of(groups));
+        OidcProvider.AuthenticatedUser person = new OidcProvider.AuthenticatedUser(
+                of, subject, name, names(claims, name), people.roles().rolesFor(groups));
         if (person.roles().isEmpty()) {
             throw noRole(person, groups, claims);
         }
@@ -67,8 +68,8 @@ record OidcIdentityResolver(
 
     private @Nullable String name(Claims claims) {
         String name = claims.text(people.nameClaim());
-        if (name == null && people.nameClaim().equals(USUAL_NAME)) {
-            for (String other : OTHER_NAMES) {
+        if (name == null && people.nameClaim().equals(DEFAULT_NAME_CLAIM)) {
+            for (String other : FALLBACK_NAME_CLAIMS) {
                 name = name == null ? claims.text(other) : name;
             }
         }
@@ -79,7 +80,7 @@ record OidcIdentityResolver(
     private static List<String> names(Claims claims, String name) {
         Set<String> names = new LinkedHashSet<>();
         String confirmed = "true".equals(String.valueOf(claims.find("email_verified"))) ? claims.text("email") : null;
-        for (String known : new String[] {name, claims.text(USUAL_NAME), confirmed}) {
+        for (String known : new String[] {name, claims.text(DEFAULT_NAME_CLAIM), confirmed}) {
             if (known != null && known.length() <= NAME_MAX) {
                 names.add(known);
             }
@@ -87,34 +88,35 @@ record OidcIdentityResolver(
         return List.copyOf(names);
     }
 
-    private OidcProvider.Refused noRole(OidcProvider.Person person, List<String> groups, Claims claims) {
-        String why = person.name() + " is not in any group that is mapped to a role (http.oidcRoles): ";
+    private OidcProvider.SignInException noRole(
+            OidcProvider.AuthenticatedUser person, List<String> groups, Claims claims) {
+        String reason = person.name() + " is not in any group that is mapped to a role (http.oidcRoles): ";
         return claims.find(people.groupsClaim()) == null
-                ? OidcProvider.Refused.noRole(
-                        why + "the identity provider did not return the claim '" + people.groupsClaim()
+                ? OidcProvider.SignInException.noRole(
+                        reason + "the identity provider did not return the claim '" + people.groupsClaim()
                                 + "' (http.oidcGroupsClaim); available claims: " + claims.names(),
                         null)
-                : OidcProvider.Refused.noRole(
-                        why + "the identity provider returned "
+                : OidcProvider.SignInException.noRole(
+                        reason + "the identity provider returned "
                                 + (groups.size() > 20 ? groups.size() + " groups" : groups),
                         person);
     }
 
     /** Returns the UserInfo claims, or an empty map if there are none or they describe another subject. */
-    private Map<String, Object> userInfo(String accessToken, String subject) throws OidcProvider.Refused {
+    private Map<String, Object> userInfo(String accessToken, String subject) throws OidcProvider.SignInException {
         if (provider.userInfo() == null) {
             return Map.of();
         }
-        OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(provider.userInfo())
+        OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(provider.userInfo())
                 .header("Authorization", "Bearer " + accessToken)
                 .header("Accept", "application/json"));
-        if (!answer.isOk()) {
+        if (!response.isOk()) {
             return Map.of(); // AD FS and others return nothing here; the ID token may suffice.
         }
-        if (!answer.body().stripLeading().startsWith("{")) {
-            return tokens.more(answer.body().strip(), subject);
+        if (!response.body().stripLeading().startsWith("{")) {
+            return tokens.additionalClaims(response.body().strip(), subject);
         }
-        JsonObject said = answer.json();
+        JsonObject said = response.json();
         return subject.equals(said.getValue("sub")) ? said.getMap() : Map.of();
     }
 
@@ -124,7 +126,7 @@ record OidcIdentityResolver(
      */
     static final class GroupOverage {
         /** The replacements for the retired hosts that Entra's clouds still name. */
-        private static final Map<String, String> PRESENT_HOSTS = Map.of(
+        private static final Map<String, String> REPLACEMENT_HOSTS = Map.of(
                 "graph.windows.net", "graph.microsoft.com",
                 "graph.microsoftazure.us", "graph.microsoft.us",
                 "graph.chinacloudapi.cn", "microsoftgraph.chinacloudapi.cn");
@@ -132,13 +134,13 @@ record OidcIdentityResolver(
         private GroupOverage() {}
 
         /** Returns the URL to query for groups, or null if they are in the token or there are none. */
-        static @Nullable String place(Claims claims, String groupsClaim) {
+        static @Nullable String groupsUrl(Claims claims, String groupsClaim) {
             if (claims.find("_claim_names") instanceof Map<?, ?> names
                     && names.get(groupsClaim) instanceof String source
                     && claims.find("_claim_sources") instanceof Map<?, ?> sources
                     && sources.get(source) instanceof Map<?, ?> found
                     && found.get("endpoint") instanceof String endpoint) {
-                for (Map.Entry<String, String> host : PRESENT_HOSTS.entrySet()) {
+                for (Map.Entry<String, String> host : REPLACEMENT_HOSTS.entrySet()) {
                     if (endpoint.startsWith("https://" + host.getKey() + "/")) {
                         return "https://" + host.getValue() + "/v1.0/me/getMemberObjects";
                     }
@@ -148,21 +150,22 @@ record OidcIdentityResolver(
             return null;
         }
 
-        /** @throws OidcProvider.Refused if the groups cannot be fetched; the message suggests a fix */
-        static Map<String, Object> ask(OidcHttpClient http, String place, String accessToken, String groupsClaim)
-                throws OidcProvider.Refused {
-            OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(place)
+        /** @throws OidcProvider.SignInException if the groups cannot be fetched; the message suggests a fix */
+        static Map<String, Object> fetchGroups(
+                OidcHttpClient http, String place, String accessToken, String groupsClaim)
+                throws OidcProvider.SignInException {
+            OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place)
                     .header("Authorization", "Bearer " + accessToken)
                     .header("Content-Type", "application/json")
                     .POST(BodyPublishers.ofString("{\"securityEnabledOnly\":false}")));
-            if (!answer.isOk()) {
-                throw OidcProvider.Refused.setUpWrongly(
+            if (!response.isOk()) {
+                throw OidcProvider.SignInException.misconfigured(
                         "your groups do not fit into the ID token, and the identity provider did not list them ("
-                                + answer.error()
+                                + response.error()
                                 + "); emit only the groups assigned to this application, or grant the application User.Read and set"
                                 + " http.oidcScopes to \"openid profile email User.Read\"");
             }
-            Object groups = answer.json().getValue("value");
+            Object groups = response.json().getValue("value");
             return Map.of(groupsClaim, groups instanceof JsonArray all ? all.getList() : List.of());
         }
     }

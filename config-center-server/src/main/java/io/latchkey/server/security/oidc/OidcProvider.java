@@ -29,15 +29,16 @@ import org.jspecify.annotations.Nullable;
 public final class OidcProvider {
     private static final long SIGN_IN_MS = Duration.ofMinutes(10).toMillis();
     /** How long the discovery metadata is cached. */
-    private static final long DESCRIPTION_MS = Duration.ofMinutes(10).toMillis();
+    private static final long METADATA_TTL_MS = Duration.ofMinutes(10).toMillis();
 
     private final OidcConfig config;
     private final CodeExchange exchange = new CodeExchange();
     private final SecureRandom random = new SecureRandom();
-    private volatile @Nullable Known known;
+    private volatile @Nullable CachedMetadata metadata;
 
     /** The provider's cached metadata. */
-    private record Known(OidcHttpClient http, OidcDiscoveryMetadata description, JwtVerifier tokens, long untilMs) {}
+    private record CachedMetadata(
+            OidcHttpClient http, OidcDiscoveryMetadata description, JwtVerifier tokens, long untilMs) {}
 
     /**
      * A started sign-in.
@@ -45,7 +46,7 @@ public final class OidcProvider {
      * @param address the URL to redirect the browser to
      * @param cookie the cookie that the browser holds until the callback
      */
-    public record Begun(String address, String cookie) {}
+    public record AuthorizationRedirect(String address, String cookie) {}
 
     /**
      * A user authenticated by the provider.
@@ -56,17 +57,18 @@ public final class OidcProvider {
      * @param names that name, the user name, and the email address if verified
      * @param roles the user's local roles
      */
-    public record Person(String issuer, String subject, String name, List<String> names, List<String> roles) {}
+    public record AuthenticatedUser(
+            String issuer, String subject, String name, List<String> names, List<String> roles) {}
 
     /** Thrown when a sign-in is rejected. The message gives the reason. */
-    public static final class Refused extends Exception {
+    public static final class SignInException extends Exception {
         private static final long serialVersionUID = 1;
 
-        private final Kind kind;
-        private final transient @Nullable Person person;
+        private final FailureType kind;
+        private final transient @Nullable AuthenticatedUser person;
 
         /** Classifies a failure by who can resolve it. */
-        public enum Kind {
+        public enum FailureType {
             /** The user must restart the sign-in. */
             BEGIN_AGAIN,
             /** The user must resolve it at the provider. */
@@ -79,40 +81,42 @@ public final class OidcProvider {
             SET_UP_WRONGLY
         }
 
-        private Refused(Kind kind, String message, @Nullable Throwable cause) {
+        private SignInException(FailureType kind, String message, @Nullable Throwable cause) {
             this(kind, message, cause, null);
         }
 
-        private Refused(Kind kind, String message, @Nullable Throwable cause, @Nullable Person person) {
+        private SignInException(
+                FailureType kind, String message, @Nullable Throwable cause, @Nullable AuthenticatedUser person) {
             super(message, cause);
             this.kind = kind;
             this.person = person;
         }
 
-        static Refused beginAgain(String message) {
-            return new Refused(Kind.BEGIN_AGAIN, message + "; sign in again", null);
+        static SignInException beginAgain(String message) {
+            return new SignInException(FailureType.BEGIN_AGAIN, message + "; sign in again", null);
         }
 
         /** @param person the user who no longer has a role, or null if the provider's response is inconclusive */
-        static Refused noRole(String message, @Nullable Person person) {
-            return new Refused(Kind.NO_ROLE, message, null, person);
+        static SignInException noRole(String message, @Nullable AuthenticatedUser person) {
+            return new SignInException(FailureType.NO_ROLE, message, null, person);
         }
 
-        static Refused setUpWrongly(String message) {
-            return new Refused(Kind.SET_UP_WRONGLY, message, null);
+        static SignInException misconfigured(String message) {
+            return new SignInException(FailureType.SET_UP_WRONGLY, message, null);
         }
 
-        static Refused unreachable(String message, @Nullable Throwable cause) {
+        static SignInException unreachable(String message, @Nullable Throwable cause) {
             String others = "; passwords and access tokens still work";
-            return new Refused(Kind.UNREACHABLE, "cannot reach the identity provider: " + message + others, cause);
+            return new SignInException(
+                    FailureType.UNREACHABLE, "cannot reach the identity provider: " + message + others, cause);
         }
 
-        public Kind kind() {
+        public FailureType kind() {
             return kind;
         }
 
         /** Returns the user who has lost all roles, or null if that is not the reason. */
-        public @Nullable Person person() {
+        public @Nullable AuthenticatedUser person() {
             return person;
         }
     }
@@ -121,10 +125,10 @@ public final class OidcProvider {
         this.config = config;
     }
 
-    public Begun begin(long nowMs) throws Refused {
-        SignInState state = SignInState.make(random, nowMs + SIGN_IN_MS);
-        OidcDiscoveryMetadata provider = known(nowMs).description();
-        String scopes = config.scopes() == null ? provider.usualScopes() : config.scopes();
+    public AuthorizationRedirect begin(long nowMs) throws SignInException {
+        SignInState state = SignInState.create(random, nowMs + SIGN_IN_MS);
+        OidcDiscoveryMetadata provider = metadata(nowMs).description();
+        String scopes = config.scopes() == null ? provider.defaultScopes() : config.scopes();
         String address = provider.authorization(CodeExchange.form(Map.of(
                 "response_type", "code",
                 "scope", scopes,
@@ -134,7 +138,7 @@ public final class OidcProvider {
                 "nonce", state.nonce(),
                 "code_challenge", state.challenge(),
                 "code_challenge_method", "S256")));
-        return new Begun(address, state.seal(config.clientSecret(), random));
+        return new AuthorizationRedirect(address, state.seal(config.clientSecret(), random));
     }
 
     /**
@@ -142,33 +146,37 @@ public final class OidcProvider {
      *
      * @param cookie the cookie created by {@link #begin}
      */
-    public Person end(String cookie, String state, String code, long nowMs) throws Refused {
-        SignInState begun = begun(cookie, state, nowMs);
-        Known provider = known(nowMs);
-        JsonObject answer = exchange.tokens(provider.http(), provider.description(), code, begun.verifier());
-        String token = answer.getValue("id_token") instanceof String text ? text : "";
+    public AuthenticatedUser complete(String cookie, String state, String code, long nowMs) throws SignInException {
+        SignInState begun = verifyState(cookie, state, nowMs);
+        CachedMetadata provider = metadata(nowMs);
+        JsonObject response = exchange.tokens(provider.http(), provider.description(), code, begun.verifier());
+        String token = response.getValue("id_token") instanceof String text ? text : "";
         if (token.isEmpty()) {
-            throw Refused.setUpWrongly(
+            throw SignInException.misconfigured(
                     "the identity provider returned no id_token; http.oidcScopes must contain openid");
         }
-        Map<String, Object> identity = provider.tokens().identity(token, config.clientId(), begun.nonce());
-        String access = answer.getValue("access_token") instanceof String text ? text : null;
+        Map<String, Object> identity = provider.tokens().verifyIdToken(token, config.clientId(), begun.nonce());
+        String access = response.getValue("access_token") instanceof String text ? text : null;
         return new OidcIdentityResolver(
-                        config.issuer(), config.people(), provider.http(), provider.description(), provider.tokens())
+                        config.issuer(),
+                        config.userMapping(),
+                        provider.http(),
+                        provider.description(),
+                        provider.tokens())
                 .find(identity, access);
     }
 
-    private SignInState begun(String cookie, String state, long nowMs) throws Refused {
+    private SignInState verifyState(String cookie, String state, long nowMs) throws SignInException {
         SignInState begun = SignInState.open(cookie, config.clientSecret(), nowMs);
         if (begun == null || !begun.state().equals(state)) {
-            throw Refused.beginAgain("this sign-in has expired or was started in another browser");
+            throw SignInException.beginAgain("this sign-in has expired or was started in another browser");
         }
         return begun;
     }
 
     /** Returns the provider's metadata. Stale metadata stays in use while the provider is unreachable. */
-    private Known known(long nowMs) throws Refused {
-        Known before = known;
+    private CachedMetadata metadata(long nowMs) throws SignInException {
+        CachedMetadata before = metadata;
         if (before != null && nowMs < before.untilMs()) {
             return before;
         }
@@ -178,10 +186,10 @@ public final class OidcProvider {
             JwtVerifier tokens = before != null && before.description().equals(description)
                     ? before.tokens()
                     : new JwtVerifier(description, http);
-            Known now = new Known(http, description, tokens, nowMs + DESCRIPTION_MS);
-            known = now;
+            CachedMetadata now = new CachedMetadata(http, description, tokens, nowMs + METADATA_TTL_MS);
+            metadata = now;
             return now;
-        } catch (Refused refused) {
+        } catch (SignInException refused) {
             if (before == null) {
                 throw refused;
             }
@@ -189,26 +197,26 @@ public final class OidcProvider {
         }
     }
 
-    private @Nullable SSLContext trusted() throws Refused {
+    private @Nullable SSLContext trusted() throws SignInException {
         try {
-            return config.authority() == null ? null : ClientTls.trusting(config.authority());
+            return config.authority() == null ? null : ClientTls.contextTrusting(config.authority());
         } catch (IOException e) {
-            throw Refused.setUpWrongly("http.oidcAuthority: " + e.getMessage());
+            throw SignInException.misconfigured("http.oidcAuthority: " + e.getMessage());
         }
     }
 
-    private OidcDiscoveryMetadata describe(OidcHttpClient http) throws Refused {
+    private OidcDiscoveryMetadata describe(OidcHttpClient http) throws SignInException {
         String place = config.issuer().replaceAll("/$", "") + "/.well-known/openid-configuration";
-        OidcHttpClient.Answer answer = http.ask(OidcHttpClient.to(place));
-        if (answer.status() >= 500) {
-            throw Refused.unreachable(place + " returned status " + answer.status(), null);
+        OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place));
+        if (response.status() >= 500) {
+            throw SignInException.unreachable(place + " returned status " + response.status(), null);
         }
-        if (!answer.isOk()) {
-            throw Refused.setUpWrongly("no OpenID Connect metadata found at " + place + " (" + answer.error()
+        if (!response.isOk()) {
+            throw SignInException.misconfigured("no OpenID Connect metadata found at " + place + " (" + response.error()
                     + "); http.oidcIssuer must match the provider's issuer URL exactly");
         }
         return OidcDiscoveryMetadata.of(
-                answer.json(), config.issuer(), config.people().tenants());
+                response.json(), config.issuer(), config.userMapping().tenants());
     }
 
     /**
@@ -217,19 +225,21 @@ public final class OidcProvider {
      * @param error the OAuth error code
      * @param description the error description, or null
      */
-    public Refused declined(String cookie, String state, String error, @Nullable String description, long nowMs) {
+    public SignInException declined(
+            String cookie, String state, String error, @Nullable String description, long nowMs) {
         try {
-            begun(cookie, state, nowMs); // Validate the state, or an attacker could inject text into our page.
-        } catch (Refused refused) {
+            verifyState(cookie, state, nowMs); // Validate the state, or an attacker could inject text into our page.
+        } catch (SignInException refused) {
             return refused;
         }
-        String words = "the identity provider returned an error: " + OidcHttpClient.words(error, description);
+        String words = "the identity provider returned an error: " + OidcHttpClient.formatError(error, description);
         return switch (error) {
             case "access_denied", "login_required", "interaction_required", "consent_required" ->
-                new Refused(Refused.Kind.DECLINED, words, null);
-            case "temporarily_unavailable", "server_error" -> new Refused(Refused.Kind.UNREACHABLE, words, null);
-            case "invalid_scope" -> Refused.setUpWrongly(words + "; check http.oidcScopes");
-            default -> Refused.setUpWrongly(words);
+                new SignInException(SignInException.FailureType.DECLINED, words, null);
+            case "temporarily_unavailable", "server_error" ->
+                new SignInException(SignInException.FailureType.UNREACHABLE, words, null);
+            case "invalid_scope" -> SignInException.misconfigured(words + "; check http.oidcScopes");
+            default -> SignInException.misconfigured(words);
         };
     }
 
@@ -238,7 +248,7 @@ public final class OidcProvider {
      * do not always advertise it, so the method that last succeeded is tried first. Thread-safe; blocks.
      */
     private final class CodeExchange {
-        private volatile @Nullable Proof known;
+        private volatile @Nullable Proof metadata;
 
         private enum Proof {
             /** Basic authentication with both parts form-encoded (RFC 6749, section 2.3.1). */
@@ -254,9 +264,9 @@ public final class OidcProvider {
             }
         }
 
-        /** @throws OidcProvider.Refused if the provider rejects the code or the client credentials */
+        /** @throws OidcProvider.SignInException if the provider rejects the code or the client credentials */
         JsonObject tokens(OidcHttpClient http, OidcDiscoveryMetadata provider, String code, String verifier)
-                throws OidcProvider.Refused {
+                throws OidcProvider.SignInException {
             Map<String, String> form = new TreeMap<>(Map.of(
                     "grant_type",
                     "authorization_code",
@@ -267,34 +277,35 @@ public final class OidcProvider {
                     "code_verifier",
                     verifier));
             String error = "it supports neither client_secret_basic nor client_secret_post";
-            for (Proof proof : proofs(provider)) {
-                OidcHttpClient.Answer answer = http.ask(request(provider.token(), form, proof));
-                if (answer.isOk()) {
-                    known = proof;
-                    return answer.json();
+            for (Proof proof : clientAuthMethods(provider)) {
+                OidcHttpClient.ProviderResponse response = http.fetch(request(provider.token(), form, proof));
+                if (response.isOk()) {
+                    metadata = proof;
+                    return response.json();
                 }
-                error = answer.error();
+                error = response.error();
                 if (error.startsWith("invalid_grant")) {
-                    throw OidcProvider.Refused.beginAgain("the authorization code is no longer valid (" + error + ")");
+                    throw OidcProvider.SignInException.beginAgain(
+                            "the authorization code is no longer valid (" + error + ")");
                 }
-                if (answer.status() != 401 && !error.startsWith("invalid_client")) {
+                if (response.status() != 401 && !error.startsWith("invalid_client")) {
                     break;
                 }
             }
-            throw OidcProvider.Refused.setUpWrongly("the identity provider rejected this client: " + error
+            throw OidcProvider.SignInException.misconfigured("the identity provider rejected this client: " + error
                     + ". Check that http.oidcClientId, http.oidcClientSecretFile and http.url match the registration");
         }
 
-        private List<Proof> proofs(OidcDiscoveryMetadata provider) {
+        private List<Proof> clientAuthMethods(OidcDiscoveryMetadata provider) {
             List<Proof> proofs = new ArrayList<>();
-            Proof first = known;
+            Proof first = metadata;
             if (first != null) {
                 proofs.add(first);
             }
             for (Proof proof : Proof.values()) {
                 boolean same =
                         proof == Proof.PLAIN_HEADER && header(Proof.HEADER).equals(header(proof));
-                if (proof != first && !same && provider.takes(proof.method)) {
+                if (proof != first && !same && provider.supportsAuthMethod(proof.method)) {
                     proofs.add(proof);
                 }
             }
@@ -302,9 +313,9 @@ public final class OidcProvider {
         }
 
         private HttpRequest.Builder request(String address, Map<String, String> form, Proof proof)
-                throws OidcProvider.Refused {
+                throws OidcProvider.SignInException {
             Map<String, String> all = new TreeMap<>(form);
-            HttpRequest.Builder request = OidcHttpClient.to(address)
+            HttpRequest.Builder request = OidcHttpClient.requestTo(address)
                     .header("Content-Type", "application/x-www-form-urlencoded")
                     .header("Accept", "application/json");
             if (proof == Proof.FORM) {
@@ -350,7 +361,7 @@ public final class OidcProvider {
         private static final int TAG_BITS = 128;
         private static final int SECRET_BYTES = 32;
 
-        static SignInState make(SecureRandom random, long untilMs) {
+        static SignInState create(SecureRandom random, long untilMs) {
             return new SignInState(secret(random), secret(random), secret(random), untilMs);
         }
 

@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
  * tokens. Its metadata is trusted at any of these URLs, except that users of unlisted tenants are rejected.
  *
  * @param names the accepted issuer names
- * @param several whether each name is a separate tenant with its own users
+ * @param multiTenant whether each name is a separate tenant with its own users
  */
-record TrustedIssuers(Set<String> names, boolean several) {
+record TrustedIssuers(Set<String> names, boolean multiTenant) {
     private static final Logger log = LoggerFactory.getLogger(TrustedIssuers.class);
     private static final String TENANT = "{tenantid}";
     private static final List<String> ALL_TENANTS = List.of("common", "organizations", "consumers");
 
     /** The hosts of all Microsoft clouds. A leading dot matches any subdomain. */
-    private static final List<String> MICROSOFTS = List.of(
+    private static final List<String> MICROSOFT_HOSTS = List.of(
             "login.microsoftonline.com",
             "login.microsoft.com",
             "login.windows.net",
@@ -44,20 +44,21 @@ record TrustedIssuers(Set<String> names, boolean several) {
      * @param said the issuer in the metadata, or null if absent
      * @param address the URL of the metadata
      * @param tenants the tenants to accept from a multi-tenant provider
-     * @throws OidcProvider.Refused if any tenant would be accepted; the message names the setting to change
+     * @throws OidcProvider.SignInException if any tenant would be accepted; the message names the setting to change
      */
-    static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants) throws OidcProvider.Refused {
+    static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants)
+            throws OidcProvider.SignInException {
         if (said == null) {
             return new TrustedIssuers(Set.of(address), false);
         }
-        boolean several = said.contains(TENANT);
-        boolean itself = several
+        boolean multiTenant = said.contains(TENANT);
+        boolean itself = multiTenant
                 ? ALL_TENANTS.stream().anyMatch(all -> same(said.replace(TENANT, all), address))
                 : same(said, address);
-        boolean strange = !itself && !(isMicrosofts(said) && isMicrosofts(address));
-        if (strange && several) {
-            throw OidcProvider.Refused.setUpWrongly("the identity provider at " + address + " reports the issuer "
-                    + said + "; set http.oidcIssuer to " + said);
+        boolean strange = !itself && !(isMicrosoft(said) && isMicrosoft(address));
+        if (strange && multiTenant) {
+            throw OidcProvider.SignInException.misconfigured("the identity provider at " + address
+                    + " reports the issuer " + said + "; set http.oidcIssuer to " + said);
         } else if (strange) {
             log.warn(
                     "the identity provider at {} (http.oidcIssuer) reports the issuer {}, which is used to validate its"
@@ -65,13 +66,13 @@ record TrustedIssuers(Set<String> names, boolean several) {
                     address,
                     said);
         }
-        if (several && tenants.isEmpty()) {
-            throw OidcProvider.Refused.setUpWrongly(address
+        if (multiTenant && tenants.isEmpty()) {
+            throw OidcProvider.SignInException.misconfigured(address
                     + " is a multi-tenant issuer that accepts users of any organization; set http.oidcIssuer to your"
                     + " tenant, such as https://login.microsoftonline.com/TENANT-ID/v2.0, or list the allowed tenant IDs"
                     + " in http.oidcTenants");
         }
-        return several
+        return multiTenant
                 ? new TrustedIssuers(
                         tenants.stream().map(id -> said.replace(TENANT, id)).collect(Collectors.toSet()), true)
                 : new TrustedIssuers(Set.of(said), false);
@@ -82,12 +83,12 @@ record TrustedIssuers(Set<String> names, boolean several) {
         return one.replaceAll("/$", "").equals(other.replaceAll("/$", ""));
     }
 
-    private static boolean isMicrosofts(String address) {
+    private static boolean isMicrosoft(String address) {
         try {
             URI uri = URI.create(address.replace(TENANT, "all"));
             String host = uri.getHost() == null ? "" : uri.getHost().toLowerCase(Locale.ROOT);
             return "https".equalsIgnoreCase(uri.getScheme())
-                    && MICROSOFTS.stream()
+                    && MICROSOFT_HOSTS.stream()
                             .anyMatch(known -> known.startsWith(".") ? host.endsWith(known) : host.equals(known));
         } catch (IllegalArgumentException e) {
             return false;

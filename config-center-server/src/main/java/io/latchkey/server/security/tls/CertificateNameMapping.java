@@ -24,29 +24,29 @@ public enum CertificateNameMapping {
     private static final int EMAIL_TYPE = 1;
     private static final int DNS_TYPE = 2;
 
-    private final String word;
+    private final String externalName;
 
-    CertificateNameMapping(String word) {
-        this.word = word;
+    CertificateNameMapping(String externalName) {
+        this.externalName = externalName;
     }
 
     /** Returns the value used in settings. */
-    public String word() {
-        return word;
+    public String externalName() {
+        return externalName;
     }
 
     /** @throws IllegalArgumentException if the value is unknown */
-    public static CertificateNameMapping parse(String word) {
+    public static CertificateNameMapping parse(String externalName) {
         for (CertificateNameMapping name : values()) {
-            if (name.word.equals(word)) {
+            if (name.externalName.equals(externalName)) {
                 return name;
             }
         }
-        throw new IllegalArgumentException("'" + word + "' is not a supported certificate name field");
+        throw new IllegalArgumentException("'" + externalName + "' is not a supported certificate name field");
     }
 
     /** Returns all names of this type in the certificate. */
-    List<String> in(X509Certificate certificate) {
+    List<String> namesIn(X509Certificate certificate) {
         try {
             return switch (this) {
                 case COMMON_NAME -> commonName(certificate);

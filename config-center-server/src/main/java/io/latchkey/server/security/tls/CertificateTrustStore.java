@@ -37,16 +37,16 @@ import org.jspecify.annotations.Nullable;
 final class CertificateTrustStore extends X509ExtendedTrustManager {
     private final KeyStoreSource file;
     private final @Nullable RevocationCheck revoked;
-    private volatile Loaded loaded;
-    private volatile Revoked lists = Revoked.NOTHING;
+    private volatile LoadedAuthorities loaded;
+    private volatile LoadedCrls lists = LoadedCrls.NOTHING;
 
-    private record Loaded(X509ExtendedTrustManager trust, Map<Path, String> contents) {}
+    private record LoadedAuthorities(X509ExtendedTrustManager trust, Map<Path, String> contents) {}
 
-    private record Revoked(@Nullable RevocationLists lists, Map<Path, byte[]> contents) {
-        static final Revoked NOTHING = new Revoked(null, Map.of());
+    private record LoadedCrls(@Nullable RevocationLists lists, Map<Path, byte[]> contents) {
+        static final LoadedCrls NOTHING = new LoadedCrls(null, Map.of());
     }
 
-    private CertificateTrustStore(KeyStoreSource file, @Nullable RevocationCheck revoked, Loaded loaded) {
+    private CertificateTrustStore(KeyStoreSource file, @Nullable RevocationCheck revoked, LoadedAuthorities loaded) {
         this.file = file;
         this.revoked = revoked;
         this.loaded = loaded;
@@ -59,7 +59,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
      */
     static CertificateTrustStore of(KeyStoreSource file, @Nullable RevocationCheck revoked) throws IOException {
         CertificateTrustStore trust = new CertificateTrustStore(file, revoked, load(file, file.contents()));
-        trust.refreshRevoked();
+        trust.refreshCrls();
         return trust;
     }
 
@@ -84,7 +84,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
      * @return whether they have changed
      * @throws IOException if the changed CRLs are unusable, in which case the previous ones stay in use
      */
-    boolean refreshRevoked() throws IOException {
+    boolean refreshCrls() throws IOException {
         if (revoked == null) {
             return false;
         }
@@ -92,7 +92,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         if (RevocationLists.same(contents, lists.contents())) {
             return false;
         }
-        lists = new Revoked(RevocationLists.of(revoked.lists(), contents, getAcceptedIssuers()), contents);
+        lists = new LoadedCrls(RevocationLists.of(revoked.lists(), contents, getAcceptedIssuers()), contents);
         return true;
     }
 
@@ -108,9 +108,9 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
 
     /** Describes a CRL that is past its next update, or returns null if there is none. */
     @Nullable
-    String overdueList(Instant now) {
+    String outdatedCrl(Instant now) {
         RevocationLists known = lists.lists();
-        return known == null ? null : known.overdue(now);
+        return known == null ? null : known.outdated(now);
     }
 
     /** @throws CertificateException if a certificate is revoked, or its status is unknown in strict mode */
@@ -125,13 +125,13 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
     }
 
-    private static Loaded load(KeyStoreSource file, Map<Path, String> contents) throws IOException {
+    private static LoadedAuthorities load(KeyStoreSource file, Map<Path, String> contents) throws IOException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(file.authorities(contents));
             for (TrustManager manager : factory.getTrustManagers()) {
                 if (manager instanceof X509ExtendedTrustManager trust && trust.getAcceptedIssuers().length > 0) {
-                    return new Loaded(trust, contents);
+                    return new LoadedAuthorities(trust, contents);
                 }
             }
         } catch (GeneralSecurityException e) {
@@ -191,7 +191,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
      * <p>Java's built-in check is unsuitable: once a CRL is out of date, it either accepts the listed certificates or
      * rejects all certificates.
      */
-    record RevocationLists(Path place, List<SignedList> lists) {
+    record RevocationLists(Path location, List<SignedCrl> lists) {
         private static final long BYTES_MAX = 64L << 20;
 
         /**
@@ -199,27 +199,27 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
          *
          * @throws IOException if there is no content, or too much
          */
-        static Map<Path, byte[]> contents(Path place) throws IOException {
+        static Map<Path, byte[]> contents(Path location) throws IOException {
             Map<Path, byte[]> contents = new TreeMap<>();
             long bytes = 0;
-            for (Path file : files(place)) {
+            for (Path file : files(location)) {
                 bytes += Files.size(file);
                 if (bytes > BYTES_MAX) {
-                    throw new IOException(place + ": the CRLs exceed the limit of " + (BYTES_MAX >> 20) + " MiB");
+                    throw new IOException(location + ": the CRLs exceed the limit of " + (BYTES_MAX >> 20) + " MiB");
                 }
                 contents.put(file, Files.readAllBytes(file));
             }
             if (contents.isEmpty()) {
-                throw new IOException(place + " contains no CRL file");
+                throw new IOException(location + " contains no CRL file");
             }
             return contents;
         }
 
-        private static List<Path> files(Path place) throws IOException {
-            if (!Files.isDirectory(place)) {
-                return List.of(place);
+        private static List<Path> files(Path location) throws IOException {
+            if (!Files.isDirectory(location)) {
+                return List.of(location);
             }
-            try (Stream<Path> files = Files.list(place)) {
+            try (Stream<Path> files = Files.list(location)) {
                 return files.filter(file -> !file.getFileName().toString().startsWith(".") && Files.isRegularFile(file))
                         .toList();
             }
@@ -234,19 +234,19 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
          * @param authorities the trusted CAs
          * @throws IOException if a file contains no CRL, or a CRL that the trusted CA of that name did not sign
          */
-        static RevocationLists of(Path place, Map<Path, byte[]> contents, X509Certificate[] authorities)
+        static RevocationLists of(Path location, Map<Path, byte[]> contents, X509Certificate[] authorities)
                 throws IOException {
-            List<SignedList> lists = new ArrayList<>();
+            List<SignedCrl> lists = new ArrayList<>();
             for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
                 for (X509CRL list : read(file.getKey(), file.getValue())) {
-                    SignedList signed = new SignedList(file.getKey(), list);
+                    SignedCrl signed = new SignedCrl(file.getKey(), list);
                     if (signed.isOfOneOf(authorities) && !signed.isSignedByOneOf(authorities)) {
                         throw new IOException(signed + " is not signed by that CA");
                     }
                     lists.add(signed);
                 }
             }
-            return new RevocationLists(place, List.copyOf(lists));
+            return new RevocationLists(location, List.copyOf(lists));
         }
 
         private static List<X509CRL> read(Path file, byte[] bytes) throws IOException {
@@ -270,7 +270,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
          */
         void check(X509Certificate[] chain, X509Certificate[] authorities) throws CertificateException {
             for (X509Certificate shown : chain) {
-                for (SignedList list : lists) {
+                for (SignedCrl list : lists) {
                     if (list.isOf(shown.getIssuerX500Principal())) {
                         check(shown, list, chain, authorities);
                     }
@@ -279,7 +279,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
 
         private static void check(
-                X509Certificate shown, SignedList list, X509Certificate[] chain, X509Certificate[] authorities)
+                X509Certificate shown, SignedCrl list, X509Certificate[] chain, X509Certificate[] authorities)
                 throws CertificateException {
             if (!list.isSignedByOneOf(authorities) && !list.isSignedByOneOf(chain)) {
                 throw new CertificateException(list + " is not signed by that CA");
@@ -303,15 +303,15 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
                         && lists.stream().noneMatch(list -> list.isOf(signer) && !list.isOverdue(now))) {
                     throw new CertificateException(
                             "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
-                                    + " is revoked: " + place + " has no current CRL from " + signer);
+                                    + " is revoked: " + location + " has no current CRL from " + signer);
                 }
             }
         }
 
         /** Describes a CRL that is past its next update, or returns null if there is none. */
         @Nullable
-        String overdue(Instant now) {
-            for (SignedList list : lists) {
+        String outdated(Instant now) {
+            for (SignedCrl list : lists) {
                 if (list.isOverdue(now)) {
                     return list + " was due for an update at "
                             + list.crl.getNextUpdate().toInstant();
@@ -322,16 +322,16 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
 
         @Override
         public String toString() {
-            return place.toString();
+            return location.toString();
         }
 
         /** A CRL that caches the key that signed it. */
-        private static final class SignedList {
+        private static final class SignedCrl {
             private final Path file;
             private final X509CRL crl;
             private volatile @Nullable PublicKey signer;
 
-            SignedList(Path file, X509CRL crl) {
+            SignedCrl(Path file, X509CRL crl) {
                 this.file = file;
                 this.crl = crl;
             }

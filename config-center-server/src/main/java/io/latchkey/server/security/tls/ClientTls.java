@@ -22,13 +22,13 @@ public final class ClientTls {
      * @param authorities the CAs of the server certificates, or null for the JVM truststore
      * @throws IOException if a file is unusable; the message names the file and the reason
      */
-    public static SSLContext showing(KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
+    public static SSLContext contextWithCertificate(KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
             throws IOException {
         return context(new KeyManager[] {ReloadingKeyManager.of(certificate)}, trust(authorities));
     }
 
     /** Creates a context without a client certificate. */
-    public static SSLContext trusting(KeyStoreSource authorities) throws IOException {
+    public static SSLContext contextTrusting(KeyStoreSource authorities) throws IOException {
         return context(null, trust(authorities));
     }
 
@@ -37,15 +37,15 @@ public final class ClientTls {
      *
      * @param certificate the client certificate, or null for none
      */
-    public static NetClientOptions dialing(@Nullable KeyStoreSource certificate, @Nullable KeyStoreSource authorities)
-            throws IOException {
-        return dialing(
+    public static NetClientOptions clientOptions(
+            @Nullable KeyStoreSource certificate, @Nullable KeyStoreSource authorities) throws IOException {
+        return clientOptions(
                 new NetClientOptions(),
                 certificate == null ? null : ReloadingKeyManager.of(certificate),
                 authorities == null ? null : CertificateTrustStore.of(authorities, null));
     }
 
-    static NetClientOptions dialing(
+    static NetClientOptions clientOptions(
             NetClientOptions options, @Nullable ReloadingKeyManager own, @Nullable CertificateTrustStore trust) {
         options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
         if (own != null) {

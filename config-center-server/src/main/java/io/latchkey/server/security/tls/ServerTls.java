@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /** The TLS configuration of one port. Thread-safe. */
 public final class ServerTls {
     private static final Logger log = LoggerFactory.getLogger(ServerTls.class);
-    private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final long RELOAD_INTERVAL_MS = TimeUnit.SECONDS.toMillis(10);
     private static final Duration WARNING = Duration.ofDays(30);
 
     private final Config config;
@@ -46,7 +46,7 @@ public final class ServerTls {
     private final String[] suites;
     private volatile @Nullable String warned;
     /** The reason that a changed file was not loaded, or null. */
-    private volatile @Nullable String unused;
+    private volatile @Nullable String reloadError;
 
     /**
      * The TLS settings of a port.
@@ -94,12 +94,12 @@ public final class ServerTls {
             refresh();
             return null;
         };
-        vertx.setPeriodic(LOOK_MS, timer -> vertx.executeBlocking(look, false));
+        vertx.setPeriodic(RELOAD_INTERVAL_MS, timer -> vertx.executeBlocking(look, false));
     }
 
     /** Reloads the files that have changed. Blocks. */
     public void refresh() {
-        unused = null;
+        reloadError = null;
         if (hasChanged(keys::refresh)) {
             log.info(
                     "reloaded {}; new connections use the certificate that expires at {}",
@@ -109,7 +109,7 @@ public final class ServerTls {
         if (trust != null && hasChanged(trust::refresh)) {
             log.info("reloaded {}; client certificates must now be signed by one of its CAs", config.authorities());
         }
-        if (trust != null && hasChanged(trust::refreshRevoked)) {
+        if (trust != null && hasChanged(trust::refreshCrls)) {
             log.info("reloaded {}; certificates that it revokes are now rejected", config.revoked());
         }
         warn();
@@ -123,14 +123,14 @@ public final class ServerTls {
         try {
             return files.refresh();
         } catch (IOException e) {
-            unused = "cannot load a changed TLS file, so the previous one stays in use: " + e.getMessage()
+            reloadError = "cannot load a changed TLS file, so the previous one stays in use: " + e.getMessage()
                     + ". Correct the file, which is reloaded without a restart";
             return false;
         }
     }
 
     private void warn() {
-        String attention = attention();
+        String attention = alert();
         if (attention != null && !attention.equals(warned)) {
             log.warn("{}", attention);
         }
@@ -142,8 +142,8 @@ public final class ServerTls {
     }
 
     /** Returns an alert about the files, or null if no action is needed soon. */
-    public @Nullable String attention() {
-        String file = unused;
+    public @Nullable String alert() {
+        String file = reloadError;
         if (file != null) {
             return file;
         }
@@ -158,16 +158,16 @@ public final class ServerTls {
         Instant last = trust.expires();
         return soon.isAfter(last)
                 ? "the last CA certificate in " + config.authorities() + ends(last, now) + REPLACE
-                : trust.overdueList(now);
+                : trust.outdatedCrl(now);
     }
 
     /** Extends the reason for a failed connection with the file that holds the certificate in question. */
-    public String explain(String why) {
-        return why.contains(TlsHandshakeDiagnostics.SHOWN_TO_IT)
-                ? why + "; that certificate is in " + config.certificate().file()
+    public String explain(String reason) {
+        return reason.contains(TlsHandshakeDiagnostics.SHOWN_TO_IT)
+                ? reason + "; that certificate is in " + config.certificate().file()
                         + ends(expires(), Instant.ofEpochMilli(WallClock.nowMs()))
                                 .replaceFirst(" ", ", which ")
-                : why;
+                : reason;
     }
 
     private static String ends(Instant when, Instant now) {
@@ -179,19 +179,19 @@ public final class ServerTls {
      * been revoked.
      */
     public List<String> namesOf(@Nullable SSLSession session) {
-        X509Certificate shown = shown(session);
-        return shown == null || whyRevoked(session) != null
+        X509Certificate shown = clientCertificate(session);
+        return shown == null || revocationReason(session) != null
                 ? List.of()
-                : config.userName().in(shown);
+                : config.userName().namesIn(shown);
     }
 
     /**
      * Returns why the client's certificate is no longer valid, or null if it is valid or absent. A resumed TLS session
      * does not present the certificate again, so the handshake does not recheck it.
      */
-    public @Nullable String whyRevoked(@Nullable SSLSession session) {
+    public @Nullable String revocationReason(@Nullable SSLSession session) {
         try {
-            if (trust != null && shown(session) != null && session != null) {
+            if (trust != null && clientCertificate(session) != null && session != null) {
                 trust.checkRevoked((X509Certificate[]) session.getPeerCertificates());
             }
             return null;
@@ -203,7 +203,7 @@ public final class ServerTls {
     }
 
     /** Returns the client's certificate, or null if it presented none. */
-    public static @Nullable X509Certificate shown(@Nullable SSLSession session) {
+    public static @Nullable X509Certificate clientCertificate(@Nullable SSLSession session) {
         try {
             return session == null ? null : (X509Certificate) session.getPeerCertificates()[0];
         } catch (SSLPeerUnverifiedException e) {
@@ -240,12 +240,12 @@ public final class ServerTls {
     }
 
     /** Enables TLS for outgoing connections to such ports, with host name verification. */
-    public NetClientOptions dialing(NetClientOptions options) {
-        return ClientTls.dialing(options, keys, trust);
+    public NetClientOptions configureClient(NetClientOptions options) {
+        return ClientTls.clientOptions(options, keys, trust);
     }
 
     /** Enables TLS on a listener. */
-    public <T extends NetServerOptions> T on(T options) {
+    public <T extends NetServerOptions> T configureServer(T options) {
         options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(keys)).setClientAuth(config.clientAuth());
         Stream.of(suites).forEach(options::addEnabledCipherSuite);
         if (trust != null) {

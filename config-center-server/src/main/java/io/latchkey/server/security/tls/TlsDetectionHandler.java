@@ -16,37 +16,37 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     /** The time the client has to read the error. Closing a connection with unread input discards the response. */
-    private static final long FAREWELL_MS = 1_000;
+    private static final long CLOSE_DELAY_MS = 1_000;
 
     private static final int TLS_HANDSHAKE = 22;
 
     private final boolean tls;
-    private final Stranger stranger;
-    private boolean turnedAway;
+    private final MismatchListener stranger;
+    private boolean rejected;
 
     /** Notified of each rejected connection, on its event loop. */
-    public interface Stranger {
+    public interface MismatchListener {
         /**
          * @param text whether the client appears to use a text protocol such as HTTP
          * @return the response to send, possibly empty
          */
-        byte[] comes(Channel from, boolean text);
+        byte[] onMismatch(Channel from, boolean text);
     }
 
     /** @param tls whether the port uses TLS */
-    public TlsDetectionHandler(boolean tls, Stranger stranger) {
+    public TlsDetectionHandler(boolean tls, MismatchListener stranger) {
         this.tls = tls;
         this.stranger = stranger;
     }
 
     /** Call on the connection's event loop. */
-    public boolean hasTurnedAway() {
-        return turnedAway;
+    public boolean hasRejected() {
+        return rejected;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (turnedAway) {
+        if (rejected) {
             ReferenceCountUtil.release(message);
         } else if (!(message instanceof ByteBuf in) || !in.isReadable()) {
             ctx.fireChannelRead(message);
@@ -57,25 +57,25 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
                 ctx.pipeline().remove(this);
             } else {
                 in.release();
-                turnAway(ctx, first >= 'A' && first <= 'Z');
+                reject(ctx, first >= 'A' && first <= 'Z');
             }
         }
     }
 
-    private void turnAway(ChannelHandlerContext ctx, boolean text) {
-        turnedAway = true;
-        byte[] answer = stranger.comes(ctx.channel(), text);
-        if (answer.length == 0) {
+    private void reject(ChannelHandlerContext ctx, boolean text) {
+        rejected = true;
+        byte[] response = stranger.onMismatch(ctx.channel(), text);
+        if (response.length == 0) {
             ctx.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
             return;
         }
         ctx.channel().config().setAutoRead(true);
-        ctx.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(sent -> {
+        ctx.writeAndFlush(Unpooled.wrappedBuffer(response)).addListener(sent -> {
             if (sent.isSuccess() && ctx.channel() instanceof DuplexChannel duplex) {
                 duplex.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             }
         });
         Runnable end = () -> ctx.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
-        var unused = ctx.executor().schedule(end, FAREWELL_MS, TimeUnit.MILLISECONDS);
+        var unused = ctx.executor().schedule(end, CLOSE_DELAY_MS, TimeUnit.MILLISECONDS);
     }
 }

@@ -12,17 +12,18 @@ public final class TlsErrorFormatter {
      * Returns a message for the log. Netty's own message echoes non-TLS bytes, which may be a request that contains a
      * password.
      */
-    public static String text(Throwable failure) {
-        return isNoTls(failure) ? "the peer is not using TLS" : TlsHandshakeDiagnostics.why(failure);
+    public static String describe(Throwable failure) {
+        return isPlaintext(failure) ? "the peer is not using TLS" : TlsHandshakeDiagnostics.why(failure);
     }
 
     /** Returns the message with advice appended if the peer does not use TLS or is not trusted. */
-    public static String text(Throwable failure, String ifNoTls, String ifDistrusted) {
-        boolean distrusted = text(failure).matches("(?s).*Received fatal alert: (certificate_|bad_cert|unknown_ca).*");
-        return text(failure) + (isNoTls(failure) ? ifNoTls : distrusted ? ifDistrusted : "");
+    public static String describe(Throwable failure, String ifNoTls, String ifDistrusted) {
+        boolean distrusted =
+                describe(failure).matches("(?s).*Received fatal alert: (certificate_|bad_cert|unknown_ca).*");
+        return describe(failure) + (isPlaintext(failure) ? ifNoTls : distrusted ? ifDistrusted : "");
     }
 
-    private static boolean isNoTls(@Nullable Throwable failure) {
-        return failure != null && (failure instanceof NotSslRecordException || isNoTls(failure.getCause()));
+    private static boolean isPlaintext(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof NotSslRecordException || isPlaintext(failure.getCause()));
     }
 }

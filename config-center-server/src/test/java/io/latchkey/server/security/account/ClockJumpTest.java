@@ -13,8 +13,8 @@ class ClockJumpTest {
     private long wallMs = 1_000 * DAY_MS;
     private long elapsedMs;
     private final ActiveAlerts attention = new ActiveAlerts();
-    private final CredentialReaper.SteadyTime time =
-            new CredentialReaper.SteadyTime(() -> wallMs, () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs), attention);
+    private final CredentialReaper.JumpFilteringClock time = new CredentialReaper.JumpFilteringClock(
+            () -> wallMs, () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs), attention);
 
     private void pass(long ms) {
         wallMs += ms;
@@ -27,12 +27,12 @@ class ClockJumpTest {
             long beforeMs = time.nowMs();
             wallMs += jumpMs;
             assertThat(time.nowMs()).isEqualTo(beforeMs);
-            assertThat(attention.now()).singleElement().asString().contains("jumped by " + jumpMs / 1_000 + " s");
+            assertThat(attention.active()).singleElement().asString().contains("jumped by " + jumpMs / 1_000 + " s");
             pass(HOUR_MS);
             assertThat(time.nowMs()).isEqualTo(beforeMs + HOUR_MS);
             pass(DAY_MS);
             assertThat(time.nowMs()).isEqualTo(wallMs);
-            assertThat(attention.now()).isEmpty();
+            assertThat(attention.active()).isEmpty();
         }
     }
 

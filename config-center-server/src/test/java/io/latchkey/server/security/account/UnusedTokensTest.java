@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
-import io.latchkey.server.security.account.TokenUsageTracker.TokenCensus;
+import io.latchkey.server.security.account.TokenUsageTracker.UnusedTokenFinder;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class UnusedTokensTest {
     private static final long DAY = 20_000;
 
-    private final Leader leader = new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.KEPT));
+    private final Leader leader =
+            new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.NEWEST_RETAINED));
 
     private void change(AccessChange.Plan plan) {
         List<Request> ops = AccessChange.plan(leader.tree(), plan);
@@ -46,9 +47,9 @@ class UnusedTokensTest {
         change(change -> change.put(new Token(id, "app", "", "hash", List.of("viewer"), maker, "", madeMs, 0, false)));
     }
 
-    private TokenCensus.State state(String id, long day) {
+    private UnusedTokenFinder.TokenUsage state(String id, long day) {
         AccessPolicy rights = AccessStore.read(leader.tree());
-        return new TokenCensus(leader.tree(), rights, TimeUnit.DAYS.toMillis(day))
+        return new UnusedTokenFinder(leader.tree(), rights, TimeUnit.DAYS.toMillis(day))
                 .of(Objects.requireNonNull(rights.token(id)));
     }
 
@@ -60,14 +61,14 @@ class UnusedTokensTest {
         make("used", "ann");
         make("idle", "ann");
         assertThat(state("idle", DAY).unusedDays()).isZero();
-        change(change -> change.noteUses(Map.of("used", DAY, "revoked", DAY)));
-        change(change -> change.noteUses(Map.of("used", DAY + 50)));
-        assertThat(state("idle", DAY + 100)).isEqualTo(new TokenCensus.State(null, 100, false));
+        change(change -> change.recordTokenUsage(Map.of("used", DAY, "revoked", DAY)));
+        change(change -> change.recordTokenUsage(Map.of("used", DAY + 50)));
+        assertThat(state("idle", DAY + 100)).isEqualTo(new UnusedTokenFinder.TokenUsage(null, 100, false));
         assertThat(state("used", DAY + 100))
-                .isEqualTo(new TokenCensus.State(TimeUnit.DAYS.toMillis(DAY + 50), 50, false));
-        assertThat(TokenUsageTracker.Noted.in(leader.tree()).days()).containsOnlyKeys("used");
+                .isEqualTo(new UnusedTokenFinder.TokenUsage(TimeUnit.DAYS.toMillis(DAY + 50), 50, false));
+        assertThat(TokenUsageTracker.UsageData.readFrom(leader.tree()).days()).containsOnlyKeys("used");
         long before = leader.tree().zxid();
-        change(change -> change.noteUses(Map.of("used", DAY + 50)));
+        change(change -> change.recordTokenUsage(Map.of("used", DAY + 50)));
         assertThat(leader.tree().zxid()).as("written once a day").isEqualTo(before);
     }
 
@@ -76,7 +77,8 @@ class UnusedTokensTest {
     void a_maker_is_gone_who_can_not_sign_in_or_was_not_let_in_for_long() {
         change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
         ProviderAccount account = new ProviderAccount("https://login.example", "7");
-        change(change -> change.person(new OidcUser(account, List.of("eda"), DAY), "eda", List.of("viewer")));
+        change(change ->
+                change.provisionOidcUser(new OidcUser(account, List.of("eda"), DAY), "eda", List.of("viewer")));
         make("of-ann", "ann");
         make("of-eda", "eda");
         make("by-key", Identity.ADMIN_KEY.toString());
@@ -86,7 +88,7 @@ class UnusedTokensTest {
         assertThat(state("of-somebody", DAY).makerGone()).isTrue();
         assertThat(state("of-eda", DAY + 90).makerGone()).isFalse();
         assertThat(state("of-eda", DAY + 91).makerGone()).isTrue();
-        change(change -> change.expel(account));
+        change(change -> change.deprovision(account));
         assertThat(state("of-eda", DAY).makerGone()).isTrue();
     }
 }

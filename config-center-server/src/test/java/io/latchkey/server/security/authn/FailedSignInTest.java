@@ -2,9 +2,9 @@ package io.latchkey.server.security.authn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authn.PasswordChecker.Attempt;
 import io.latchkey.server.security.authn.PasswordChecker.Outcome;
 import io.latchkey.server.security.authn.PasswordChecker.Result;
+import io.latchkey.server.security.authn.PasswordChecker.SignInAttempt;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.PasswordHash;
 import io.latchkey.server.security.authz.User;
@@ -34,12 +34,12 @@ class FailedSignInTest {
 
     private static AccessPolicy with(String password) {
         User ann = new User(
-                "ann", PasswordHash.make(password, ROUNDS, new SecureRandom()), null, List.of("service"), false);
+                "ann", PasswordHash.create(password, ROUNDS, new SecureRandom()), null, List.of("service"), false);
         return new AccessPolicy(Map.of("ann", ann), Map.of(), Map.of());
     }
 
-    private static Attempt from(String address) {
-        return new Attempt("ann", address, "client port", 0);
+    private static SignInAttempt from(String address) {
+        return new SignInAttempt("ann", address, "client port", 0);
     }
 
     private static Outcome outcome(Future<Result> result) {
@@ -55,16 +55,16 @@ class FailedSignInTest {
     void a_server_that_lags_behind_asks_before_it_refuses_a_new_user_or_password() {
         assertThat(sees(NOBODY, rights)).isEqualTo(Outcome.RIGHT);
         assertThat(sees(with("old horse"), with(PASSWORD))).isEqualTo(Outcome.RIGHT);
-        assertThat(checker.audit().due().count()).as("refused").isZero();
+        assertThat(checker.audit().drainDue().count()).as("refused").isZero();
         assertThat(sees(NOBODY, with("another horse"))).isEqualTo(Outcome.WRONG);
-        assertThat(checker.audit().due().count()).isEqualTo(1);
+        assertThat(checker.audit().drainDue().count()).isEqualTo(1);
     }
 
     @Test
     @Tag("access-11")
     void who_guesses_by_sasl_waits_for_passwords_too() {
         for (int i = 0; i < 5; i++) {
-            assertThat(outcome(checker.judge(
+            assertThat(outcome(checker.verifyThrottled(
                             from("10.0.0.1"),
                             rights,
                             () -> Future.succeededFuture(rights),

@@ -28,7 +28,7 @@ class PasswordCheckerTest {
     private final Vertx vertx = Vertx.vertx();
     private final PasswordChecker checker = new PasswordChecker(vertx, 1_000);
     private final User billing = new User(
-            "billing", PasswordHash.make(PASSWORD, 1_000, new SecureRandom()), null, List.of("service"), false);
+            "billing", PasswordHash.create(PASSWORD, 1_000, new SecureRandom()), null, List.of("service"), false);
 
     @AfterEach
     void stop() {

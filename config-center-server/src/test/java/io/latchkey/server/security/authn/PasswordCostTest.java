@@ -32,7 +32,7 @@ class PasswordCostTest {
     }
 
     private static User user(String name, int madeWith, boolean disabled) {
-        String stored = PasswordHash.make(PASSWORD, madeWith, new SecureRandom());
+        String stored = PasswordHash.create(PASSWORD, madeWith, new SecureRandom());
         return new User(name, stored, null, List.of("viewer"), disabled);
     }
 

@@ -2,7 +2,7 @@ package io.latchkey.server.security.authn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authn.SaslDigest.Signed;
+import io.latchkey.server.security.authn.SaslDigest.VerifiedResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -78,7 +78,7 @@ class SaslDigestTest {
     void a_right_password_is_right_in_any_letters(String user, String password) throws Exception {
         String secret = SaslDigest.secret(user, password);
         SaslClient client = java(user, password);
-        Signed signed = server.check(client.evaluateChallenge(server.challenge()), name -> secret);
+        VerifiedResponse signed = server.check(client.evaluateChallenge(server.challenge()), name -> secret);
         assertThat(signed).isNotNull();
         assertThat(signed.user()).isEqualTo(user);
         client.evaluateChallenge(signed.proof());

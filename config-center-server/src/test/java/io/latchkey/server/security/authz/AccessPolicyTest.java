@@ -68,9 +68,9 @@ class AccessPolicyTest {
 
     @Test
     void a_decision_names_the_rule_or_what_is_missing() {
-        assertThat(decide(of("read orders/"), "read", "orders/x").because())
+        assertThat(decide(of("read orders/"), "read", "orders/x").reason())
                 .isEqualTo("role some allows: read config:orders");
-        assertThat(decide(of("read orders/"), "write", "orders/x").because())
+        assertThat(decide(of("read orders/"), "write", "orders/x").reason())
                 .isEqualTo("no rule of ann (some) allows: write config:orders/x");
     }
 
@@ -78,13 +78,13 @@ class AccessPolicyTest {
     void who_may_read_below_sees_that_there_is_something() {
         AccessPolicy rights = of("read orders/db/url");
         Identity ann = Identity.user("ann");
-        assertThat(rights.reaches(ann, Action.READ, Resource.namespace("orders")))
+        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.namespace("orders")))
                 .isTrue();
-        assertThat(rights.reaches(ann, Action.READ, Resource.key("orders", "db")))
+        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "db")))
                 .isTrue();
-        assertThat(rights.reaches(ann, Action.READ, Resource.key("orders", "pool")))
+        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "pool")))
                 .isFalse();
-        assertThat(rights.reaches(ann, Action.READ, Resource.namespace("billing")))
+        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.namespace("billing")))
                 .isFalse();
     }
 
@@ -98,7 +98,7 @@ class AccessPolicyTest {
                 assertThat(rights.decide(who, verb, Resource.ENSEMBLE).allowed())
                         .as(who + " " + verb)
                         .isFalse();
-                assertThat(rights.reaches(who, verb, Resource.lock(""))).isFalse();
+                assertThat(rights.allowsAnyUnder(who, verb, Resource.lock(""))).isFalse();
             }
         }
     }
@@ -125,7 +125,8 @@ class AccessPolicyTest {
         AccessPolicy rights = new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of(Role.ADMIN), false)), Map.of(), Map.of());
         for (Action verb : List.of(Action.READ, Action.WRITE, Action.ADMINISTER)) {
-            assertThat(decide(rights, verb.word(), "orders/x").allowed()).isTrue();
+            assertThat(decide(rights, verb.externalName(), "orders/x").allowed())
+                    .isTrue();
         }
         assertThat(decide(rights, "lock", "orders/x").allowed()).isTrue();
         assertThat(decide(rights, "administer", "server").allowed()).isTrue();

@@ -18,8 +18,8 @@ class OidcAccountsTest {
         User person = new User("ann", null, null, List.of(Role.ADMIN), false)
                 .withPerson(new OidcUser(new ProviderAccount("https://login.example", "7"), List.of("ann"), 0));
         AccessPolicy rights = new AccessPolicy(Map.of("ann", person, "billing", program), Map.of(), Map.of());
-        assertThat(rights.named(List.of("ann"))).isNull();
-        assertThat(rights.named(List.of("ann", "billing"))).isEqualTo(program);
+        assertThat(rights.firstLocalUser(List.of("ann"))).isNull();
+        assertThat(rights.firstLocalUser(List.of("ann", "billing"))).isEqualTo(program);
     }
 
     @ParameterizedTest
@@ -29,17 +29,17 @@ class OidcAccountsTest {
         "urn:provider, ann@provider",
     })
     void a_name_that_is_taken_gets_the_providers_behind_it(String issuer, String expected) {
-        assertThat(OidcAccounts.freeName("ann", issuer, Set.of("ann")::contains))
+        assertThat(OidcAccounts.availableName("ann", issuer, Set.of("ann")::contains))
                 .isEqualTo(expected)
-                .matches(User::isName);
+                .matches(User::isValidName);
     }
 
     @Test
     void a_long_name_stays_one() {
         String longest = "a".repeat(100);
         String issuer = "https://" + "b.".repeat(40) + "example";
-        String first = OidcAccounts.freeName(longest, issuer, Set.of(longest)::contains);
-        String second = OidcAccounts.freeName(longest, issuer, Set.of(longest, first)::contains);
-        assertThat(List.of(first, second)).allMatch(User::isName).doesNotHaveDuplicates();
+        String first = OidcAccounts.availableName(longest, issuer, Set.of(longest)::contains);
+        String second = OidcAccounts.availableName(longest, issuer, Set.of(longest, first)::contains);
+        assertThat(List.of(first, second)).allMatch(User::isValidName).doesNotHaveDuplicates();
     }
 }

@@ -2,8 +2,8 @@ package io.latchkey.server.security.authz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authz.ReadScope.Sight;
-import io.latchkey.server.security.authz.ReadScope.VerbScope;
+import io.latchkey.server.security.authz.ReadScope.ActionScope;
+import io.latchkey.server.security.authz.ReadScope.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,20 +54,21 @@ class ReadScopeTest {
             List<Permission> own = some();
             List<Permission> everybodys = some();
             AccessPolicy rights = rights(own, everybodys);
-            ReadScope scope = rights.readByClient(ANN);
-            ReadScope byHttp = rights.readBy(ANN);
+            ReadScope scope = rights.clientReadScope(ANN);
+            ReadScope byHttp = rights.httpReadScope(ANN);
             for (int read = 0; read < READS; read++) {
                 String path = path();
-                Sight expected = expected(rights, path);
-                if (expected != Sight.NOTHING || !ReadScope.isAboveAll(path)) { // above all there is always a way
+                Visibility expected = expected(rights, path);
+                if (expected != Visibility.NOTHING
+                        || !ReadScope.isCommonAncestor(path)) { // above all there is always a way
                     assertThat(scope.of(path))
                             .as("%s, %s: %s", own, everybodys, path)
                             .isEqualTo(expected);
                 }
                 assertThat(rights.decide(ANN, Action.READ, Resource.path(path)).allowed())
                         .as("what explain says of %s: %s", own, path)
-                        .isEqualTo(byHttp.of(path) == Sight.ALL);
-                allowed += expected == Sight.ALL ? 1 : 0;
+                        .isEqualTo(byHttp.of(path) == Visibility.ALL);
+                allowed += expected == Visibility.ALL ? 1 : 0;
             }
         }
         assertThat(allowed).as("both happen often").isBetween(CASES / 10, CASES - CASES / 10);
@@ -80,16 +81,16 @@ class ReadScopeTest {
             List<Permission> own = some();
             List<Permission> everybodys = some();
             AccessPolicy rights = rights(own, everybodys);
-            VerbScope scope = rights.writtenByClient(ANN);
+            ActionScope scope = rights.clientWriteScope(ANN);
             for (int write = 0; write < READS; write++) {
                 String path = path();
                 Resource target = Resource.path(path);
-                Action verb = Action.toWrite(target);
+                Action verb = Action.requiredToWrite(target);
                 boolean expected = rights.allowsClient(ANN, verb, target);
-                boolean reaches = rights.reachesForClient(ANN, verb, target);
+                boolean reaches = rights.allowsClientAnyUnder(ANN, verb, target);
                 assertThat(scope.of(path))
                         .as("%s, %s: %s", own, everybodys, path)
-                        .isEqualTo(expected ? Sight.ALL : reaches ? Sight.WAY : Sight.NOTHING);
+                        .isEqualTo(expected ? Visibility.ALL : reaches ? Visibility.WAY : Visibility.NOTHING);
                 allowed += expected ? 1 : 0;
             }
         }
@@ -103,13 +104,13 @@ class ReadScopeTest {
                 Map.of());
     }
 
-    private static Sight expected(AccessPolicy rights, String path) {
+    private static Visibility expected(AccessPolicy rights, String path) {
         if (rights.allowsClient(ANN, Action.READ, Resource.path(path))) {
-            return Sight.ALL;
+            return Visibility.ALL;
         }
-        return rights.reachesForClient(ANN, Action.READ, Resource.path(path)) && !Resource.leadsNowhere(path)
-                ? Sight.WAY
-                : Sight.NOTHING;
+        return rights.allowsClientAnyUnder(ANN, Action.READ, Resource.path(path)) && !Resource.isTerminalPath(path)
+                ? Visibility.WAY
+                : Visibility.NOTHING;
     }
 
     private List<Permission> some() {

@@ -12,7 +12,7 @@ class TokenFormatTest {
 
     @Test
     void a_slip_of_the_pen_shows() {
-        TokenFormat made = TokenFormat.make(RANDOM);
+        TokenFormat made = TokenFormat.generate(RANDOM);
         assertThat(TokenFormat.parse(made.text())).isEqualTo(made);
         assertThat(made.text()).startsWith("lk_" + made.id() + "_");
         char last = made.text().charAt(20);
@@ -27,12 +27,12 @@ class TokenFormatTest {
     @Test
     @Tag("access-47")
     void a_password_fits_its_hash_alone() {
-        String stored = PasswordHash.make("correct horse", 1_000, RANDOM);
-        assertThat(PasswordHash.fits("correct horse", stored, 1_000, PasswordHash::hash))
+        String stored = PasswordHash.create("correct horse", 1_000, RANDOM);
+        assertThat(PasswordHash.matches("correct horse", stored, 1_000, PasswordHash::hash))
                 .isTrue();
-        assertThat(PasswordHash.fits("correct horsf", stored, 1_000, PasswordHash::hash))
+        assertThat(PasswordHash.matches("correct horsf", stored, 1_000, PasswordHash::hash))
                 .isFalse();
-        assertThat(PasswordHash.make("correct horse", 1_000, RANDOM)).isNotEqualTo(stored);
+        assertThat(PasswordHash.create("correct horse", 1_000, RANDOM)).isNotEqualTo(stored);
     }
 
     @Test

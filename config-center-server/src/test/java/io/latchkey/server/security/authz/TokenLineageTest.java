@@ -26,7 +26,8 @@ class TokenLineageTest {
     private static final long NOW_MS = 1_000_000;
     private static final CredentialReaper.Limits NEVER = new CredentialReaper.Limits(0, 0);
 
-    private final Leader leader = new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.KEPT));
+    private final Leader leader =
+            new Leader(new ClientPortAuthorizer(), new AuditWriteRule(AuditTrail.NEWEST_RETAINED));
 
     @BeforeEach
     void makeUsers() {
@@ -76,9 +77,9 @@ class TokenLineageTest {
         make(token("a", "", "ben", NOW_MS + 5), token("other", "", "ben", 0));
         make(token("b", "", "token a", 0)); // as earlier releases allowed
         make(token("c", "", "token b", NOW_MS + 500));
-        change(change -> change.endOverdue(NOW_MS + 4, NEVER));
+        change(change -> change.endExpired(NOW_MS + 4, NEVER));
         assertThat(valid()).containsExactly("a", "b", "c", "other");
-        change(change -> change.endOverdue(NOW_MS + 6, NEVER));
+        change(change -> change.endExpired(NOW_MS + 6, NEVER));
         assertThat(valid()).containsExactly("other");
         assertThat(AccessStore.read(leader.tree()).tokens())
                 .as("people see for a while why an application is refused")
@@ -93,7 +94,7 @@ class TokenLineageTest {
         leader.delete(AccessStore.TOKENS + "/a");
         leader.delete(AccessStore.USERS + "/ben");
         assertThat(valid()).containsExactly("b", "login");
-        change(change -> change.endOverdue(NOW_MS, NEVER));
+        change(change -> change.endExpired(NOW_MS, NEVER));
         assertThat(valid()).isEmpty();
     }
 
@@ -132,12 +133,12 @@ class TokenLineageTest {
     void who_signs_in_with_the_provider_again_keeps_his_tokens() {
         ProviderAccount account = new ProviderAccount("https://login.example", "7");
         CredentialReaper.Limits week = new CredentialReaper.Limits(0, 7);
-        change(change -> change.person(new OidcUser(account, List.of("eda"), 1), "eda", List.of("viewer")));
+        change(change -> change.provisionOidcUser(new OidcUser(account, List.of("eda"), 1), "eda", List.of("viewer")));
         make(token("mine", "eda", "eda", 0), token("of-ben", "ben", "ben", 0), token("app", "", "eda", 0));
-        change(change -> change.person(new OidcUser(account, List.of("eda"), 8), "eda", List.of("viewer")));
-        change(change -> change.endOverdue(TimeUnit.DAYS.toMillis(15), week));
+        change(change -> change.provisionOidcUser(new OidcUser(account, List.of("eda"), 8), "eda", List.of("viewer")));
+        change(change -> change.endExpired(TimeUnit.DAYS.toMillis(15), week));
         assertThat(valid()).contains("mine");
-        change(change -> change.endOverdue(TimeUnit.DAYS.toMillis(16), week));
+        change(change -> change.endExpired(TimeUnit.DAYS.toMillis(16), week));
         assertThat(valid()).containsExactly("app", "of-ben");
     }
 }

@@ -13,7 +13,7 @@ class OidcLoginStateTest {
     @Test
     @Tag("access-15")
     void it_counts_in_time_and_for_those_who_share_the_secret() {
-        OidcProvider.SignInState state = OidcProvider.SignInState.make(RANDOM, 1_000);
+        OidcProvider.SignInState state = OidcProvider.SignInState.create(RANDOM, 1_000);
         String sealed = state.seal("of all servers", RANDOM);
         assertThat(OidcProvider.SignInState.open(sealed, "of all servers", 999)).isEqualTo(state);
         assertThat(OidcProvider.SignInState.open(sealed, "of all servers", 1_000))

@@ -3,7 +3,7 @@ package io.latchkey.server.security.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.security.oidc.OidcProvider.Refused;
+import io.latchkey.server.security.oidc.OidcProvider.SignInException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -48,22 +48,22 @@ class OidcProviderVariantsTest {
                 address,
                 FakeOidcProvider.CLIENT,
                 FakeOidcProvider.SECRET,
-                new OidcConfig.People("preferred_username", groupsClaim, GroupRoleMapping.parse(ROLES), tenants),
+                new OidcConfig.UserMapping("preferred_username", groupsClaim, GroupRoleMapping.parse(ROLES), tenants),
                 "https://config.example" + OidcConfig.CALLBACK,
                 scopes,
                 null));
     }
 
-    private OidcProvider.Person signIn(String groupsClaim) throws Refused {
+    private OidcProvider.AuthenticatedUser signIn(String groupsClaim) throws SignInException {
         return signIn(provider(groupsClaim, null));
     }
 
-    private OidcProvider.Person signIn(OidcProvider provider) throws Refused {
-        OidcProvider.Begun begun = provider.begin(NOW_MS);
-        return provider.end(begun.cookie(), there.visit(begun.address()).get("state"), "code", NOW_MS);
+    private OidcProvider.AuthenticatedUser signIn(OidcProvider provider) throws SignInException {
+        OidcProvider.AuthorizationRedirect begun = provider.begin(NOW_MS);
+        return provider.complete(begun.cookie(), there.visit(begun.address()).get("state"), "code", NOW_MS);
     }
 
-    private String asked(@Nullable String scopes) throws Refused {
+    private String asked(@Nullable String scopes) throws SignInException {
         return there.visit(provider("groups", scopes).begin(NOW_MS).address()).get("scope");
     }
 
@@ -122,13 +122,14 @@ class OidcProviderVariantsTest {
                 "_claim_sources", Map.of("src1", Map.of("endpoint", there.address() + "/v1.0/me/getMemberObjects")));
         there.manyGroups = List.of("0b1c", "dev");
         assertThat(signIn("groups"))
-                .isEqualTo(new OidcProvider.Person(there.address(), "1", NAME, List.of(NAME), List.of("editor")));
+                .isEqualTo(new OidcProvider.AuthenticatedUser(
+                        there.address(), "1", NAME, List.of(NAME), List.of("editor")));
         OidcIdentityResolver.Claims old = new OidcIdentityResolver.Claims(List.of(Map.of(
                 "_claim_names",
                 Map.of("groups", "src1"),
                 "_claim_sources",
                 Map.of("src1", Map.of("endpoint", "https://graph.windows.net/a-tenant/users/1/getMemberObjects")))));
-        assertThat(OidcIdentityResolver.GroupOverage.place(old, "groups"))
+        assertThat(OidcIdentityResolver.GroupOverage.groupsUrl(old, "groups"))
                 .isEqualTo("https://graph.microsoft.com/v1.0/me/getMemberObjects");
     }
 
@@ -204,7 +205,8 @@ class OidcProviderVariantsTest {
         there.identity.put("upn", "ann@company.example");
         there.identity.put("group", "CORP\\Domain Users");
         assertThat(signIn("group"))
-                .isEqualTo(new OidcProvider.Person(there.address(), "1", NAME, List.of(NAME), List.of("viewer")));
+                .isEqualTo(new OidcProvider.AuthenticatedUser(
+                        there.address(), "1", NAME, List.of(NAME), List.of("viewer")));
         there.identity.put("group", List.of("CN=Ops, all,OU=Groups,DC=company"));
         assertThat(signIn("group").roles()).containsExactly("admin");
     }
@@ -220,15 +222,15 @@ class OidcProviderVariantsTest {
     @Test
     void who_refuses_and_why_is_told() throws Exception {
         OidcProvider provider = provider("groups", null);
-        OidcProvider.Begun begun = provider.begin(NOW_MS);
+        OidcProvider.AuthorizationRedirect begun = provider.begin(NOW_MS);
         String state = there.visit(begun.address()).get("state");
         assertThat(provider.declined(begun.cookie(), state, "invalid_scope", "Invalid scopes: a", NOW_MS))
                 .hasMessage(
                         "the identity provider returned an error: invalid_scope: Invalid scopes: a; check http.oidcScopes")
-                .returns(Refused.Kind.SET_UP_WRONGLY, Refused::kind);
+                .returns(SignInException.FailureType.SET_UP_WRONGLY, SignInException::kind);
         assertThat(provider.declined(begun.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
                 .hasMessageNotContaining("number")
-                .returns(Refused.Kind.BEGIN_AGAIN, Refused::kind);
+                .returns(SignInException.FailureType.BEGIN_AGAIN, SignInException::kind);
         there.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
     }

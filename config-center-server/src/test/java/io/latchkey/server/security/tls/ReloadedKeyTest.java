@@ -53,8 +53,8 @@ class ReloadedKeyTest {
         Files.copy(two.certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
         assertThat(trust.refresh()).isTrue();
         X509Certificate issuer = trust.getAcceptedIssuers()[0];
-        assertThat(CertificateNameMapping.COMMON_NAME.in(issuer)).containsExactly("two");
-        assertThat(CertificateNameMapping.DNS_NAME.in(issuer)).isEmpty();
+        assertThat(CertificateNameMapping.COMMON_NAME.namesIn(issuer)).containsExactly("two");
+        assertThat(CertificateNameMapping.DNS_NAME.namesIn(issuer)).isEmpty();
 
         assertThat(subject(ReloadingKeyManager.of(one.inPem()))).isEqualTo("CN=one");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), two.key(), null)))

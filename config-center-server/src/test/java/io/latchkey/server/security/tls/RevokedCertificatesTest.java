@@ -75,8 +75,8 @@ class RevokedCertificatesTest {
 
     /** A port that tells each client which name its certificate has. */
     private static int listen(ServerTls tls) {
-        NetServer listener = vertx.createNetServer(
-                        tls.on(new NetServerOptions().setHost("127.0.0.1").setPort(0)))
+        NetServer listener = vertx.createNetServer(tls.configureServer(
+                        new NetServerOptions().setHost("127.0.0.1").setPort(0)))
                 .connectHandler(socket -> socket.end(io.vertx.core.buffer.Buffer.buffer(
                         tls.namesOf(socket.sslSession()).toString())));
         return listener.listen()
@@ -109,14 +109,14 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> told(port, client(robot))).isInstanceOf(IOException.class);
         assertThat(told(port, known)).as("takes up his earlier session").isEqualTo("[]");
         assertThat(told(port, client(other))).isEqualTo("[other]");
-        assertThat(tls.attention()).isNull();
+        assertThat(tls.alert()).isNull();
 
         Files.writeString(ofRobot, "half of a list");
         tls.refresh();
         assertThatThrownBy(() -> told(port, client(robot)))
                 .as("the old list stays")
                 .isInstanceOf(IOException.class);
-        assertThat(tls.attention()).contains("cannot load a changed TLS file", ofRobot.toString());
+        assertThat(tls.alert()).contains("cannot load a changed TLS file", ofRobot.toString());
         Files.write(ofRobot, TestRevocations.of(namesake, TOMORROW));
         tls.refresh();
         assertThatThrownBy(() -> told(port, client(robot)))
@@ -130,8 +130,7 @@ class RevokedCertificatesTest {
         Path old = TestRevocations.write(dir.resolve("old.pem"), TestRevocations.of(robot, yesterday, robot));
         ServerTls tls = port(old);
         int port = listen(tls);
-        assertThat(tls.attention())
-                .isEqualTo("the CRL of CN=robot in " + old + " was due for an update at " + yesterday);
+        assertThat(tls.alert()).isEqualTo("the CRL of CN=robot in " + old + " was due for an update at " + yesterday);
         assertThat(told(port, client(other))).isEqualTo("[other]");
         assertThatThrownBy(() -> told(port, client(robot))).isInstanceOf(IOException.class);
     }

@@ -56,7 +56,7 @@ class ServerTlsTest {
                 ServerTls.load(new ServerTls.Config(new KeyStoreSource(certificate, key, null), null, ClientAuth.NONE));
         Vertx vertx = Vertx.vertx();
         try (LogCapture log = new LogCapture(ServerTls.class)) {
-            NetServer server = vertx.createNetServer(tls.on(new NetServerOptions().setHost("127.0.0.1")))
+            NetServer server = vertx.createNetServer(tls.configureServer(new NetServerOptions().setHost("127.0.0.1")))
                     .connectHandler(socket -> socket.handler(socket::write));
             int port = Waiting.get(server.listen(0).toCompletionStage()).actualPort();
             try (SSLSocket open = connect(port, one)) {
@@ -87,7 +87,7 @@ class ServerTlsTest {
         assertThat(tls.engine().getEnabledProtocols()).containsExactlyInAnyOrder("TLSv1.2", "TLSv1.3");
         Vertx vertx = Vertx.vertx();
         try {
-            NetServer server = vertx.createNetServer(tls.on(new NetServerOptions().setHost("127.0.0.1")))
+            NetServer server = vertx.createNetServer(tls.configureServer(new NetServerOptions().setHost("127.0.0.1")))
                     .connectHandler(socket -> socket.handler(socket::write));
             int port = Waiting.get(server.listen(0).toCompletionStage()).actualPort();
             try (SSLSocket old = socket(port, one)) {

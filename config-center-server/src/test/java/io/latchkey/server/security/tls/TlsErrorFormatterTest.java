@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class TlsErrorFormatterTest {
     private static String text(Throwable failure) {
-        return TlsErrorFormatter.text(failure, "; speak TLS", "; trust me");
+        return TlsErrorFormatter.describe(failure, "; speak TLS", "; trust me");
     }
 
     @Test

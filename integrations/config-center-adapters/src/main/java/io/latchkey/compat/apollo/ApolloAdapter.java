@@ -2,7 +2,7 @@ package io.latchkey.compat.apollo;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
-import io.latchkey.compat.apollo.ApolloNameResolver.Place;
+import io.latchkey.compat.apollo.ApolloNameResolver.CandidateNamespace;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
@@ -77,7 +77,7 @@ public final class ApolloAdapter implements CompatAdapter {
     private static final long HOLD_MS = 50_000;
 
     private static final String PLACE = "/{application}/{cluster}/{name}";
-    private static final ApiResponse NOTHING_NEW = new ApiResponse(304, Map.of(), (Buffer) null);
+    private static final ApiResponse NOT_MODIFIED = new ApiResponse(304, Map.of(), (Buffer) null);
 
     private final ConfigContentService contents;
     private final HttpLoopContext loop;
@@ -102,14 +102,14 @@ public final class ApolloAdapter implements CompatAdapter {
                         request -> configuration(request, found -> ApiResponse.ok(json(found)))),
                 of(
                         "/configfiles/raw" + PLACE,
-                        request -> configuration(request, found -> TextForm.raw(request.part("name"), found))),
-                of("/configfiles" + PLACE, request -> configuration(request, TextForm::properties)),
+                        request -> configuration(request, found -> TextRenderer.raw(request.pathParam("name"), found))),
+                of("/configfiles" + PLACE, request -> configuration(request, TextRenderer::properties)),
                 of("/notifications/v2", this::notifications));
     }
 
-    private static Endpoint of(String path, Endpoint.Action action) {
+    private static Endpoint of(String path, Endpoint.EndpointHandler action) {
         return Endpoint.of(GET, PREFIX + path, RequiredPermission.NOTHING, action)
-                .ignoringOthers();
+                .ignoringUnknownQuery();
     }
 
     private void servers(ApiRequest request) {
@@ -120,7 +120,7 @@ public final class ApolloAdapter implements CompatAdapter {
                     .put("instanceId", address)
                     .put("homepageUrl", address + PREFIX + "/"));
         }
-        request.answer(Future.succeededFuture(new ApiResponse(200, Map.of(), servers.toBuffer())));
+        request.respond(Future.succeededFuture(new ApiResponse(200, Map.of(), servers.toBuffer())));
     }
 
     /**
@@ -133,7 +133,7 @@ public final class ApolloAdapter implements CompatAdapter {
         if (called == null) {
             return List.of();
         }
-        String scheme = loop.config().proxies().encrypted(request) ? "https://" : "http://";
+        String scheme = loop.config().proxies().isSecure(request) ? "https://" : "http://";
         String port = called.port() < 0 ? "" : ":" + called.port();
         Set<String> hosts = new LinkedHashSet<>(Set.of(called.host()));
         int self = loop.view().state().serverId();
@@ -151,39 +151,39 @@ public final class ApolloAdapter implements CompatAdapter {
 
     // Authentication.
 
-    private ClientDescriptor asker(ApiRequest request, DataTree tree, String application) {
-        AuthenticatedCaller visitor = request.visitor();
-        AccessPolicy rights = access.of(tree);
-        if (!rights.isOpen() && !visitor.isSignedIn()) {
+    private ClientDescriptor identifyClient(ApiRequest request, DataTree tree, String application) {
+        AuthenticatedCaller caller = request.caller();
+        AccessPolicy policy = access.of(tree);
+        if (!policy.isOpen() && !caller.isAuthenticated()) {
             ApolloSignature signature = ApolloSignature.of(request.context().request());
-            Authentication proof =
+            Authentication authentication =
                     signature == null || key == null || !signature.application().equals(application)
                             ? null
-                            : signature.proof(rights, key, loop.wallClockMs());
-            if (proof == null) {
-                throw ProblemException.signIn(
+                            : signature.verify(policy, key, loop.wallClockMs());
+            if (authentication == null) {
+                throw ProblemException.unauthenticated(
                         "the request must be signed with the secret printed by 'latchkey tokens create " + application
                                 + " --role service --apollo' (apollo.access-key.secret)");
             }
-            loop.passwords().tokens().used(proof, loop.wallClockMs());
-            visitor = visitor.with(proof, rights);
+            loop.passwords().tokens().recordUse(authentication, loop.wallClockMs());
+            caller = caller.with(authentication, policy);
         }
-        if (!visitor.seesSomeOf(Resource.namespace(application))) {
+        if (!caller.canReadAnyUnder(Resource.namespace(application))) {
             throw ProblemException.notAllowed("permission denied: these credentials cannot read '" + application + "'");
         }
         String ip = request.query("ip");
         String label = request.query("label");
         return new ClientDescriptor(
-                visitor,
+                caller,
                 application,
                 ip != null && (NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip))
                         ? ip
-                        : visitor.address(),
+                        : caller.address(),
                 label == null ? Map.of() : ClientDescriptor.labels(label.contains("=") ? label : "label=" + label));
     }
 
     private static String application(@Nullable String name) {
-        String problem = name == null ? "appId is required" : ConfigKey.namespaceProblem(name);
+        String problem = name == null ? "appId is required" : ConfigKey.namespaceValidationError(name);
         if (name == null || problem != null) {
             throw ProblemException.badName("appId '" + name + "' is not a valid namespace name: " + problem);
         }
@@ -194,20 +194,20 @@ public final class ApolloAdapter implements CompatAdapter {
 
     /** @param form renders the values for the client */
     private void configuration(ApiRequest request, Function<Map<String, String>, ApiResponse> form) {
-        String application = application(request.part("application"));
-        String cluster = request.part("cluster");
-        String name = request.part("name");
-        String plain = ApolloNameResolver.plain(name);
+        String application = application(request.pathParam("application"));
+        String cluster = request.pathParam("cluster");
+        String name = request.pathParam("name");
+        String plain = ApolloNameResolver.stripExtension(name);
         List<String> own = ApolloNameResolver.namespaces(application, cluster, request.query("dataCenter"));
-        request.answer(contents.newest().compose(tree -> {
-            ClientDescriptor asker = asker(request, tree, application);
-            Map<Place, ClientNamespaceView> seen = new LinkedHashMap<>();
-            Place.of(new ConfigTree(tree), own, plain).forEach(place -> {
-                ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+        request.respond(contents.syncedTree().compose(tree -> {
+            ClientDescriptor requester = identifyClient(request, tree, application);
+            Map<CandidateNamespace, ClientNamespaceView> seen = new LinkedHashMap<>();
+            CandidateNamespace.of(new ConfigTree(tree), own, plain).forEach(place -> {
+                ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), requester);
                 if (namespace != null && namespace.isVisible()) {
                     seen.put(place, namespace);
                 } else if (namespace != null
-                        && place.extent() == Place.Extent.WHOLE
+                        && place.extent() == CandidateNamespace.Extent.WHOLE
                         && !own.contains(place.namespace())) {
                     throw ProblemException.notAllowed("permission denied: these credentials cannot read '"
                             + place.namespace() + "'"); // Do not serve other namespaces' values instead.
@@ -223,22 +223,23 @@ public final class ApolloAdapter implements CompatAdapter {
                     })
                     .map(found -> {
                         seen.values()
-                                .forEach(each -> contents.polling.holds(asker.following(each.name()), tree.zxid()));
+                                .forEach(each ->
+                                        contents.polling.acknowledge(requester.asSubscriber(each.name()), tree.zxid()));
                         return form.apply(found);
                     });
         }));
     }
 
     /** Returns the first namespace with content, layered over the shared one, or null if it never existed. */
-    private @Nullable Map<String, String> find(Map<Place, ClientNamespaceView> seen, String name) {
+    private @Nullable Map<String, String> find(Map<CandidateNamespace, ClientNamespaceView> seen, String name) {
         Map<String, String> own = Map.of();
         Map<String, String> shared = Map.of();
         boolean known = false;
-        for (Map.Entry<Place, ClientNamespaceView> each : seen.entrySet()) {
-            Place.Extent extent = each.getKey().extent();
+        for (Map.Entry<CandidateNamespace, ClientNamespaceView> each : seen.entrySet()) {
+            CandidateNamespace.Extent extent = each.getKey().extent();
             ClientNamespaceView namespace = each.getValue();
-            known |= extent != Place.Extent.PART || had(namespace, name);
-            if (extent == Place.Extent.SHARED) {
+            known |= extent != CandidateNamespace.Extent.PART || everExisted(namespace, name);
+            if (extent == CandidateNamespace.Extent.SHARED) {
                 shared = values(namespace, name, extent);
             } else if (own.isEmpty()) {
                 own = values(namespace, name, extent);
@@ -252,37 +253,37 @@ public final class ApolloAdapter implements CompatAdapter {
         return merged;
     }
 
-    private Map<String, String> values(ClientNamespaceView namespace, String name, Place.Extent extent) {
+    private Map<String, String> values(ClientNamespaceView namespace, String name, CandidateNamespace.Extent extent) {
         if (ApolloNameResolver.isFile(name)) {
             String text = namespace.text(
-                    ApolloNameResolver.spelled(name, namespace.values().keySet()));
+                    ApolloNameResolver.resolveCase(name, namespace.values().keySet()));
             return text == null ? Map.of() : Map.of("content", text);
-        } else if (extent == Place.Extent.PART) {
-            return contents.below(
+        } else if (extent == CandidateNamespace.Extent.PART) {
+            return contents.propertiesUnder(
                     namespace,
-                    ApolloNameResolver.spelled(name, namespace.values().keySet()));
+                    ApolloNameResolver.resolveCase(name, namespace.values().keySet()));
         }
         return PropertyDocument.merged(contents.documents(namespace).stream()
-                .filter(PropertyDocument::isForAll)
+                .filter(PropertyDocument::isUnconditional)
                 .toList());
     }
 
     /** Clients keep their values on a 404, so deleting the last key must produce an empty result instead. */
-    private static boolean had(ClientNamespaceView namespace, String name) {
+    private static boolean everExisted(ClientNamespaceView namespace, String name) {
         return new ConfigTree(namespace.tree())
                 .deleted(namespace.name()).stream()
-                        .anyMatch(
-                                gone -> ApolloNameResolver.has(name, gone.key().key()));
+                        .anyMatch(gone ->
+                                ApolloNameResolver.covers(name, gone.key().key()));
     }
 
     private static ApiResponse reply(ApiRequest request, Map<String, String> found) {
         String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString());
         return releaseKey.equals(request.query("releaseKey"))
-                ? NOTHING_NEW
+                ? NOT_MODIFIED
                 : ApiResponse.ok(new JsonObject()
-                        .put("appId", request.part("application"))
-                        .put("cluster", request.part("cluster"))
-                        .put("namespaceName", request.part("name"))
+                        .put("appId", request.pathParam("application"))
+                        .put("cluster", request.pathParam("cluster"))
+                        .put("namespaceName", request.pathParam("name"))
                         .put("configurations", json(found))
                         .put("releaseKey", releaseKey));
     }
@@ -297,25 +298,27 @@ public final class ApolloAdapter implements CompatAdapter {
         String application = application(request.query("appId"));
         String cluster = request.query("cluster");
         List<String> own = ApolloNameResolver.namespaces(application, cluster, request.query("dataCenter"));
-        Map<String, Long> known = ApolloNameResolver.known(request.query("notifications"));
-        request.answer(contents.newest().compose(tree -> {
-            ClientDescriptor asker = asker(request, tree, application);
+        Map<String, Long> known = ApolloNameResolver.parseNotifications(request.query("notifications"));
+        request.respond(contents.syncedTree().compose(tree -> {
+            ClientDescriptor requester = identifyClient(request, tree, application);
             ConfigTree center = new ConfigTree(tree);
-            Map<String, List<Place>> places = new HashMap<>();
+            Map<String, List<CandidateNamespace>> places = new HashMap<>();
             Set<String> names = new HashSet<>();
-            known.keySet().forEach(asked -> {
-                List<Place> visible = Place.of(center, own, ApolloNameResolver.plain(asked)).stream()
-                        .filter(place -> asker.visitor().seesSomeOf(Resource.namespace(place.namespace())))
-                        .toList();
-                places.put(asked, visible);
+            known.keySet().forEach(requested -> {
+                List<CandidateNamespace> visible =
+                        CandidateNamespace.of(center, own, ApolloNameResolver.stripExtension(requested)).stream()
+                                .filter(place ->
+                                        requester.caller().canReadAnyUnder(Resource.namespace(place.namespace())))
+                                .toList();
+                places.put(requested, visible);
                 visible.forEach(place -> names.add(place.namespace()));
             });
-            names.forEach(name -> contents.polling.hears(asker.following(name)));
-            return contents.until(
+            names.forEach(name -> contents.polling.touch(requester.asSubscriber(name)));
+            return contents.awaitChange(
                             request, names, now -> !changed(now, places, known).isEmpty(), HOLD_MS)
                     .map(now -> {
                         Map<String, Long> changed = changed(now, places, known);
-                        return changed.isEmpty() ? NOTHING_NEW : reply(application, cluster, changed);
+                        return changed.isEmpty() ? NOT_MODIFIED : reply(application, cluster, changed);
                     });
         }));
     }
@@ -325,10 +328,11 @@ public final class ApolloAdapter implements CompatAdapter {
      *
      * @param places the candidate namespaces of each name that the client may see
      */
-    private Map<String, Long> changed(DataTree tree, Map<String, List<Place>> places, Map<String, Long> known) {
+    private Map<String, Long> changed(
+            DataTree tree, Map<String, List<CandidateNamespace>> places, Map<String, Long> known) {
         Map<String, Long> changed = new HashMap<>();
-        known.forEach((asked, since) -> {
-            List<Place> all = places.getOrDefault(asked, List.of());
+        known.forEach((requested, since) -> {
+            List<CandidateNamespace> all = places.getOrDefault(requested, List.of());
             long last = all.stream()
                     .mapToLong(place -> contents.changedAt(tree, place.namespace()))
                     .max()
@@ -336,14 +340,14 @@ public final class ApolloAdapter implements CompatAdapter {
             // The data may have been replaced since the client last saw it.
             boolean anew =
                     since <= 0 ? last > 0 : last < since || (last != since && RestoreMarker.endsCopy(tree, since));
-            String name = ApolloNameResolver.plain(asked);
-            Predicate<Place> concerned = place -> contents.hasChanged(
+            String name = ApolloNameResolver.stripExtension(requested);
+            Predicate<CandidateNamespace> concerned = place -> contents.hasChanged(
                     tree,
                     place.namespace(),
                     since,
-                    key -> place.extent() != Place.Extent.PART || ApolloNameResolver.has(name, key));
+                    key -> place.extent() != CandidateNamespace.Extent.PART || ApolloNameResolver.covers(name, key));
             if (anew || (since > 0 && all.stream().anyMatch(concerned))) {
-                changed.put(asked, last);
+                changed.put(requested, last);
             }
         });
         return changed;
@@ -362,10 +366,10 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /** Renders a namespace as text, for scripts and programs without an Apollo client. */
-    private static final class TextForm {
+    private static final class TextRenderer {
         private static final String TEXT = "text/plain;charset=UTF-8";
 
-        private TextForm() {}
+        private TextRenderer() {}
 
         /** Renders a properties file. A document has the single property {@code content}. */
         static ApiResponse properties(Map<String, String> found) {
@@ -409,7 +413,7 @@ public final class ApolloAdapter implements CompatAdapter {
      */
     private record ApolloSignature(String application, String signature, long timeMs, Set<String> signed) {
         /** The tolerated clock skew. A request replayed within this window can only read. */
-        private static final long CLOCK_MS = TimeUnit.MINUTES.toMillis(5);
+        private static final long CLOCK_SKEW_MS = TimeUnit.MINUTES.toMillis(5);
 
         private static final Pattern FORM = Pattern.compile("(?i)Apollo ([^:]+):(\\S+)");
         private static final Pattern TIME = Pattern.compile("\\d{1,18}");
@@ -446,23 +450,23 @@ public final class ApolloAdapter implements CompatAdapter {
 
         /** Verifies the signature. Returns null if no valid token of the application has this secret. */
         @Nullable
-        Authentication proof(AccessPolicy rights, ApolloKey key, long nowMs) {
-            if (Math.abs(nowMs - timeMs) > CLOCK_MS) {
+        Authentication verify(AccessPolicy policy, ApolloKey key, long nowMs) {
+            if (Math.abs(nowMs - timeMs) > CLOCK_SKEW_MS) {
                 return null;
             }
-            for (Token token : rights.tokens()) {
+            for (Token token : policy.tokens()) {
                 Identity who = Identity.token(token.id());
                 if (token.hash().equals(ApolloKey.MARK)
                         && token.name().equals(application)
-                        && rights.isValid(who, nowMs)
-                        && isBy(key.secret(token.id()))) {
-                    return new Authentication(who, Authentication.Means.TOKEN, token.id());
+                        && policy.isValid(who, nowMs)
+                        && isSignedBy(key.secret(token.id()))) {
+                    return new Authentication(who, Authentication.CredentialType.TOKEN, token.id());
                 }
             }
             return null;
         }
 
-        private boolean isBy(String secret) {
+        private boolean isSignedBy(String secret) {
             return signed.stream()
                     .anyMatch(text -> MessageDigest.isEqual(
                             sign(secret, timeMs + "\n" + text).getBytes(StandardCharsets.US_ASCII),

@@ -45,7 +45,7 @@ final class ApolloNameResolver {
     }
 
     /** Strips the extension that clients may append to the name of a properties namespace. */
-    static String plain(String name) {
+    static String stripExtension(String name) {
         String plain = name.toLowerCase(Locale.ROOT).endsWith(PROPERTIES)
                 ? name.substring(0, name.length() - PROPERTIES.length())
                 : name;
@@ -53,12 +53,12 @@ final class ApolloNameResolver {
     }
 
     /** Returns the name as it is spelled here, because Apollo names are case-insensitive. */
-    static String spelled(String name, Collection<String> keys) {
+    static String resolveCase(String name, Collection<String> keys) {
         String other = null;
         for (String key : keys) {
             if (key.equals(name) || key.startsWith(name + "/")) {
                 return name;
-            } else if (other == null && has(name, key)) {
+            } else if (other == null && covers(name, key)) {
                 other = key.substring(0, name.length());
             }
         }
@@ -71,7 +71,7 @@ final class ApolloNameResolver {
     }
 
     /** Returns whether the requested name covers a key of the application's namespace. */
-    static boolean has(String name, String key) {
+    static boolean covers(String name, String key) {
         return key.regionMatches(true, 0, name, 0, name.length())
                 && (key.length() == name.length()
                         || key.charAt(name.length()) == '/'
@@ -79,7 +79,7 @@ final class ApolloNameResolver {
     }
 
     /** Parses the {@code notifications} parameter into names and the last change that the client knows for each. */
-    static Map<String, Long> known(@Nullable String notifications) {
+    static Map<String, Long> parseNotifications(@Nullable String notifications) {
         Map<String, Long> known = new LinkedHashMap<>();
         try {
             for (Object each : new JsonArray(notifications == null ? "[]" : notifications)) {
@@ -101,9 +101,9 @@ final class ApolloNameResolver {
      *
      * @param namespace the namespace, which need not exist
      */
-    record Place(String namespace, Extent extent) {
+    record CandidateNamespace(String namespace, Extent extent) {
         /** Separates application and namespace in Apollo's own names, neither of which can contain it. */
-        private static final String DIVIDER = "+";
+        private static final String SEPARATOR = "+";
 
         /** The keys of the namespace that apply. */
         enum Extent {
@@ -121,21 +121,21 @@ final class ApolloNameResolver {
          * @param own the application's namespaces
          * @param name the requested name
          */
-        static List<Place> of(ConfigTree center, List<String> own, String name) {
-            List<Place> places = new ArrayList<>();
+        static List<CandidateNamespace> of(ConfigTree center, List<String> own, String name) {
+            List<CandidateNamespace> places = new ArrayList<>();
             if (name.equals(ApolloNameResolver.ALL)) {
-                own.forEach(each -> places.add(new Place(each, Extent.WHOLE)));
+                own.forEach(each -> places.add(new CandidateNamespace(each, Extent.WHOLE)));
                 return places;
             }
             List<String> wanted = new ArrayList<>(
-                    own.stream().map(each -> each + DIVIDER + name).toList());
+                    own.stream().map(each -> each + SEPARATOR + name).toList());
             wanted.add(name);
-            List<String> spelled = spelled(center, wanted, name.length());
+            List<String> spelled = resolveCase(center, wanted, name.length());
             for (int i = 0; i < own.size(); i++) {
-                places.add(new Place(spelled.get(i), Extent.WHOLE));
-                places.add(new Place(own.get(i), Extent.PART));
+                places.add(new CandidateNamespace(spelled.get(i), Extent.WHOLE));
+                places.add(new CandidateNamespace(own.get(i), Extent.PART));
             }
-            places.add(new Place(spelled.get(own.size()), Extent.SHARED));
+            places.add(new CandidateNamespace(spelled.get(own.size()), Extent.SHARED));
             return places;
         }
 
@@ -144,7 +144,7 @@ final class ApolloNameResolver {
          *
          * @param length the length of the suffix that is matched case-insensitively
          */
-        private static List<String> spelled(ConfigTree center, List<String> wanted, int length) {
+        private static List<String> resolveCase(ConfigTree center, List<String> wanted, int length) {
             if (wanted.stream().allMatch(center::hasNamespace)) {
                 return wanted;
             }

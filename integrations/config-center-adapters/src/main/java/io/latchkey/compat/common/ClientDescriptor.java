@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels additional labels, used for gray releases
  */
 public record ClientDescriptor(
-        AuthenticatedCaller visitor, String application, String address, Map<String, String> labels) {
+        AuthenticatedCaller caller, String application, String address, Map<String, String> labels) {
     public ClientDescriptor {
         labels = Map.copyOf(labels);
     }
@@ -37,12 +37,12 @@ public record ClientDescriptor(
     }
 
     /** Returns this client as a subscriber of the namespace. */
-    public ConfigSubscriber following(String namespace) {
+    public ConfigSubscriber asSubscriber(String namespace) {
         String who = application + "\n" + address + "\n" + new TreeMap<>(labels);
         UUID id = UUID.nameUUIDFromBytes(who.getBytes(StandardCharsets.UTF_8));
         return new ConfigSubscriber(
                 id.getMostSignificantBits(),
-                ConfigSubscriber.ASKS | namespace.hashCode(),
+                ConfigSubscriber.POLLING | namespace.hashCode(),
                 namespace,
                 "",
                 application,

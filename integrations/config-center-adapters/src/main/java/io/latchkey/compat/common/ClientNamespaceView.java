@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param gray the values that gray releases set or remove for the client
  */
 public record ClientNamespaceView(
-        DataTree tree, String name, ZNode node, AuthenticatedCaller visitor, Map<String, KeyChange> gray) {
+        DataTree tree, String name, ZNode node, AuthenticatedCaller caller, Map<String, KeyChange> gray) {
     /** Returns whether the client may know that the namespace has content. */
     public boolean isVisible() {
-        return visitor.seesSomeOf(Resource.namespace(name));
+        return caller.canReadAnyUnder(Resource.namespace(name));
     }
 
     /** Returns whether this equals the view of any client that may read the whole namespace. */
-    boolean isWhole() {
-        return gray.isEmpty() && visitor.may(Action.READ, Resource.namespace(name));
+    boolean isUnfiltered() {
+        return gray.isEmpty() && caller.isAllowed(Action.READ, Resource.namespace(name));
     }
 
     /** Returns the keys that the client may read. */
@@ -42,8 +42,8 @@ public record ClientNamespaceView(
                 values.put(key, value);
             }
         });
-        if (!visitor.may(Action.READ, Resource.namespace(name))) {
-            values.keySet().removeIf(key -> !visitor.may(Action.READ, Resource.key(name, key)));
+        if (!caller.isAllowed(Action.READ, Resource.namespace(name))) {
+            values.keySet().removeIf(key -> !caller.isAllowed(Action.READ, Resource.key(name, key)));
         }
         return values;
     }
@@ -53,7 +53,7 @@ public record ClientNamespaceView(
         KeyChange change = gray.get(key);
         ZNode own = tree.node(new ConfigKey(name, key).path());
         byte[] value = change != null ? change.value() : own == null ? null : own.data();
-        return visitor.may(Action.READ, Resource.key(name, key)) ? value : null;
+        return caller.isAllowed(Action.READ, Resource.key(name, key)) ? value : null;
     }
 
     /** Returns a key's value as text, or null if the client has none. */

@@ -2,7 +2,7 @@ package io.latchkey.compat.common;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.latchkey.compat.common.PropertyFileParser.MalformedFile;
+import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -57,7 +57,7 @@ public final class ConfigContentService {
     private static final int CHANGES_MAX = 1_000;
 
     /** Bounds the cached results, because clients choose what they request. */
-    private static final int KNOWN_MAX = 1_000;
+    private static final int CACHE_SIZE_MAX = 1_000;
 
     private static final long TIDY_MS = TimeUnit.SECONDS.toMillis(15);
 
@@ -69,9 +69,9 @@ public final class ConfigContentService {
     private final AccessStore access = new AccessStore();
     private final KeyChangeIndex changes = new KeyChangeIndex();
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
-    private final KeyUnfolding reader = new KeyUnfolding();
+    private final PropertyFlattener reader = new PropertyFlattener();
     /** The documents of whole namespaces, for clients that may read everything and have no gray release. */
-    private final Cache<ZNode, List<PropertyDocument>> whole = Caffeine.newBuilder()
+    private final Cache<ZNode, List<PropertyDocument>> namespaceDocuments = Caffeine.newBuilder()
             .weakKeys()
             .softValues()
             .executor(Runnable::run)
@@ -101,7 +101,7 @@ public final class ConfigContentService {
         this.polling = polling;
         this.rendering = new RenderQueue(vertx, loop);
         this.waits = new LongPollRegistry(vertx, loop.view(), loop.reads());
-        vertx.setPeriodic(TIDY_MS, ignored -> polling.tidy());
+        vertx.setPeriodic(TIDY_MS, ignored -> polling.evictIdle());
     }
 
     /**
@@ -114,33 +114,36 @@ public final class ConfigContentService {
     }
 
     /** Returns a tree with everything committed so far, so that no client stays on an old value. */
-    public Future<DataTree> newest() {
-        return loop.awaited(() -> loop.view().state().serving())
-                .compose(serving -> loop.timed(loop.view().sync()))
-                .recover(failure -> failure instanceof NotServingException ? newest() : Future.failedFuture(failure))
-                .onSuccess(tree -> loop.reads().show(tree.zxid()));
+    public Future<DataTree> syncedTree() {
+        return loop.awaitCondition(() -> loop.view().state().serving())
+                .compose(serving -> loop.withTimeout(loop.view().sync()))
+                .recover(
+                        failure -> failure instanceof NotServingException ? syncedTree() : Future.failedFuture(failure))
+                .onSuccess(tree -> loop.reads().beforeExpose(tree.zxid()));
     }
 
     /**
-     * Returns the local tree without a sync, for a client that has already received {@link #newest} from this server
+     * Returns the local tree without a sync, for a client that has already received {@link #syncedTree} from this server
      * and is notified of all later changes.
      */
-    public Future<DataTree> present() {
+    public Future<DataTree> localTree() {
         return loop.view().state().serving()
-                ? loop.timed(loop.reads().tree()).onSuccess(tree -> loop.reads().show(tree.zxid()))
-                : newest();
+                ? loop.withTimeout(loop.reads().tree())
+                        .onSuccess(tree -> loop.reads().beforeExpose(tree.zxid()))
+                : syncedTree();
     }
 
     /**
-     * Like {@link #newest}, for a client that must not get an error. Without a leader, it returns the local tree if
+     * Like {@link #syncedTree}, for a client that must not get an error. Without a leader, it returns the local tree if
      * that is at least as new as the client's data.
      *
      * @param known the last change that the client knows
      */
-    public Future<DataTree> newestFor(long known) {
-        return newest().recover(failure -> loop.latest().zxid() >= known && known > 0
-                ? Future.succeededFuture(loop.latest())
-                : Future.failedFuture(failure));
+    public Future<DataTree> syncedTreeOrLocal(long known) {
+        return syncedTree()
+                .recover(failure -> loop.latest().zxid() >= known && known > 0
+                        ? Future.succeededFuture(loop.latest())
+                        : Future.failedFuture(failure));
     }
 
     /**
@@ -148,11 +151,11 @@ public final class ConfigContentService {
      *
      * @param names namespace names, each also matching names that continue with {@code -}
      */
-    public Future<DataTree> until(ApiRequest request, Set<String> names, Predicate<DataTree> over, long waitMs) {
+    public Future<DataTree> awaitChange(ApiRequest request, Set<String> names, Predicate<DataTree> over, long waitMs) {
         if (waitMs > 0) {
             RequestLimiter.beginWaiting(request.context());
         }
-        return shown(waits.until(end -> RequestLimiter.onOver(request.context(), end), names, over, waitMs));
+        return shown(waits.until(end -> RequestLimiter.onComplete(request.context(), end), names, over, waitMs));
     }
 
     /**
@@ -160,14 +163,14 @@ public final class ConfigContentService {
      *
      * @param end receives the action that ends the wait on a disconnect
      */
-    public Future<DataTree> until(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over) {
+    public Future<DataTree> awaitChange(Consumer<Runnable> end, Set<String> names, Predicate<DataTree> over) {
         return shown(waits.until(end, names, over, LongPollRegistry.FOREVER));
     }
 
     private Future<DataTree> shown(Future<Void> change) {
         return change.map(done -> {
             DataTree tree = loop.latest();
-            loop.reads().show(tree.zxid());
+            loop.reads().beforeExpose(tree.zxid());
             return tree;
         });
     }
@@ -191,7 +194,7 @@ public final class ConfigContentService {
 
     /** Returns the maximum total length of the values in one page of a list. */
     public long pageBytesMax() {
-        return loop.config().limits().answerBytesMax();
+        return loop.config().limits().responseBytesMax();
     }
 
     /**
@@ -230,7 +233,7 @@ public final class ConfigContentService {
     private Optional<List<String>> changedKeys(DataTree tree, Since since) {
         return GrayReleaseStore.changedAt(tree, since.namespace()) > since.zxid()
                 ? Optional.empty()
-                : changes.after(new ConfigTree(tree), since.namespace(), since.zxid(), CHANGES_MAX)
+                : changes.changesAfter(new ConfigTree(tree), since.namespace(), since.zxid(), CHANGES_MAX)
                         .map(all ->
                                 all.stream().map(change -> change.key().key()).toList());
     }
@@ -254,7 +257,7 @@ public final class ConfigContentService {
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
     private long known(DataTree tree, String name, LongSupplier look) {
         ZNode now = tree.node("/latchkey");
-        if (now != changedUnder || changed.size() >= KNOWN_MAX || changedKeys.size() >= KNOWN_MAX) {
+        if (now != changedUnder || changed.size() >= CACHE_SIZE_MAX || changedKeys.size() >= CACHE_SIZE_MAX) {
             changed.clear();
             changedKeys.clear();
             changedUnder = now;
@@ -272,25 +275,25 @@ public final class ConfigContentService {
      *
      * @throws ProblemException if its credentials are no longer valid
      */
-    public ClientDescriptor renewed(ClientDescriptor asker, DataTree tree) {
-        AuthenticatedCaller before = asker.visitor();
+    public ClientDescriptor reauthorize(ClientDescriptor requester, DataTree tree) {
+        AuthenticatedCaller before = requester.caller();
         AuthenticatedCaller now = before.with(access.of(tree));
-        String why = now.whyInvalid(tree);
-        if (why != null) {
-            throw ProblemException.signIn(why);
+        String reason = now.invalidReason(tree);
+        if (reason != null) {
+            throw ProblemException.unauthenticated(reason);
         }
-        return new ClientDescriptor(now, asker.application(), asker.address(), asker.labels());
+        return new ClientDescriptor(now, requester.application(), requester.address(), requester.labels());
     }
 
     /** Returns one client's view of a namespace, including its gray values, or null if the namespace does not exist. */
-    public @Nullable ClientNamespaceView namespace(DataTree tree, String name, ClientDescriptor asker) {
+    public @Nullable ClientNamespaceView namespace(DataTree tree, String name, ClientDescriptor requester) {
         ZNode node = new ConfigTree(tree).namespaceNode(name);
         if (node == null) {
             return null;
         }
-        Map<String, KeyChange> gray = new GrayOverlay(grayReleases, asker.following(name)).values(tree);
-        ClientNamespaceView seen = new ClientNamespaceView(tree, name, node, asker.visitor(), gray);
-        loop.noteRead(tree, Resource.namespace(name), seen.isVisible(), asker.visitor());
+        Map<String, KeyChange> gray = new GrayOverlay(grayReleases, requester.asSubscriber(name)).values(tree);
+        ClientNamespaceView seen = new ClientNamespaceView(tree, name, node, requester.caller(), gray);
+        loop.auditRead(tree, Resource.namespace(name), seen.isVisible(), requester.caller());
         return seen;
     }
 
@@ -298,7 +301,9 @@ public final class ConfigContentService {
      * Returns a namespace's properties in increasing precedence: the files by name, then the plain keys. Thread-safe.
      */
     public List<PropertyDocument> documents(ClientNamespaceView namespace) {
-        return namespace.isWhole() ? whole.get(namespace.node(), unread -> read(namespace)) : read(namespace);
+        return namespace.isUnfiltered()
+                ? namespaceDocuments.get(namespace.node(), unread -> read(namespace))
+                : read(namespace);
     }
 
     private List<PropertyDocument> read(ClientNamespaceView namespace) {
@@ -306,15 +311,16 @@ public final class ConfigContentService {
     }
 
     /** Returns the properties under a folder, with names relative to it. Thread-safe. */
-    public Map<String, String> below(ClientNamespaceView namespace, String folder) {
+    public Map<String, String> propertiesUnder(ClientNamespaceView namespace, String folder) {
         String prefix = folder + "/";
         SortedMap<String, byte[]> values = namespace.values();
         values.keySet().removeIf(key -> !key.startsWith(prefix) && !key.equals(folder + ".properties"));
         List<PropertyDocument> documents = reader.read(new ConfigTree(namespace.tree()), namespace.name(), values);
         String dots = prefix.replace('/', '.');
         Map<String, String> properties = new HashMap<>();
-        PropertyDocument.merged(
-                        documents.stream().filter(PropertyDocument::isForAll).toList())
+        PropertyDocument.merged(documents.stream()
+                        .filter(PropertyDocument::isUnconditional)
+                        .toList())
                 .forEach((name, value) ->
                         properties.put(name.startsWith(dots) ? name.substring(dots.length()) : name, value));
         return properties;
@@ -340,11 +346,11 @@ public final class ConfigContentService {
      * extension, such as {@code pool/sizes.yaml}, is parsed as a file whose properties are under {@code pool}.
      * Thread-safe.
      */
-    private static final class KeyUnfolding {
-        private static final Logger log = LoggerFactory.getLogger(KeyUnfolding.class);
+    private static final class PropertyFlattener {
+        private static final Logger log = LoggerFactory.getLogger(PropertyFlattener.class);
         private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
         /** The number of earlier versions to try for a malformed file. */
-        private static final int BACK_MAX = 20;
+        private static final int FALLBACK_VERSIONS_MAX = 20;
 
         /** Parsed files by the identity of their value, which is immutable. */
         private final Cache<byte[], List<PropertyDocument>> files = Caffeine.newBuilder()
@@ -363,8 +369,8 @@ public final class ConfigContentService {
                     return;
                 }
                 String text = SyntaxValidator.text(value);
-                if (text != null && !PropertyFileParser.belongsInFile(key.replace('/', '.'))) {
-                    plain.put(key.replace('/', '.'), inOneLine(text));
+                if (text != null && !PropertyFileParser.isActivationProperty(key.replace('/', '.'))) {
+                    plain.put(key.replace('/', '.'), stripTrailingNewline(text));
                 }
             });
             documents.add(new PropertyDocument("", Map.copyOf(plain), null, List.of(), null));
@@ -375,7 +381,7 @@ public final class ConfigContentService {
          * Strips the line break that {@code echo 5s | latchkey put} leaves, which would make {@code 5s} an invalid
          * duration. Multi-line text is unchanged.
          */
-        private static String inOneLine(String text) {
+        private static String stripTrailingNewline(String text) {
             Matcher line = ONE_LINE.matcher(text);
             return line.matches() ? line.group(1) : text;
         }
@@ -384,7 +390,7 @@ public final class ConfigContentService {
         private static List<PropertyDocument> file(ConfigTree center, ConfigKey key, byte[] value) {
             try {
                 return PropertyFileParser.read(key.key(), value);
-            } catch (MalformedFile e) {
+            } catch (MalformedFileException e) {
                 List<PropertyDocument> before = lastGood(center, key);
                 log.warn(
                         "{}/{}: {}; clients of other configuration centers {}",
@@ -398,13 +404,13 @@ public final class ConfigContentService {
 
         private static List<PropertyDocument> lastGood(ConfigTree center, ConfigKey key) {
             for (Revision revision :
-                    center.history(key).stream().limit(BACK_MAX).toList()) {
+                    center.history(key).stream().limit(FALLBACK_VERSIONS_MAX).toList()) {
                 KeyChange stored = revision.hasValue() ? center.revision(key, revision.version()) : null;
                 byte[] value = stored == null ? null : stored.value();
                 if (value != null) {
                     try {
                         return PropertyFileParser.read(key.key(), value);
-                    } catch (MalformedFile e) {
+                    } catch (MalformedFileException e) {
                         log.debug("version {} of {} is malformed too", revision.version(), key);
                     }
                 }

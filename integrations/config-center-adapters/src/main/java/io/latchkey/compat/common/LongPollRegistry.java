@@ -28,17 +28,17 @@ import java.util.function.Predicate;
 final class LongPollRegistry implements LoopObserver {
     static final long FOREVER = Long.MAX_VALUE;
 
-    private static final int IN_ONE_TURN = 50;
+    private static final int BATCH_SIZE = 50;
 
     private final Vertx vertx;
     private final LocalTreeView view;
     private final HttpReadTracker reads;
     /** Keyed by the names that they wait for. */
-    private final Map<String, Set<Wait>> waits = new HashMap<>();
+    private final Map<String, Set<LongPoll>> waits = new HashMap<>();
 
     private final Set<String> touched = new HashSet<>();
     /** Set if transactions were missed, so that anything may have changed. */
-    private boolean lost;
+    private boolean missedTransactions;
 
     private boolean closed;
 
@@ -60,13 +60,13 @@ final class LongPollRegistry implements LoopObserver {
         if (closed || waitMs <= 0 || over.test(view.tree())) {
             return Future.succeededFuture();
         }
-        Wait wait = new Wait(Set.copyOf(names), over);
+        LongPoll wait = new LongPoll(Set.copyOf(names), over);
         if (waitMs != FOREVER) {
             wait.timer = vertx.setTimer(waitMs, late -> wait.end());
         }
         wait.names.forEach(name ->
                 waits.computeIfAbsent(name, first -> new LinkedHashSet<>()).add(wait));
-        reads.need();
+        reads.onFeedAdded();
         end.accept(wait::end);
         return wait.promise.future();
     }
@@ -74,7 +74,7 @@ final class LongPollRegistry implements LoopObserver {
     /** Completes all waits immediately. */
     void close() {
         closed = true;
-        all().forEach(Wait::end);
+        all().forEach(LongPoll::end);
     }
 
     /** Returns the number of waits. */
@@ -82,8 +82,8 @@ final class LongPollRegistry implements LoopObserver {
         return all().size();
     }
 
-    private Set<Wait> all() {
-        Set<Wait> all = new LinkedHashSet<>();
+    private Set<LongPoll> all() {
+        Set<LongPoll> all = new LinkedHashSet<>();
         waits.values().forEach(all::addAll);
         return all;
     }
@@ -100,39 +100,39 @@ final class LongPollRegistry implements LoopObserver {
 
     @Override
     public void onLost() {
-        lost = true;
+        missedTransactions = true;
     }
 
     @Override
     public void onCaughtUp(ServerState state) {
-        if (!state.serving() || (!lost && touched.isEmpty())) {
+        if (!state.serving() || (!missedTransactions && touched.isEmpty())) {
             return;
         }
-        Set<Wait> concerned = lost ? all() : new LinkedHashSet<>();
+        Set<LongPoll> concerned = missedTransactions ? all() : new LinkedHashSet<>();
         for (String namespace : touched) {
             for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('-', end - 1)) {
                 concerned.addAll(waits.getOrDefault(namespace.substring(0, end), Set.of()));
             }
         }
-        lost = false;
+        missedTransactions = false;
         touched.clear();
-        look(new ArrayDeque<>(concerned));
+        checkBatch(new ArrayDeque<>(concerned));
     }
 
     /** Checks a few waits per event loop task, so that other clients, including the writer, are served in between. */
-    private void look(Queue<Wait> concerned) {
-        for (int i = 0; i < IN_ONE_TURN && !concerned.isEmpty(); i++) {
-            Wait wait = concerned.remove();
+    private void checkBatch(Queue<LongPoll> concerned) {
+        for (int i = 0; i < BATCH_SIZE && !concerned.isEmpty(); i++) {
+            LongPoll wait = concerned.remove();
             if (wait.over.test(view.tree())) {
                 wait.end();
             }
         }
         if (!concerned.isEmpty()) {
-            vertx.runOnContext(next -> look(concerned));
+            vertx.runOnContext(next -> checkBatch(concerned));
         }
     }
 
-    private final class Wait {
+    private final class LongPoll {
         private static final long NONE = -1;
 
         private final Set<String> names;
@@ -140,7 +140,7 @@ final class LongPollRegistry implements LoopObserver {
         private final Promise<Void> promise = Promise.promise();
         private long timer = NONE;
 
-        Wait(Set<String> names, Predicate<DataTree> over) {
+        LongPoll(Set<String> names, Predicate<DataTree> over) {
             this.names = names;
             this.over = over;
         }
@@ -151,7 +151,7 @@ final class LongPollRegistry implements LoopObserver {
             }
             vertx.cancelTimer(timer);
             for (String name : names) {
-                Set<Wait> others = waits.get(name);
+                Set<LongPoll> others = waits.get(name);
                 if (others != null && others.remove(this) && others.isEmpty()) {
                     waits.remove(name);
                 }

@@ -13,18 +13,18 @@ import java.util.function.LongSupplier;
 /** Tracks polling clients, so that {@code delivery} lists them for as long as they keep polling. Thread-safe. */
 public final class PollingClients {
     /** Longer than a client's polling interval, even after a failed request. */
-    private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(150);
+    private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(150);
 
     private final DeliveryTable deliveries;
     private final LongSupplier nanoClock;
     private final MemoryAccount account;
-    private final Map<Id, Heard> heard = new ConcurrentHashMap<>();
+    private final Map<Id, PollRecord> clients = new ConcurrentHashMap<>();
 
     private record Id(long client, String namespace) {}
 
-    private record Heard(ConfigSubscriber who, SubscriptionCharge charge, long nanos) {
-        Heard at(long later) {
-            return new Heard(who, charge, later);
+    private record PollRecord(ConfigSubscriber who, SubscriptionCharge charge, long nanos) {
+        PollRecord at(long later) {
+            return new PollRecord(who, charge, later);
         }
     }
 
@@ -39,12 +39,12 @@ public final class PollingClients {
     }
 
     /** Records that the client polls a namespace and is current up to this zxid. */
-    public void holds(ConfigSubscriber who, long zxid) {
+    public void acknowledge(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
-        if (who.problem() != null) {
+        if (who.validationError() != null) {
             return;
         }
-        Heard now = heard.compute(asking, (id, before) -> {
+        PollRecord now = clients.compute(asking, (id, before) -> {
             if (before != null && before.who().equals(who)) {
                 return before.at(nanoClock.getAsLong());
             } else if (before != null) {
@@ -52,46 +52,47 @@ public final class PollingClients {
             }
             SubscriptionCharge charge = new SubscriptionCharge(account, who);
             // These records are optional, so they leave half of the account to watches.
-            if (!account.hasRoom(account.limit() / 2) || !charge.tryCharge(List.of())) {
+            if (!account.hasCapacity(account.limit() / 2) || !charge.tryCharge(List.of())) {
                 return null;
             }
             deliveries.joined(who, 0);
-            return new Heard(who, charge, nanoClock.getAsLong());
+            return new PollRecord(who, charge, nanoClock.getAsLong());
         });
         if (now != null) {
-            deliveries.taken(now.who(), zxid, 0, List.of());
+            deliveries.acknowledge(now.who(), zxid, 0, List.of());
         }
     }
 
     /** Records activity without changing the client's delivery state. */
-    public void hears(ConfigSubscriber who) {
-        heard.computeIfPresent(new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
+    public void touch(ConfigSubscriber who) {
+        clients.computeIfPresent(
+                new Id(who.client(), who.namespace()), (id, before) -> before.at(nanoClock.getAsLong()));
     }
 
     /** Records activity from a client whose state is unchanged. The zxid is used if the client is no longer tracked. */
-    public void stays(ConfigSubscriber who, long zxid) {
+    public void touchOrRegister(ConfigSubscriber who, long zxid) {
         Id asking = new Id(who.client(), who.namespace());
-        if (heard.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
-            holds(who, zxid);
+        if (clients.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
+            acknowledge(who, zxid);
         }
     }
 
     /** Records that the client has unsubscribed. Another client with the same name reappears with its next poll. */
-    public void gone(ConfigSubscriber who) {
-        Heard last = heard.remove(new Id(who.client(), who.namespace()));
+    public void unregister(ConfigSubscriber who) {
+        PollRecord last = clients.remove(new Id(who.client(), who.namespace()));
         if (last != null) {
             last.charge().release();
-            deliveries.gone(last.who(), false);
+            deliveries.unregister(last.who(), false);
         }
     }
 
     /** Marks clients that have not polled for a long time as lost. Call periodically. */
-    void tidy() {
+    void evictIdle() {
         long now = nanoClock.getAsLong();
-        heard.forEach((id, last) -> {
-            if (now - last.nanos() > SILENT_NANOS_MAX && heard.remove(id, last)) {
+        clients.forEach((id, last) -> {
+            if (now - last.nanos() > IDLE_NANOS_MAX && clients.remove(id, last)) {
                 last.charge().release();
-                deliveries.gone(last.who(), false);
+                deliveries.unregister(last.who(), false);
             }
         });
     }

@@ -1,6 +1,6 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.compat.common.PropertyFileParser.MalformedFile;
+import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import java.util.Collection;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +22,13 @@ final class ProfileExpression {
         advance();
     }
 
-    /** @throws MalformedFile if the expression is malformed */
-    static boolean matches(String expression, Collection<String> active) throws MalformedFile {
+    /** @throws MalformedFileException if the expression is malformed */
+    static boolean matches(String expression, Collection<String> active) throws MalformedFileException {
         if (expression.length() > LENGTH_MAX) {
-            throw new MalformedFile("a profile expression must not exceed " + LENGTH_MAX + " characters");
+            throw new MalformedFileException("a profile expression must not exceed " + LENGTH_MAX + " characters");
         }
         ProfileExpression all = new ProfileExpression(expression, active);
-        boolean matches = all.several();
+        boolean matches = all.parseExpression();
         if (all.next != null) {
             throw all.malformed();
         }
@@ -44,27 +44,27 @@ final class ProfileExpression {
     }
 
     /** Parses operands joined by {@code &} or by {@code |}. Mixing the two requires parentheses. */
-    private boolean several() throws MalformedFile {
-        boolean matches = one();
+    private boolean parseExpression() throws MalformedFileException {
+        boolean matches = parseOperand();
         boolean and = "&".equals(next);
         while ("&".equals(next) || "|".equals(next)) {
             if (and != "&".equals(next)) {
                 throw malformed();
             }
             advance();
-            boolean more = one();
+            boolean more = parseOperand();
             matches = and ? matches && more : matches || more;
         }
         return matches;
     }
 
-    private boolean one() throws MalformedFile {
+    private boolean parseOperand() throws MalformedFileException {
         String token = next;
         advance();
         if ("!".equals(token)) {
-            return !one();
+            return !parseOperand();
         } else if ("(".equals(token)) {
-            boolean matches = several();
+            boolean matches = parseExpression();
             if (!")".equals(next)) {
                 throw malformed();
             }
@@ -76,8 +76,8 @@ final class ProfileExpression {
         return active.contains(token);
     }
 
-    private MalformedFile malformed() {
-        return new MalformedFile(
+    private MalformedFileException malformed() {
+        return new MalformedFileException(
                 "invalid profile expression '" + expression + "'; use a form such as prod & (eu | us)");
     }
 }

@@ -1,6 +1,6 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.compat.common.PropertyFileParser.MalformedFile;
+import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,20 +29,20 @@ public record PropertyDocument(
     /** The properties with which Spring Boot decides whether a source is active. */
     private static final String ACTIVATE = "spring.config.activate.";
 
-    private static final Pattern PLACE = Pattern.compile("\\[\\d+]");
+    private static final Pattern LIST_INDEX = Pattern.compile("\\[\\d+]");
 
     /** Returns whether the document is active in all applications. */
-    public boolean isForAll() {
+    public boolean isUnconditional() {
         return onProfiles.isEmpty() && onPlatform == null;
     }
 
     /** Returns whether the document is active with these profiles. The platform is unknown here and is not checked. */
-    public boolean isFor(Collection<String> profiles) {
+    public boolean isActiveFor(Collection<String> profiles) {
         return onProfiles.isEmpty()
                 || onProfiles.stream().anyMatch(expression -> {
                     try {
                         return ProfileExpression.matches(expression, profiles);
-                    } catch (MalformedFile e) {
+                    } catch (MalformedFileException e) {
                         throw new IllegalStateException("a parsed file contains an invalid profile expression", e);
                     }
                 });
@@ -90,13 +90,13 @@ public record PropertyDocument(
     /** Removes the lists that are redefined, so that a shorter list does not keep elements of a longer one. */
     private static void dropLists(Map<String, String> merged, Set<String> anew) {
         Set<String> names = new HashSet<>();
-        anew.forEach(name -> names.add(list(name)));
-        merged.keySet().removeIf(name -> names.contains(list(name)));
+        anew.forEach(name -> names.add(listName(name)));
+        merged.keySet().removeIf(name -> names.contains(listName(name)));
     }
 
     /** In {@code routes[/api]}, the brackets hold a map key rather than a list index. */
-    public static String list(String name) {
-        Matcher place = PLACE.matcher(name);
+    public static String listName(String name) {
+        Matcher place = LIST_INDEX.matcher(name);
         return place.find() ? name.substring(0, place.start()) : name;
     }
 }

@@ -47,10 +47,10 @@ final class PropertyFileParser {
         return key.endsWith(".yaml") || key.endsWith(".yml");
     }
 
-    static List<PropertyDocument> read(String key, byte[] value) throws MalformedFile {
+    static List<PropertyDocument> read(String key, byte[] value) throws MalformedFileException {
         String text = SyntaxValidator.text(value);
         if (text == null) {
-            throw new MalformedFile("the file is not valid UTF-8");
+            throw new MalformedFileException("the file is not valid UTF-8");
         }
         List<PropertyDocument> documents = new ArrayList<>();
         for (Map<String, String> part : isYaml(key) ? yaml(text) : properties(text)) {
@@ -59,22 +59,22 @@ final class PropertyFileParser {
         return documents;
     }
 
-    private static List<Map<String, String>> yaml(String text) throws MalformedFile {
+    private static List<Map<String, String>> yaml(String text) throws MalformedFileException {
         try {
             return YamlProperties.read(text);
         } catch (NoClassDefFoundError e) {
-            throw new MalformedFile("reading YAML requires org.snakeyaml:snakeyaml-engine on the classpath");
+            throw new MalformedFileException("reading YAML requires org.snakeyaml:snakeyaml-engine on the classpath");
         }
     }
 
-    private static List<Map<String, String>> properties(String text) throws MalformedFile {
+    private static List<Map<String, String>> properties(String text) throws MalformedFileException {
         List<Map<String, String>> parts = new ArrayList<>();
         for (String part : sections(text)) {
             Properties read = new Properties();
             try {
                 read.load(new StringReader(part));
             } catch (IOException | IllegalArgumentException e) {
-                throw new MalformedFile("\\u must be followed by four hexadecimal digits");
+                throw new MalformedFileException("\\u must be followed by four hexadecimal digits");
             }
             Map<String, String> properties = new TreeMap<>();
             read.stringPropertyNames().forEach(name -> put(name, read.getProperty(name), properties));
@@ -126,19 +126,20 @@ final class PropertyFileParser {
         return sections;
     }
 
-    private static PropertyDocument document(String key, int number, Map<String, String> all) throws MalformedFile {
+    private static PropertyDocument document(String key, int number, Map<String, String> all)
+            throws MalformedFileException {
         String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
         Map<String, String> properties = new LinkedHashMap<>();
         List<String> onProfiles = new ArrayList<>();
         String onPlatform = null;
         for (Map.Entry<String, String> each : all.entrySet()) {
-            String name = plain(each.getKey());
+            String name = normalize(each.getKey());
             if (name.startsWith(ACTIVATE + "onprofile")) {
                 onProfiles.addAll(List.of(each.getValue().strip().split("\\s*,\\s*", -1)));
             } else if (name.equals(ACTIVATE + "oncloudplatform")) {
                 onPlatform = each.getValue();
             } else if (isOldProfiles(name)) {
-                throw new MalformedFile(
+                throw new MalformedFileException(
                         "spring.profiles is no longer supported; use spring.config.activate.on-profile");
             } else {
                 properties.put(folder + each.getKey(), each.getValue());
@@ -159,8 +160,8 @@ final class PropertyFileParser {
     }
 
     /** Returns whether the property is meaningful only within a file, because it controls activation. */
-    static boolean belongsInFile(String property) {
-        String name = plain(property);
+    static boolean isActivationProperty(String property) {
+        String name = normalize(property);
         return name.startsWith(ACTIVATE) || isOldProfiles(name);
     }
 
@@ -169,7 +170,7 @@ final class PropertyFileParser {
     }
 
     /** Normalizes a name, because Spring Boot treats all spellings as equal. */
-    private static String plain(String property) {
+    private static String normalize(String property) {
         return property.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
@@ -182,19 +183,19 @@ final class PropertyFileParser {
     /** The properties of a YAML document, named as in Spring Boot, such as {@code pool.sizes[0]}. */
     private static final class YamlProperties {
         /** The maximum size of a document after alias expansion. */
-        private static final int PLACES_MAX = 100_000;
+        private static final int NODES_MAX = 100_000;
 
         private static final int DEPTH_MAX = 250;
         /** The property name of a document that is not a mapping. */
         private static final String DOCUMENT = "document";
 
         private final Map<String, String> properties = new LinkedHashMap<>();
-        private int places;
+        private int nodeCount;
 
         private YamlProperties() {}
 
         /** Returns the properties of each document, in order. */
-        static List<Map<String, String>> read(String text) throws MalformedFile {
+        static List<Map<String, String>> read(String text) throws MalformedFileException {
             LoadSettings settings = LoadSettings.builder()
                     .setCodePointLimit(Integer.MAX_VALUE)
                     .setMaxAliasesForCollections(Integer.MAX_VALUE) // Alias expansion is limited here instead.
@@ -210,15 +211,15 @@ final class PropertyFileParser {
                     }
                 }
             } catch (YamlEngineException e) {
-                throw new MalformedFile(
+                throw new MalformedFileException(
                         String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid YAML"));
             }
             return documents;
         }
 
-        private void add(String path, Node node, int depth) throws MalformedFile {
-            if (++places > PLACES_MAX || depth > DEPTH_MAX) {
-                throw new MalformedFile("the document must not expand to more than " + PLACES_MAX
+        private void add(String path, Node node, int depth) throws MalformedFileException {
+            if (++nodeCount > NODES_MAX || depth > DEPTH_MAX) {
+                throw new MalformedFileException("the document must not expand to more than " + NODES_MAX
                         + " values through aliases, or be nested more than " + DEPTH_MAX + " levels deep");
             }
             if (node instanceof ScalarNode scalar) {
@@ -243,19 +244,19 @@ final class PropertyFileParser {
         }
 
         /** Returns the entries including those merged with {@code <<}. Existing keys take precedence. */
-        private Map<String, Node> entries(MappingNode mapping, int depth) throws MalformedFile {
+        private Map<String, Node> entries(MappingNode mapping, int depth) throws MalformedFileException {
             Map<String, Node> entries = new LinkedHashMap<>();
             List<Node> merged = new ArrayList<>();
             Set<String> names = new HashSet<>();
             for (NodeTuple each : mapping.getValue()) {
                 if (!(each.getKeyNode() instanceof ScalarNode key)) {
-                    throw new MalformedFile("mapping keys must be scalars");
+                    throw new MalformedFileException("mapping keys must be scalars");
                 } else if (key.getTag().equals(Tag.MERGE)) {
                     merged.add(each.getValueNode());
                 } else {
                     String name = key.getTag().equals(Tag.STR) ? key.getValue() : "[" + YamlScalars.text(key) + "]";
                     if (!names.add(name)) {
-                        throw new MalformedFile("duplicate key '" + name + "'");
+                        throw new MalformedFileException("duplicate key '" + name + "'");
                     }
                     entries.put(name, each.getValueNode());
                 }
@@ -266,9 +267,9 @@ final class PropertyFileParser {
             return entries;
         }
 
-        private void merge(Node from, Map<String, Node> entries, int depth) throws MalformedFile {
-            if (++places > PLACES_MAX || depth > DEPTH_MAX) {
-                throw new MalformedFile("merge keys expand to too many values");
+        private void merge(Node from, Map<String, Node> entries, int depth) throws MalformedFileException {
+            if (++nodeCount > NODES_MAX || depth > DEPTH_MAX) {
+                throw new MalformedFileException("merge keys expand to too many values");
             }
             if (from instanceof SequenceNode several) {
                 for (Node each : several.getValue()) {
@@ -376,11 +377,11 @@ final class PropertyFileParser {
     }
 
     /** Thrown if a file-valued key cannot be parsed. The message gives the reason, for the log. */
-    static final class MalformedFile extends Exception {
+    static final class MalformedFileException extends Exception {
         private static final long serialVersionUID = 1;
 
-        MalformedFile(String why) {
-            super(why, null, false, false);
+        MalformedFileException(String reason) {
+            super(reason, null, false, false);
         }
     }
 }

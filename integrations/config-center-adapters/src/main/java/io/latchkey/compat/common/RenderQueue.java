@@ -55,7 +55,8 @@ final class RenderQueue {
             return vertx.executeBlocking(work, false);
         }
         DataTree tree = loop.view().tree();
-        long unusedByData = Math.max(0, loop.cluster().status().room().budget().data() - tree.memoryBytes());
+        long unusedByData =
+                Math.max(0, loop.cluster().status().capacity().budget().data() - tree.memoryBytes());
         if (bytes > 2 * account.limit() + unusedByData) {
             account.rejected();
             return Future.failedFuture(
@@ -80,7 +81,7 @@ final class RenderQueue {
                     .result()
                     .fail(ProblemException.overloaded("too many large responses are being built; retry later"));
         }
-        while (!waiting.isEmpty() && (account.hasRoom(waiting.element().bytes()) || account.used() == 0)) {
+        while (!waiting.isEmpty() && (account.hasCapacity(waiting.element().bytes()) || account.used() == 0)) {
             Task task = waiting.remove();
             account.charge(task.bytes());
             task.start().get().onComplete(done -> {

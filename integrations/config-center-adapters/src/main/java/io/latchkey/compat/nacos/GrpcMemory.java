@@ -74,7 +74,7 @@ final class GrpcMemory {
     private Future<Buffer> fitting(Supplier<Future<Buffer>> response, int retries) {
         return response.get().compose(message -> {
             long bytes = charged(message);
-            return bytes == 0 || ledger.responses.hasRoomForItem(bytes)
+            return bytes == 0 || ledger.responses.hasCapacityForItem(bytes)
                     ? Future.succeededFuture(message)
                     : retry(response, bytes, retries);
         });
@@ -86,7 +86,7 @@ final class GrpcMemory {
             return Future.failedFuture("the memory for unsent responses is exhausted");
         }
         return vertx.timer(RETRY_MS)
-                .compose(elapsed -> ledger.responses.hasRoomForItem(bytes)
+                .compose(elapsed -> ledger.responses.hasCapacityForItem(bytes)
                         ? fitting(response, retries - 1)
                         : retry(response, bytes, retries - 1));
     }
@@ -105,7 +105,7 @@ final class GrpcMemory {
         // Progress within a message is not visible, so allow more time than for a stalled connection elsewhere.
         long timer = vertx.setPeriodic(2L * MemoryLedger.STALL_MS, tick -> {
             ConnectionSlot slot = ConnectionSlot.of(call.connection());
-            if (slot != null && !ledger.responses.hasRoom(bytes + ledger.responses.limit() / 4)) {
+            if (slot != null && !ledger.responses.hasCapacity(bytes + ledger.responses.limit() / 4)) {
                 ledger.responses.rejected();
                 slot.close();
             }

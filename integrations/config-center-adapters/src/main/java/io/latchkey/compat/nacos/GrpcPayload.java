@@ -32,10 +32,10 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     private static final int ANY_VALUE = 2;
 
     /** Thrown if the bytes are not a valid message. */
-    static final class Malformed extends Exception {
+    static final class MalformedPayloadException extends Exception {
         private static final long serialVersionUID = 1;
 
-        Malformed(Throwable cause) {
+        MalformedPayloadException(Throwable cause) {
             super(cause.getMessage(), cause);
         }
     }
@@ -48,7 +48,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
         return new GrpcPayload(type, Map.of(), body);
     }
 
-    static GrpcPayload read(Buffer bytes) throws Malformed {
+    static GrpcPayload read(Buffer bytes) throws MalformedPayloadException {
         try {
             UnknownFieldSet payload = UnknownFieldSet.parseFrom(bytes.getBytes());
             UnknownFieldSet metadata = UnknownFieldSet.parseFrom(last(payload, METADATA));
@@ -65,7 +65,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
                     headers,
                     json.isEmpty() ? new JsonObject() : new JsonObject(Buffer.buffer(json.toByteArray())));
         } catch (InvalidProtocolBufferException | DecodeException e) {
-            throw new Malformed(e);
+            throw new MalformedPayloadException(e);
         }
     }
 

@@ -52,15 +52,15 @@ public final class NacosAdapter implements CompatAdapter {
     private static final String CONFIG_V2 = "/nacos/v2/cs/config";
     private static final int HOLD_MS_MAX = 50_000;
     /** The response must arrive before the client times out. */
-    private static final int EARLY_MS = 500;
+    private static final int TIMEOUT_MARGIN_MS = 500;
 
     private static final String MD5_CONDITION = "casMd5";
 
     private final ConfigContentService contents;
     private final NacosAuthenticator signIn;
     private final NacosConfigService configs;
-    private final NacosLists lists;
-    private final NacosGrpcServer door;
+    private final NacosListRoutes lists;
+    private final NacosGrpcServer grpcServer;
     private final SharedPort port;
 
     /** @param port the port for gRPC clients */
@@ -68,8 +68,8 @@ public final class NacosAdapter implements CompatAdapter {
         this.contents = contents;
         this.signIn = new NacosAuthenticator(loop);
         this.configs = new NacosConfigService(contents, loop);
-        this.lists = new NacosLists(contents, signIn, configs);
-        this.door = new NacosGrpcServer(vertx, loop, contents, configs, signIn);
+        this.lists = new NacosListRoutes(contents, signIn, configs);
+        this.grpcServer = new NacosGrpcServer(vertx, loop, contents, configs, signIn);
         this.port = port;
     }
 
@@ -80,23 +80,23 @@ public final class NacosAdapter implements CompatAdapter {
                 of(
                         POST,
                         CONFIGS,
-                        request -> request.answer(publish(request).map(NacosAdapter::published)),
+                        request -> request.respond(publish(request).map(NacosAdapter::published)),
                         RequestBodyType.FORM),
                 of(
                         DELETE,
                         CONFIGS,
-                        request -> request.answer(remove(request).map(NacosAdapter::plain)),
+                        request -> request.respond(remove(request).map(NacosAdapter::plain)),
                         RequestBodyType.NONE),
-                of(GET, CONFIG_V2, this::readCoded, RequestBodyType.NONE),
+                of(GET, CONFIG_V2, this::readV2, RequestBodyType.NONE),
                 of(
                         POST,
                         CONFIG_V2,
-                        request -> request.answer(NacosLists.coded(publish(request), true)),
+                        request -> request.respond(NacosListRoutes.toV2Reply(publish(request), true)),
                         RequestBodyType.FORM),
                 of(
                         DELETE,
                         CONFIG_V2,
-                        request -> request.answer(NacosLists.coded(remove(request), true)),
+                        request -> request.respond(NacosListRoutes.toV2Reply(remove(request), true)),
                         RequestBodyType.NONE),
                 of(POST, CONFIGS + "/listener", this::listen, RequestBodyType.FORM),
                 of(POST, V1 + "/auth/users/login", this::logIn, RequestBodyType.FORM),
@@ -104,29 +104,30 @@ public final class NacosAdapter implements CompatAdapter {
                 of(POST, "/nacos/v3/auth/user/login", this::logIn, RequestBodyType.FORM)));
         endpoints.addAll(lists.endpoints());
         for (HttpMethod method : List.of(GET, POST, PUT, DELETE)) {
-            endpoints.add(of(method, V1 + "/ns/{key}", NacosAdapter::refuseNaming, RequestBodyType.NONE));
+            endpoints.add(of(method, V1 + "/ns/{key}", NacosAdapter::rejectNamingService, RequestBodyType.NONE));
         }
         return endpoints;
     }
 
     @Override
     public Future<?> open() {
-        return door.open(port);
+        return grpcServer.open(port);
     }
 
     @Override
     public Future<?> close() {
-        return door.close();
+        return grpcServer.close();
     }
 
     /** Permissions are checked here, because these clients authenticate with parameters. */
-    private static Endpoint of(HttpMethod method, String path, Endpoint.Action action, RequestBodyType content) {
+    private static Endpoint of(
+            HttpMethod method, String path, Endpoint.EndpointHandler action, RequestBodyType content) {
         return Endpoint.of(method, path, RequiredPermission.NOTHING, action)
-                .taking(content)
-                .ignoringOthers();
+                .withBody(content)
+                .ignoringUnknownQuery();
     }
 
-    private static void refuseNaming(ApiRequest request) {
+    private static void rejectNamingService(ApiRequest request) {
         throw ProblemException.notFound(NO_NAMING);
     }
 
@@ -155,17 +156,16 @@ public final class NacosAdapter implements CompatAdapter {
         return done ? reply : new ApiResponse(500, reply.headers(), reply.body());
     }
 
-    static ClientDescriptor asker(ApiRequest request, AuthenticatedCaller visitor) {
+    static ClientDescriptor identifyClient(ApiRequest request, AuthenticatedCaller caller) {
         String application = request.header("Client-AppName");
-        return new ClientDescriptor(
-                visitor, application == null ? "unknown" : application, visitor.address(), Map.of());
+        return new ClientDescriptor(caller, application == null ? "unknown" : application, caller.address(), Map.of());
     }
 
     private void logIn(ApiRequest request) {
-        request.answer(signIn.signIn(
+        request.respond(signIn.logIn(
                         parameter(request, "username"),
                         parameter(request, "password"),
-                        request.visitor().provenance())
+                        request.caller().attribution())
                 .map(token -> ApiResponse.ok(new JsonObject()
                         .put("accessToken", token)
                         .put("tokenTtl", NacosAuthenticator.TOKEN_SECONDS)
@@ -178,33 +178,35 @@ public final class NacosAdapter implements CompatAdapter {
         } else if ("all".equals(request.query("show"))) {
             lists.detail(request);
         } else {
-            request.answer(found(request)
+            request.respond(found(request)
                     .map(found -> new ApiResponse(
                             200, headers(found, "text/plain;charset=UTF-8"), Buffer.buffer(text(found)))));
         }
     }
 
-    private void readCoded(ApiRequest request) {
-        Future<NacosConfigService.Found> read = found(request);
-        request.answer(NacosLists.coded(read.map(NacosAdapter::text), false)
+    private void readV2(ApiRequest request) {
+        Future<NacosConfigService.NacosValue> read = found(request);
+        request.respond(NacosListRoutes.toV2Reply(read.map(NacosAdapter::text), false)
                 .map(reply -> read.succeeded()
                         ? new ApiResponse(reply.status(), headers(read.result(), "application/json"), reply.body())
                         : reply));
     }
 
-    private static String text(NacosConfigService.Found found) {
+    private static String text(NacosConfigService.NacosValue found) {
         return new String(found.value(), StandardCharsets.UTF_8);
     }
 
-    private static Map<String, String> headers(NacosConfigService.Found found, String type) {
+    private static Map<String, String> headers(NacosConfigService.NacosValue found, String type) {
         return Map.of("Content-Type", type, "Content-MD5", found.md5(), "Config-Type", found.type());
     }
 
-    private Future<NacosConfigService.Found> found(ApiRequest request) {
-        return contents.newest()
-                .compose(tree -> signIn.visitor(request, tree)
-                        .map(visitor -> configs.read(
-                                tree, asker(request, visitor), key(request).checked())));
+    private Future<NacosConfigService.NacosValue> found(ApiRequest request) {
+        return contents.syncedTree()
+                .compose(tree -> signIn.authenticate(request, tree)
+                        .map(caller -> configs.read(
+                                tree,
+                                identifyClient(request, caller),
+                                key(request).toConfigKey())));
     }
 
     // Writes.
@@ -212,11 +214,11 @@ public final class NacosAdapter implements CompatAdapter {
     private Future<Boolean> publish(ApiRequest request) {
         return change(
                 request,
-                (tree, visitor) -> configs.publish(
+                (tree, caller) -> configs.publish(
                         tree,
-                        visitor,
+                        caller,
                         new NacosConfigService.Publication(
-                                key(request).publishable(),
+                                key(request).toPublishableKey(),
                                 parameter(request, "content"),
                                 Objects.requireNonNullElse(
                                         request.header(MD5_CONDITION), parameter(request, MD5_CONDITION)),
@@ -228,51 +230,51 @@ public final class NacosAdapter implements CompatAdapter {
     private Future<Boolean> remove(ApiRequest request) {
         return change(
                 request,
-                (tree, visitor) -> configs.remove(tree, visitor, key(request).checked(), parameter(request, "tag")));
+                (tree, caller) -> configs.remove(tree, caller, key(request).toConfigKey(), parameter(request, "tag")));
     }
 
     private Future<Boolean> change(
             ApiRequest request, BiFunction<DataTree, AuthenticatedCaller, Future<Boolean>> change) {
-        return contents.newest()
-                .compose(tree -> signIn.visitor(request, tree).compose(visitor -> change.apply(tree, visitor)));
+        return contents.syncedTree()
+                .compose(tree -> signIn.authenticate(request, tree).compose(caller -> change.apply(tree, caller)));
     }
 
     // Change notifications.
 
     private void listen(ApiRequest request) {
-        List<NacosKey.Listened> listened = NacosKey.listened(parameter(request, "Listening-Configs"));
-        listened.forEach(each -> each.key().checked());
+        List<NacosKey.ListenedKey> listened = NacosKey.parseListeningConfigs(parameter(request, "Listening-Configs"));
+        listened.forEach(each -> each.key().toConfigKey());
         Set<String> names =
                 listened.stream().map(each -> each.key().namespace()).collect(Collectors.toSet());
         long waitMs = "true".equals(request.header("Long-Pulling-Timeout-No-Hangup"))
                 ? 0
                 : waitMs(request.header("Long-Pulling-Timeout"));
-        request.answer(contents.newest()
-                .compose(tree -> signIn.visitor(request, tree).compose(visitor -> {
-                    ClientDescriptor asker = asker(request, visitor);
-                    if (changed(tree, asker, listened).isEmpty()) {
-                        names.forEach(name -> contents.polling.holds(asker.following(name), tree.zxid()));
+        request.respond(contents.syncedTree()
+                .compose(tree -> signIn.authenticate(request, tree).compose(caller -> {
+                    ClientDescriptor requester = identifyClient(request, caller);
+                    if (changed(tree, requester, listened).isEmpty()) {
+                        names.forEach(name -> contents.polling.acknowledge(requester.asSubscriber(name), tree.zxid()));
                     }
-                    return contents.until(
+                    return contents.awaitChange(
                                     request,
                                     names,
-                                    now -> !changed(now, asker, listened).isEmpty(),
+                                    now -> !changed(now, requester, listened).isEmpty(),
                                     waitMs)
-                            .map(now ->
-                                    plain(URLEncoder.encode(changed(now, asker, listened), StandardCharsets.UTF_8)));
+                            .map(now -> plain(
+                                    URLEncoder.encode(changed(now, requester, listened), StandardCharsets.UTF_8)));
                 })));
     }
 
     private static long waitMs(@Nullable String header) {
         return header == null || !header.matches("\\d{1,8}")
                 ? 0
-                : Math.min(HOLD_MS_MAX, Math.max(0, Integer.parseInt(header) - EARLY_MS));
+                : Math.min(HOLD_MS_MAX, Math.max(0, Integer.parseInt(header) - TIMEOUT_MARGIN_MS));
     }
 
     /** Returns the keys for which the client has a different value, in the response format. */
-    private String changed(DataTree tree, ClientDescriptor asker, List<NacosKey.Listened> listened) {
-        return configs.changed(tree, asker, listened).stream()
-                .map(NacosKey::told)
+    private String changed(DataTree tree, ClientDescriptor requester, List<NacosKey.ListenedKey> listened) {
+        return configs.changed(tree, requester, listened).stream()
+                .map(NacosKey::toListenerResponse)
                 .collect(Collectors.joining());
     }
 
@@ -280,13 +282,14 @@ public final class NacosAdapter implements CompatAdapter {
      * The Nacos HTTP endpoints for pipelines, scripts and consoles: search and history, in API versions 1 and 2.
      * Version 2 uses {@code namespaceId} instead of {@code tenant} and wraps every response in an object with a code.
      */
-    private record NacosLists(ConfigContentService contents, NacosAuthenticator signIn, NacosConfigService configs) {
+    private record NacosListRoutes(
+            ConfigContentService contents, NacosAuthenticator signIn, NacosConfigService configs) {
         private static final String V1 = "/nacos/v1/cs/history";
         private static final String V2 = "/nacos/v2/cs/history";
 
         /** Computes the content of a response, on any thread. */
-        private interface Question {
-            Object answer(DataTree tree, ClientDescriptor asker);
+        private interface ListQuery {
+            Object answer(DataTree tree, ClientDescriptor requester);
         }
 
         List<Endpoint> endpoints() {
@@ -295,14 +298,14 @@ public final class NacosAdapter implements CompatAdapter {
                     of(V1 + "/previous", request -> plain(request, change(request, ""))),
                     of(V1 + "/configs", request -> plain(request, names(request))),
                     of("/nacos/v2/cs/config/searchDetail", this::search),
-                    of(V2 + "/list", request -> coded(request, history(request))),
-                    of(V2, request -> coded(request, change(request, NacosAdapter.parameter(request, "nid")))),
-                    of(V2 + "/previous", request -> coded(request, change(request, ""))),
-                    of(V2 + "/configs", request -> coded(request, names(request))));
+                    of(V2 + "/list", request -> toV2Reply(request, history(request))),
+                    of(V2, request -> toV2Reply(request, change(request, NacosAdapter.parameter(request, "nid")))),
+                    of(V2 + "/previous", request -> toV2Reply(request, change(request, ""))),
+                    of(V2 + "/configs", request -> toV2Reply(request, names(request))));
         }
 
-        private static Endpoint of(String path, Endpoint.Action action) {
-            return Endpoint.of(GET, path, RequiredPermission.NOTHING, action).ignoringOthers();
+        private static Endpoint of(String path, Endpoint.EndpointHandler action) {
+            return Endpoint.of(GET, path, RequiredPermission.NOTHING, action).ignoringUnknownQuery();
         }
 
         /** Handles {@code search=accurate} and {@code search=blur}. */
@@ -315,7 +318,9 @@ public final class NacosAdapter implements CompatAdapter {
                     NacosAdapter.parameter(request, "types"));
             NacosKey place = NacosAdapter.key(request);
             NacosListResponses.Page page = page(request);
-            plain(request, (tree, asker) -> new NacosListResponses(contents).search(tree, asker, place, search, page));
+            plain(
+                    request,
+                    (tree, requester) -> new NacosListResponses(contents).search(tree, requester, place, search, page));
         }
 
         /** Handles {@code show=all}, which returns the details of one configuration. */
@@ -323,12 +328,13 @@ public final class NacosAdapter implements CompatAdapter {
             NacosKey key = NacosAdapter.key(request);
             plain(
                     request,
-                    (tree, asker) -> new NacosListResponses(contents)
+                    (tree, requester) -> new NacosListResponses(contents)
                             .detail(
                                     tree,
-                                    asker,
+                                    requester,
                                     key,
-                                    configs.read(tree, asker, key.checked()).value()));
+                                    configs.read(tree, requester, key.toConfigKey())
+                                            .value()));
         }
 
         private void past(ApiRequest request) {
@@ -339,20 +345,20 @@ public final class NacosAdapter implements CompatAdapter {
                             : history(request));
         }
 
-        private Question history(ApiRequest request) {
+        private ListQuery history(ApiRequest request) {
             NacosKey key = NacosAdapter.key(request);
             NacosListResponses.Page page = page(request);
-            return (tree, asker) -> new NacosListResponses(contents).history(tree, asker, key, page);
+            return (tree, requester) -> new NacosListResponses(contents).history(tree, requester, key, page);
         }
 
-        private Question change(ApiRequest request, String nid) {
+        private ListQuery change(ApiRequest request, String nid) {
             NacosKey key = NacosAdapter.key(request);
-            return (tree, asker) -> new NacosListResponses(contents).change(tree, asker, key, nid);
+            return (tree, requester) -> new NacosListResponses(contents).change(tree, requester, key, nid);
         }
 
-        private Question names(ApiRequest request) {
+        private ListQuery names(ApiRequest request) {
             NacosKey place = NacosAdapter.key(request);
-            return (tree, asker) -> new NacosListResponses(contents).names(tree, asker, place);
+            return (tree, requester) -> new NacosListResponses(contents).names(tree, requester, place);
         }
 
         private static NacosListResponses.Page page(ApiRequest request) {
@@ -360,38 +366,39 @@ public final class NacosAdapter implements CompatAdapter {
                     NacosAdapter.parameter(request, "pageNo"), NacosAdapter.parameter(request, "pageSize"));
         }
 
-        private Future<Object> ask(ApiRequest request, Question question) {
-            return contents.newest()
-                    .compose(tree -> signIn.visitor(request, tree)
-                            .compose(visitor -> contents.compute(
-                                    () -> question.answer(tree, NacosAdapter.asker(request, visitor)))));
+        private Future<Object> runQuery(ApiRequest request, ListQuery question) {
+            return contents.syncedTree()
+                    .compose(tree -> signIn.authenticate(request, tree)
+                            .compose(caller -> contents.compute(
+                                    () -> question.answer(tree, NacosAdapter.identifyClient(request, caller)))));
         }
 
-        private void plain(ApiRequest request, Question question) {
-            request.answer(
-                    ask(request, question).map(found -> new ApiResponse(200, Map.of(), Json.encodeToBuffer(found))));
+        private void plain(ApiRequest request, ListQuery question) {
+            request.respond(runQuery(request, question)
+                    .map(found -> new ApiResponse(200, Map.of(), Json.encodeToBuffer(found))));
         }
 
-        private void coded(ApiRequest request, Question question) {
-            request.answer(coded(ask(request, question), false));
+        private void toV2Reply(ApiRequest request, ListQuery question) {
+            request.respond(toV2Reply(runQuery(request, question), false));
         }
 
         /** Wraps a result or failure in the version 2 response format. */
-        static Future<ApiResponse> coded(Future<?> answer, boolean writing) {
-            return answer.map(data -> ApiResponse.ok(coded(0, "success", data))).recover(failure -> {
-                ProblemException problem = ProblemException.of(failure, writing);
-                JsonObject body = switch (problem.status()) {
-                    case 400 -> coded(20_002, "parameter validate error", problem.detail());
-                    case 401, 403 -> coded(10_001, "access denied", problem.detail());
-                    case 404 -> coded(20_004, "resource not found", problem.detail());
-                    case 409, 412 -> coded(20_005, "resource conflict", problem.detail());
-                    default -> coded(30_000, "server error", problem.detail());
-                };
-                return Future.succeededFuture(new ApiResponse(problem.status(), Map.of(), body));
-            });
+        static Future<ApiResponse> toV2Reply(Future<?> answer, boolean writing) {
+            return answer.map(data -> ApiResponse.ok(toV2Reply(0, "success", data)))
+                    .recover(failure -> {
+                        ProblemException problem = ProblemException.of(failure, writing);
+                        JsonObject body = switch (problem.status()) {
+                            case 400 -> toV2Reply(20_002, "parameter validate error", problem.detail());
+                            case 401, 403 -> toV2Reply(10_001, "access denied", problem.detail());
+                            case 404 -> toV2Reply(20_004, "resource not found", problem.detail());
+                            case 409, 412 -> toV2Reply(20_005, "resource conflict", problem.detail());
+                            default -> toV2Reply(30_000, "server error", problem.detail());
+                        };
+                        return Future.succeededFuture(new ApiResponse(problem.status(), Map.of(), body));
+                    });
         }
 
-        private static JsonObject coded(int code, String message, @Nullable Object data) {
+        private static JsonObject toV2Reply(int code, String message, @Nullable Object data) {
             return new JsonObject().put("code", code).put("message", message).put("data", data);
         }
     }

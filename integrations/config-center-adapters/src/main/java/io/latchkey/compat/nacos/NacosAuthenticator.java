@@ -38,10 +38,10 @@ final class NacosAuthenticator {
         this.writer = loop.accessWriter();
     }
 
-    /** Authenticates an HTTP request. Fails like {@link #visitor(AuthenticatedCaller, String, DataTree)}. */
-    Future<AuthenticatedCaller> visitor(ApiRequest request, DataTree tree) {
-        return visitor(
-                request.visitor(),
+    /** Authenticates an HTTP request. Fails like {@link #authenticate(AuthenticatedCaller, String, DataTree)}. */
+    Future<AuthenticatedCaller> authenticate(ApiRequest request, DataTree tree) {
+        return authenticate(
+                request.caller(),
                 NacosAdapter.parameter(request, "accessToken"),
                 request.query("username"),
                 request.query("password"),
@@ -51,39 +51,38 @@ final class NacosAuthenticator {
     /**
      * Fails with 403 if the client is unauthenticated, which makes it log in again.
      *
-     * @param visitor the caller as identified by the connection
+     * @param authenticate the caller as identified by the connection
      * @param token the access token from the login, or empty
      */
-    Future<AuthenticatedCaller> visitor(AuthenticatedCaller visitor, String token, DataTree tree) {
-        return visitor(visitor, token, null, null, tree);
+    Future<AuthenticatedCaller> authenticate(AuthenticatedCaller caller, String token, DataTree tree) {
+        return authenticate(caller, token, null, null, tree);
     }
 
-    private Future<AuthenticatedCaller> visitor(
-            AuthenticatedCaller visitor,
-            String token,
-            @Nullable String name,
-            @Nullable String password,
-            DataTree tree) {
-        AccessPolicy rights = access.of(tree);
-        if (rights.isOpen() || visitor.isSignedIn()) {
-            return Future.succeededFuture(visitor);
+    private Future<AuthenticatedCaller> authenticate(
+            AuthenticatedCaller caller, String token, @Nullable String name, @Nullable String password, DataTree tree) {
+        AccessPolicy policy = access.of(tree);
+        if (policy.isOpen() || caller.isAuthenticated()) {
+            return Future.succeededFuture(caller);
         }
-        Future<@Nullable Authentication> proof;
+        Future<@Nullable Authentication> authentication;
         if (!token.isEmpty()) {
             TokenFormat text = TokenFormat.parse(token);
-            proof = Future.succeededFuture(
-                    text == null ? AccessStore.session(tree, token, rights) : rights.proof(text, loop.wallClockMs()));
+            authentication = Future.succeededFuture(
+                    text == null
+                            ? AccessStore.authenticateSession(tree, token, policy)
+                            : policy.authenticate(text, loop.wallClockMs()));
         } else if (name != null && password != null) {
-            proof = credentials.password(name, password, visitor.address()).map(known -> known);
+            authentication =
+                    credentials.password(name, password, caller.address()).map(known -> known);
         } else {
-            proof = Future.succeededFuture(null);
+            authentication = Future.succeededFuture(null);
         }
-        return proof.map(known -> {
+        return authentication.map(known -> {
             if (known == null) {
                 throw ProblemException.notAllowed(
                         "authentication required: use a user name and password, or an access token as the password");
             }
-            return visitor.with(credentials.used(known), rights);
+            return caller.with(credentials.recordUse(known), policy);
         });
     }
 
@@ -92,21 +91,21 @@ final class NacosAuthenticator {
      *
      * @param password the user's password, or a Latchkey token, which is returned as is
      */
-    Future<String> signIn(String name, String password, RequestAttribution by) {
-        loop.serving();
-        AccessPolicy rights = access.of(loop.latest());
+    Future<String> logIn(String name, String password, RequestAttribution by) {
+        loop.requireServing();
+        AccessPolicy policy = access.of(loop.latest());
         TokenFormat token = TokenFormat.parse(password);
-        if (rights.isOpen()) {
+        if (policy.isOpen()) {
             return Future.succeededFuture("open");
         } else if (token != null) {
             return Future.succeededFuture(token.text());
         }
-        String secret = TokenFormat.secret(loop.passwords().random());
+        String secret = TokenFormat.generateSecret(loop.passwords().random());
         return credentials
                 .password(name, password, by.address())
-                .compose(proof -> writer.perform(by.by(name), change -> {
-                    change.require(proof);
-                    User user = change.rights().user(name);
+                .compose(authentication -> writer.perform(by.withIdentity(name), change -> {
+                    change.requireValidCredential(authentication);
+                    User user = change.policy().user(name);
                     if (user == null) {
                         throw AccessChangeException.conflict("the user has been removed");
                     }

@@ -38,69 +38,69 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
      *
      * @param type the format, as named by Nacos
      */
-    record Found(byte[] value, String md5, String type) {}
+    record NacosValue(byte[] value, String md5, String type) {}
 
     /**
      * A value that a client publishes.
      *
      * @param casMd5 the MD5 of the value to replace, or empty for any
-     * @param some the addresses or tag of a gray release, or empty for all clients
+     * @param grayTarget the addresses or tag of a gray release, or empty for all clients
      * @param dataKey the key with which the client encrypted it, or empty
      * @param type the format as named by Nacos, or empty
      */
-    record Publication(ConfigKey key, String content, String casMd5, String some, String dataKey, String type) {}
+    record Publication(ConfigKey key, String content, String casMd5, String grayTarget, String dataKey, String type) {}
 
     /** Rejects a gray publication rather than applying it to all clients. */
-    private static ProblemException notForSome() {
+    private static ProblemException grayNotSupported() {
         return ProblemException.badRequest(
                 "betaIps and tags are not supported; nothing was changed. For a gray release, use 'latchkey gray"
                         + " start'");
     }
 
-    private static void require(AuthenticatedCaller visitor, Action verb, ConfigKey key) {
-        if (!visitor.may(verb, Resource.key(key.namespace(), key.key()))) {
+    private static void require(AuthenticatedCaller caller, Action verb, ConfigKey key) {
+        if (!caller.isAllowed(verb, Resource.key(key.namespace(), key.key()))) {
             throw ProblemException.notAllowed("permission denied for '" + key.namespace() + "/" + key.key() + "'");
         }
     }
 
     /** @throws ProblemException if there is none, or not for the asker */
-    Found read(DataTree tree, ClientDescriptor asker, ConfigKey key) {
+    NacosValue read(DataTree tree, ClientDescriptor requester, ConfigKey key) {
         Resource target = Resource.key(key.namespace(), key.key());
-        loop.noteRead(tree, target, asker.visitor().may(Action.READ, target), asker.visitor());
-        require(asker.visitor(), Action.READ, key);
-        ClientNamespaceView namespace = contents.namespace(tree, key.namespace(), asker);
+        loop.auditRead(tree, target, requester.caller().isAllowed(Action.READ, target), requester.caller());
+        require(requester.caller(), Action.READ, key);
+        ClientNamespaceView namespace = contents.namespace(tree, key.namespace(), requester);
         byte[] value = namespace == null ? null : namespace.value(key.key());
         if (value == null) {
             throw ProblemException.notFound("'" + key.key() + "' not found in '" + key.namespace() + "'");
         }
-        return new Found(value, contents.md5(value), type(tree, key));
+        return new NacosValue(value, contents.md5(value), type(tree, key));
     }
 
     /** Returns the Nacos format name, which determines whether clients notify their per-property listeners. */
     static String type(DataTree tree, ConfigKey key) {
         ValueFormat format = FormatSettings.formatOf(tree, key);
         boolean isPage = key.key().toLowerCase(Locale.ROOT).matches(".*\\.html?");
-        return format != ValueFormat.ANY ? format.word() : isPage ? "html" : "text";
+        return format != ValueFormat.ANY ? format.externalName() : isPage ? "html" : "text";
     }
 
     /** Clients send no MD5 for empty content. */
-    private boolean has(byte @Nullable [] value, String md5) {
+    private boolean matchesMd5(byte @Nullable [] value, String md5) {
         boolean none = value == null || value.length == 0;
         return (none && md5.isEmpty()) || (value != null && contents.md5(value).equals(md5));
     }
 
     /** Returns the keys for which the client has a different value. */
-    List<NacosKey> changed(DataTree tree, ClientDescriptor asker, Collection<NacosKey.Listened> listened) {
+    List<NacosKey> changed(DataTree tree, ClientDescriptor requester, Collection<NacosKey.ListenedKey> listened) {
         Map<String, @Nullable ClientNamespaceView> namespaces = new HashMap<>();
         List<NacosKey> changed = new ArrayList<>();
-        for (NacosKey.Listened each : listened) {
+        for (NacosKey.ListenedKey each : listened) {
             String name = each.key().namespace();
             if (!namespaces.containsKey(name)) {
-                namespaces.put(name, contents.namespace(tree, name, asker));
+                namespaces.put(name, contents.namespace(tree, name, requester));
             }
             ClientNamespaceView namespace = namespaces.get(name);
             byte[] value = namespace == null ? null : namespace.value(each.key().name());
-            if (!has(value, each.md5())) {
+            if (!matchesMd5(value, each.md5())) {
                 changed.add(each.key());
             }
         }
@@ -108,11 +108,11 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     }
 
     /** Completes with false if the current value is not the one that the client expects. */
-    Future<Boolean> publish(DataTree tree, AuthenticatedCaller visitor, Publication wanted) {
+    Future<Boolean> publish(DataTree tree, AuthenticatedCaller caller, Publication wanted) {
         byte[] value = wanted.content().getBytes(StandardCharsets.UTF_8);
         int bytesMax = loop.config().limits().valueBytesMax();
-        if (!wanted.some().isBlank()) {
-            throw notForSome();
+        if (!wanted.grayTarget().isBlank()) {
+            throw grayNotSupported();
         } else if (!wanted.dataKey().isBlank()) {
             throw ProblemException.badRequest(
                     "encryptedDataKey is not supported, so the value could not be decrypted later; nothing was changed."
@@ -124,7 +124,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
                     "the value has " + value.length + " bytes, which exceeds the limit of " + bytesMax);
         }
         ConfigKey key = wanted.key();
-        require(visitor, Action.WRITE, key);
+        require(caller, Action.WRITE, key);
         String known = wanted.casMd5();
         Condition condition = Condition.NONE;
         if (!known.isEmpty()) {
@@ -134,9 +134,9 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
             }
             condition = Condition.version(live.newest().version());
         }
-        ValueFormat type = ValueFormat.named(wanted.type());
+        ValueFormat type = ValueFormat.fromName(wanted.type());
         return write(
-                visitor,
+                caller,
                 new FormatDeclaringWrite(
                         new ValidatedWrite(new KeyWrite(key, value, condition), key.namespace(), null, true),
                         key,
@@ -146,24 +146,24 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     /**
      * Deletes a key, doing nothing if it is missing.
      *
-     * @param some the tag of a gray release, or empty for all clients
+     * @param grayTarget the tag of a gray release, or empty for all clients
      */
-    Future<Boolean> remove(DataTree tree, AuthenticatedCaller visitor, ConfigKey key, String some) {
-        if (!some.isBlank()) {
-            throw notForSome();
+    Future<Boolean> remove(DataTree tree, AuthenticatedCaller caller, ConfigKey key, String grayTarget) {
+        if (!grayTarget.isBlank()) {
+            throw grayNotSupported();
         }
-        require(visitor, Action.WRITE, key);
+        require(caller, Action.WRITE, key);
         return new ConfigTree(tree).has(key)
-                ? write(visitor, new KeyWrite(key, null, Condition.NONE))
+                ? write(caller, new KeyWrite(key, null, Condition.NONE))
                 : Future.succeededFuture(true);
     }
 
-    private Future<Boolean> write(AuthenticatedCaller visitor, ConfigWrite write) {
-        Note note = new Note(visitor.isSignedIn() ? visitor.who().toString() : "", "", 0);
-        return loop.timed(new ConfigWriter(loop.view()).perform(write, note, visitor.caller()))
+    private Future<Boolean> write(AuthenticatedCaller caller, ConfigWrite write) {
+        Note note = new Note(caller.isAuthenticated() ? caller.who().toString() : "", "", 0);
+        return loop.withTimeout(new ConfigWriter(loop.view()).perform(write, note, caller.caller()))
                 .map(done -> true)
-                .recover(failure -> failure instanceof ConfigWriteException refusal
-                                && refusal.why() == ConfigWriteException.Why.CONDITION_FAILED
+                .recover(failure -> failure instanceof ConfigWriteException rejection
+                                && rejection.reason() == ConfigWriteException.Reason.CONDITION_FAILED
                         ? Future.succeededFuture(false)
                         : Future.failedFuture(failure));
     }

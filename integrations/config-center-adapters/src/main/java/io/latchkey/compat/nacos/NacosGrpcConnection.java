@@ -2,7 +2,7 @@ package io.latchkey.compat.nacos;
 
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ConfigContentService;
-import io.latchkey.compat.nacos.NacosKey.Listened;
+import io.latchkey.compat.nacos.NacosKey.ListenedKey;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.http.support.ProblemException;
@@ -36,8 +36,8 @@ final class NacosGrpcConnection {
     private final NacosConfigService configs;
     private final WriteStream<Buffer> stream;
     final Map<String, String> labels;
-    private final Map<String, Followed> namespaces = new HashMap<>();
-    private @Nullable ClientDescriptor asker;
+    private final Map<String, NamespaceSubscription> namespaces = new HashMap<>();
+    private @Nullable ClientDescriptor descriptor;
     private Runnable endWait = () -> {};
     private int keys;
     private final MemoryAccount account;
@@ -46,16 +46,16 @@ final class NacosGrpcConnection {
     private long pushes;
     private int unsent;
     /** Counts the waits, of which only the latest is valid. */
-    private long waits;
+    private long waitGeneration;
 
-    private boolean sentAway;
+    private boolean reconnectRequested;
     private boolean gone;
 
     /** The keys that the client listens to in one namespace. */
-    private static final class Followed {
-        private final Map<String, Listened> byName = new HashMap<>();
+    private static final class NamespaceSubscription {
+        private final Map<String, ListenedKey> byName = new HashMap<>();
         /** The keys for which the client was notified and has not yet reported its new state. */
-        private final Set<String> told = new HashSet<>();
+        private final Set<String> notified = new HashSet<>();
         /** The last change examined. */
         private long changedAt;
         /** The zxid up to which the client has every relevant change. */
@@ -88,68 +88,68 @@ final class NacosGrpcConnection {
      * @param tree this event loop's latest tree, or a change could be missed
      * @return the keys for which the client has a different value
      */
-    List<NacosKey> listen(DataTree tree, ClientDescriptor who, List<Listened> listened) {
+    List<NacosKey> listen(DataTree tree, ClientDescriptor who, List<ListenedKey> listened) {
         if (gone) {
             return List.of();
         }
-        long added = listened.stream().filter(each -> !follows(each.key())).count();
+        long added = listened.stream().filter(each -> !isListening(each.key())).count();
         if (keys + added > KEYS_MAX) {
             throw ProblemException.badRequest(
                     "a connection must not listen to more than " + KEYS_MAX + " configurations");
         }
         long bytes = listened.stream()
-                .filter(each -> !follows(each.key()))
+                .filter(each -> !isListening(each.key()))
                 .mapToLong(NacosGrpcConnection::bytes)
                 .sum();
-        if (bytes > 0 && !account.hasRoom(bytes + account.limit() / 8)) {
+        if (bytes > 0 && !account.hasCapacity(bytes + account.limit() / 8)) {
             account.rejected();
             throw ProblemException.overloaded("the memory for subscriptions is exhausted; see 'latchkey memory'");
         }
-        asker = who;
+        descriptor = who;
         List<NacosKey> changed = configs.changed(tree, who, listened);
         Set<NacosKey> outdated = new HashSet<>(changed);
         boolean more = false;
-        for (Listened each : listened) {
+        for (ListenedKey each : listened) {
             NacosKey key = each.key();
-            Followed followed = namespaces.get(key.namespace());
+            NamespaceSubscription followed = namespaces.get(key.namespace());
             if (followed == null) {
-                followed = new Followed();
+                followed = new NamespaceSubscription();
                 followed.changedAt = contents.changedAt(tree, key.namespace());
                 namespaces.put(key.namespace(), followed);
                 more = true;
             }
-            Listened before = followed.byName.put(key.name(), each);
+            ListenedKey before = followed.byName.put(key.name(), each);
             keys += before == null ? 1 : 0;
             charge(bytes(each) - (before == null ? 0 : bytes(before)));
             if (outdated.contains(key)) {
-                followed.told.add(key.name());
+                followed.notified.add(key.name());
             } else {
-                followed.told.remove(key.name());
+                followed.notified.remove(key.name());
             }
         }
         namespaces.forEach((name, followed) -> holds(who, name, followed, tree));
         if (more) {
-            follow();
+            awaitNextChange();
         }
         return changed;
     }
 
     /** Returns whether the client already listens to the key. */
-    boolean follows(NacosKey key) {
-        Followed followed = namespaces.get(key.namespace());
+    boolean isListening(NacosKey key) {
+        NamespaceSubscription followed = namespaces.get(key.namespace());
         return followed != null && followed.byName.containsKey(key.name());
     }
 
     /** Stops listening to the keys. */
-    void forget(List<Listened> listened) {
-        for (Listened each : listened) {
-            Followed followed = namespaces.get(each.key().namespace());
-            Listened before =
+    void unlisten(List<ListenedKey> listened) {
+        for (ListenedKey each : listened) {
+            NamespaceSubscription followed = namespaces.get(each.key().namespace());
+            ListenedKey before =
                     followed == null ? null : followed.byName.remove(each.key().name());
             if (followed != null && before != null) {
                 keys--;
                 charge(-bytes(before));
-                followed.told.remove(each.key().name());
+                followed.notified.remove(each.key().name());
                 if (followed.byName.isEmpty()) {
                     namespaces.remove(each.key().namespace());
                     leave(each.key().namespace());
@@ -158,7 +158,7 @@ final class NacosGrpcConnection {
         }
     }
 
-    private static long bytes(Listened listened) {
+    private static long bytes(ListenedKey listened) {
         return KEY_BYTES + 4L * listened.toString().length();
     }
 
@@ -168,52 +168,53 @@ final class NacosGrpcConnection {
     }
 
     private void leave(String namespace) {
-        if (asker != null) {
-            contents.polling.gone(asker.following(namespace));
+        if (descriptor != null) {
+            contents.polling.unregister(descriptor.asSubscriber(namespace));
         }
     }
 
-    private void holds(ClientDescriptor who, String name, Followed followed, DataTree tree) {
-        if (followed.told.isEmpty() && followed.changedAt == contents.changedAt(tree, name)) {
+    private void holds(ClientDescriptor who, String name, NamespaceSubscription followed, DataTree tree) {
+        if (followed.notified.isEmpty() && followed.changedAt == contents.changedAt(tree, name)) {
             followed.holds = tree.zxid();
-            contents.polling.holds(who.following(name), tree.zxid());
+            contents.polling.acknowledge(who.asSubscriber(name), tree.zxid());
         }
     }
 
     /** Records activity from the client. */
-    void lives() {
-        ClientDescriptor who = asker;
+    void onActivity() {
+        ClientDescriptor who = descriptor;
         if (who != null) {
-            namespaces.forEach((name, followed) -> contents.polling.stays(who.following(name), followed.holds));
+            namespaces.forEach(
+                    (name, followed) -> contents.polling.touchOrRegister(who.asSubscriber(name), followed.holds));
         }
     }
 
     // Changes.
 
     /** Waits for the next change in any of the namespaces. */
-    private void follow() {
-        long mine = ++waits;
+    private void awaitNextChange() {
+        long mine = ++waitGeneration;
         endWait.run();
-        contents.until(end -> endWait = end, Set.copyOf(namespaces.keySet()), this::hasNews)
+        contents.awaitChange(end -> endWait = end, Set.copyOf(namespaces.keySet()), this::hasChanges)
                 .onSuccess(tree -> {
-                    if (mine == waits && hasNews(tree)) {
-                        tell(tree);
+                    if (mine == waitGeneration && hasChanges(tree)) {
+                        notifyChange(tree);
                         if (!gone) {
-                            follow();
+                            awaitNextChange();
                         }
                     }
                 });
     }
 
-    private boolean hasNews(DataTree tree) {
+    private boolean hasChanges(DataTree tree) {
         return namespaces.entrySet().stream()
                 .anyMatch(each -> contents.changedAt(tree, each.getKey()) != each.getValue().changedAt);
     }
 
-    private void tell(DataTree tree) {
+    private void notifyChange(DataTree tree) {
         ClientDescriptor who;
         try {
-            who = contents.renewed(Objects.requireNonNull(asker), tree);
+            who = contents.reauthorize(Objects.requireNonNull(descriptor), tree);
         } catch (ProblemException ended) {
             end(); // The client reconnects and must authenticate again.
             return;
@@ -222,7 +223,7 @@ final class NacosGrpcConnection {
             long before = followed.changedAt;
             followed.changedAt = contents.changedAt(tree, name);
             if (followed.changedAt != before) {
-                configs.changed(tree, who, concerned(tree, name, followed, before))
+                configs.changed(tree, who, possiblyChanged(tree, name, followed, before))
                         .forEach(key -> push(key, followed));
                 holds(who, name, followed, tree);
             }
@@ -230,21 +231,22 @@ final class NacosGrpcConnection {
     }
 
     /** Returns the keys that may have changed and for which the client has not been notified. */
-    private List<Listened> concerned(DataTree tree, String namespace, Followed followed, long since) {
-        Collection<Listened> some = contents.changedKeys(tree, namespace, since)
-                .<Collection<Listened>>map(names -> names.stream()
+    private List<ListenedKey> possiblyChanged(
+            DataTree tree, String namespace, NamespaceSubscription followed, long since) {
+        Collection<ListenedKey> some = contents.changedKeys(tree, namespace, since)
+                .<Collection<ListenedKey>>map(names -> names.stream()
                         .distinct()
                         .map(followed.byName::get)
                         .filter(Objects::nonNull)
                         .toList())
                 .orElseGet(followed.byName::values);
         return some.stream()
-                .filter(each -> !followed.told.contains(each.key().name()))
+                .filter(each -> !followed.notified.contains(each.key().name()))
                 .toList();
     }
 
-    private void push(NacosKey key, Followed followed) {
-        followed.told.add(key.name());
+    private void push(NacosKey key, NamespaceSubscription followed) {
+        followed.notified.add(key.name());
         send("ConfigChangeNotifyRequest", key.json());
     }
 
@@ -264,18 +266,18 @@ final class NacosGrpcConnection {
     // Shutdown.
 
     /** Asks the client to move to another server. Until it does, it can still read and is notified of changes. */
-    void sendAway() {
-        if (gone || sentAway) {
+    void requestReconnect() {
+        if (gone || reconnectRequested) {
             return;
         }
-        sentAway = true;
+        reconnectRequested = true;
         // The Nacos client marks the keys of a successful listen request as subscribed only after it has fetched
         // the changed ones. If it has switched servers by then, it never subscribes to the others on the new
         // server. A change notification for a key prevents that.
         namespaces
                 .values()
                 .forEach(followed -> followed.byName.forEach((name, listened) -> {
-                    if (!followed.told.contains(name)) {
+                    if (!followed.notified.contains(name)) {
                         push(listened.key(), followed);
                     }
                 }));
@@ -285,25 +287,25 @@ final class NacosGrpcConnection {
     /** Ends the stream, which makes the client move to another server. */
     void end() {
         if (!gone) {
-            left();
+            onDisconnected();
             stream.end();
         }
     }
 
-    boolean isSentAway() {
-        return sentAway;
+    boolean isReconnectRequested() {
+        return reconnectRequested;
     }
 
-    boolean hasLeft() {
+    boolean isDisconnected() {
         return gone;
     }
 
     /** Called when the client disconnects. */
-    void left() {
+    void onDisconnected() {
         if (!gone) {
             gone = true;
             charge(0);
-            waits++;
+            waitGeneration++;
             endWait.run();
             namespaces.keySet().forEach(this::leave);
         }

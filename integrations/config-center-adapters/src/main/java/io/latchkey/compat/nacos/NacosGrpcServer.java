@@ -2,7 +2,7 @@ package io.latchkey.compat.nacos;
 
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ConfigContentService;
-import io.latchkey.compat.nacos.NacosKey.Listened;
+import io.latchkey.compat.nacos.NacosKey.ListenedKey;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.http.support.AuthenticatedCaller;
@@ -52,25 +52,25 @@ final class NacosGrpcServer {
     private static final int WINDOW_BYTES = 1 << 20;
 
     /** Clients time out a health check and their first request after 3 s. */
-    private static final int PATIENCE_MS = 2_000;
+    private static final int CLIENT_TIMEOUT_MS = 2_000;
     /** The time in which clients find another server, if there is one. */
-    private static final int MOVE_MS = 1_000;
+    private static final int DRAIN_MS = 1_000;
 
     /** The labels in a setup message are retained for the life of the connection. */
     private static final int SETUP_BYTES_MAX = 8 << 10;
 
-    private final RateLimitedLogger refusals =
+    private final RateLimitedLogger rejectionLog =
             new RateLimitedLogger(LoggerFactory.getLogger(NacosGrpcServer.class), System::nanoTime);
     private final Vertx vertx;
     private final HttpLoopContext loop;
     private final ConfigContentService contents;
     private final NacosConfigService configs;
-    private final GrpcAnswers answers;
+    private final GrpcRequestHandler handler;
     private final GrpcMemory memory;
     private final Map<HttpConnection, NacosGrpcConnection> clients = new HashMap<>();
     private @Nullable HttpServer server;
     /** Set when the server is stopping. */
-    private @Nullable Promise<Void> empty;
+    private @Nullable Promise<Void> drained;
 
     private long connections;
     private boolean closing;
@@ -86,7 +86,7 @@ final class NacosGrpcServer {
         this.contents = contents;
         this.memory = new GrpcMemory(vertx, loop.dependencies().ledger());
         this.configs = configs;
-        this.answers = new GrpcAnswers(loop, contents, configs, signIn, new HttpAuthenticator(loop));
+        this.handler = new GrpcRequestHandler(loop, contents, configs, signIn, new HttpAuthenticator(loop));
     }
 
     Future<Void> open(SharedPort port) {
@@ -101,23 +101,23 @@ final class NacosGrpcServer {
                         new GrpcServerOptions()
                                 .setMaxMessageSize(config.limits().releaseBytesMax()))
                 .callHandler(this::take);
-        HttpServer made = vertx.createHttpServer(config.on(options))
-                .exceptionHandler(this::broken)
-                .connectionHandler(connection -> connection.exceptionHandler(this::broken))
+        HttpServer made = vertx.createHttpServer(config.applyTo(options))
+                .exceptionHandler(this::onConnectionFailure)
+                .connectionHandler(connection -> connection.exceptionHandler(this::onConnectionFailure))
                 .requestHandler(request -> admit(request, calls));
         server = made;
-        return made.listen(port.wanted(), config.address())
-                .onSuccess(bound -> port.opened(bound.actualPort()))
+        return made.listen(port.requestedPort(), config.address())
+                .onSuccess(bound -> port.onBound(bound.actualPort()))
                 .mapEmpty();
     }
 
     /** Reports TLS failures. Other failures are ordinary disconnects. */
-    private void broken(Throwable failure) {
+    private void onConnectionFailure(Throwable failure) {
         if (failure instanceof SSLException) {
-            refusals.warn(
+            rejectionLog.warn(
                     "tls",
                     "TLS handshake with a Nacos client failed: "
-                            + TlsErrorFormatter.text(
+                            + TlsErrorFormatter.describe(
                                     failure,
                                     "; the client must set nacos.remote.client.rpc.tls.enable=true",
                                     "; the client must trust http.tlsCertificate"));
@@ -131,7 +131,7 @@ final class NacosGrpcServer {
                 calls.handle(request);
             }
         } else {
-            refusals.warn(
+            rejectionLog.warn(
                     "http",
                     request.remoteAddress().hostAddress() + " requested " + request.path()
                             + " on the gRPC port; the client must use http.port");
@@ -147,41 +147,41 @@ final class NacosGrpcServer {
                         + loop.config().limits().valueBytesMax() + " bytes")
                 .end());
         switch (call.fullMethodName()) {
-            case REQUEST -> call.handler(bytes -> answer(call, bytes));
-            case STREAM -> call.handler(bytes -> hear(call, bytes));
+            case REQUEST -> call.handler(bytes -> respond(call, bytes));
+            case STREAM -> call.handler(bytes -> onStreamMessage(call, bytes));
             default -> call.response().status(GrpcStatus.UNIMPLEMENTED).end();
         }
     }
 
     // Unary calls.
 
-    private void answer(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+    private void respond(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
         GrpcPayload request = read(call, bytes);
         if (request != null) {
             memory.serve(
                     call,
                     bytes.length(),
                     request.type().equals("ConfigQueryRequest"),
-                    () -> answer(call, request).map(GrpcPayload::write),
-                    () -> GrpcAnswers.error(503, "this server is short of memory; retry later")
+                    () -> respond(call, request).map(GrpcPayload::write),
+                    () -> GrpcRequestHandler.error(503, "this server is short of memory; retry later")
                             .write());
         }
     }
 
-    private Future<GrpcPayload> answer(GrpcServerRequest<Buffer, Buffer> call, GrpcPayload request) {
+    private Future<GrpcPayload> respond(GrpcServerRequest<Buffer, Buffer> call, GrpcPayload request) {
         HttpConnection connection = call.connection();
         NacosGrpcConnection known = clients.get(connection);
-        NacosGrpcConnection client = known == null || known.hasLeft() ? null : known;
+        NacosGrpcConnection client = known == null || known.isDisconnected() ? null : known;
         if (client != null) {
-            client.lives();
+            client.onActivity();
         }
         Future<GrpcPayload> answer = switch (request.type()) {
-            case "ServerCheckRequest" -> serving().map(yes -> checked());
-            case "HealthCheckRequest" -> serving().map(yes -> healthy(client));
-            default -> answers.answer(request, client, connection);
+            case "ServerCheckRequest" -> awaitServing().map(yes -> checked());
+            case "HealthCheckRequest" -> awaitServing().map(yes -> healthy(client));
+            default -> handler.respond(request, client, connection);
         };
         return answer.recover(late -> Future.succeededFuture(
-                GrpcAnswers.error(503, "this server has no leader or is shutting down; use another server")));
+                GrpcRequestHandler.error(503, "this server has no leader or is shutting down; use another server")));
     }
 
     private @Nullable GrpcPayload read(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
@@ -191,8 +191,8 @@ final class NacosGrpcServer {
         }
         try {
             return GrpcPayload.read(bytes);
-        } catch (GrpcPayload.Malformed e) {
-            refusals.warn(
+        } catch (GrpcPayload.MalformedPayloadException e) {
+            rejectionLog.warn(
                     "malformed",
                     "malformed Nacos message from " + call.connection().remoteAddress() + ": " + e);
             call.response().status(GrpcStatus.INVALID_ARGUMENT).end();
@@ -201,17 +201,17 @@ final class NacosGrpcServer {
     }
 
     /** Waits out a leader election, because an error makes the client switch servers. */
-    private Future<Void> serving() {
+    private Future<Void> awaitServing() {
         if (closing) {
             return Future.failedFuture("the server is shutting down");
         }
         Future<Void> serving = loop.reads().until(() -> loop.view().state().serving());
-        return serving.timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .onFailure(late -> loop.reads().forget(serving));
+        return serving.timeout(CLIENT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .onFailure(late -> loop.reads().cancel(serving));
     }
 
     private GrpcPayload checked() {
-        return GrpcAnswers.done(
+        return GrpcRequestHandler.done(
                 "ServerCheckResponse",
                 new JsonObject()
                         .put("connectionId", loop.view().state().serverId() + "-" + ++connections)
@@ -220,14 +220,14 @@ final class NacosGrpcServer {
 
     private static GrpcPayload healthy(@Nullable NacosGrpcConnection client) {
         return client == null
-                ? GrpcAnswers.unknownConnection()
-                : GrpcAnswers.done("HealthCheckResponse", new JsonObject());
+                ? GrpcRequestHandler.unknownConnection()
+                : GrpcRequestHandler.done("HealthCheckResponse", new JsonObject());
     }
 
     // Streams.
 
     /** The first message sets up the connection. Later ones acknowledge change notifications. */
-    private void hear(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
+    private void onStreamMessage(GrpcServerRequest<Buffer, Buffer> call, Buffer bytes) {
         GrpcPayload message = read(call, bytes);
         HttpConnection connection = call.connection();
         if (message == null || !message.type().equals("ConnectionSetupRequest") || clients.containsKey(connection)) {
@@ -251,15 +251,15 @@ final class NacosGrpcServer {
             client.confirmSetup();
         }
         if (closing) {
-            client.sendAway();
+            client.requestReconnect();
         }
         call.endHandler(ended -> client.end());
-        call.errorHandler(broken -> client.left());
+        call.errorHandler(broken -> client.onDisconnected());
         connection.closeHandler(closed -> {
-            client.left();
+            client.onDisconnected();
             clients.remove(connection);
-            if (empty != null && clients.isEmpty()) {
-                empty.tryComplete();
+            if (drained != null && clients.isEmpty()) {
+                drained.tryComplete();
             }
         });
     }
@@ -271,9 +271,9 @@ final class NacosGrpcServer {
         Future<Void> moved = Future.succeededFuture();
         if (others && !clients.isEmpty()) {
             Promise<Void> last = Promise.promise();
-            empty = last;
-            clients.values().forEach(NacosGrpcConnection::sendAway);
-            moved = last.future().timeout(MOVE_MS, TimeUnit.MILLISECONDS);
+            drained = last;
+            clients.values().forEach(NacosGrpcConnection::requestReconnect);
+            moved = last.future().timeout(DRAIN_MS, TimeUnit.MILLISECONDS);
         }
         return moved.transform(done -> {
             List.copyOf(clients.values()).forEach(NacosGrpcConnection::end);
@@ -284,7 +284,7 @@ final class NacosGrpcServer {
     /** The labels that a client reports when it connects, used to target gray releases. */
     private static final class ConnectionLabels {
         /** The prefix that clients add to the labels set with {@code nacos.app.conn.labels}. */
-        private static final String OF_APPLICATION = "app_";
+        private static final String APPLICATION_PREFIX = "app_";
 
         private ConnectionLabels() {}
 
@@ -294,8 +294,8 @@ final class NacosGrpcServer {
             if (setup.getValue("labels") instanceof JsonObject sent) {
                 sent.forEach(label -> {
                     if (label.getValue() instanceof String value && !value.isEmpty()) {
-                        if (label.getKey().startsWith(OF_APPLICATION)) {
-                            labels.put(label.getKey().substring(OF_APPLICATION.length()), value);
+                        if (label.getKey().startsWith(APPLICATION_PREFIX)) {
+                            labels.put(label.getKey().substring(APPLICATION_PREFIX.length()), value);
                         } else {
                             labels.putIfAbsent(label.getKey(), value);
                         }
@@ -307,7 +307,7 @@ final class NacosGrpcServer {
     }
 
     /** Handles the requests of gRPC clients. Confined to the event loop. */
-    private record GrpcAnswers(
+    private record GrpcRequestHandler(
             HttpLoopContext loop,
             ConfigContentService contents,
             NacosConfigService configs,
@@ -326,17 +326,17 @@ final class NacosGrpcServer {
         private static final int STOPS = 503;
 
         /** A request and its connection. */
-        private record Asked(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
+        private record GrpcCall(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
             JsonObject body() {
                 return request.body();
             }
 
-            List<Listened> listened() {
-                List<Listened> listened = new ArrayList<>();
+            List<ListenedKey> listened() {
+                List<ListenedKey> listened = new ArrayList<>();
                 if (body().getValue("configListenContexts") instanceof JsonArray all) {
                     for (Object each : all) {
                         if (each instanceof JsonObject one) {
-                            listened.add(new Listened(NacosKey.of(one), GrpcPayload.text(one, "md5")));
+                            listened.add(new ListenedKey(NacosKey.of(one), GrpcPayload.text(one, "md5")));
                         }
                     }
                 }
@@ -347,28 +347,29 @@ final class NacosGrpcServer {
              * Returns whether the client is fetching after a notification, and will be notified again if this server is
              * still behind.
              */
-            boolean isTold() {
+            boolean isSubscribed() {
                 return switch (request.type()) {
-                    case "ConfigBatchListenRequest" -> listened().stream().allMatch(each -> client.follows(each.key()));
+                    case "ConfigBatchListenRequest" ->
+                        listened().stream().allMatch(each -> client.isListening(each.key()));
                     case "ConfigQueryRequest" ->
-                        "true".equals(request.headers().get("notify")) && client.follows(NacosKey.of(body()));
+                        "true".equals(request.headers().get("notify")) && client.isListening(NacosKey.of(body()));
                     default -> false;
                 };
             }
         }
 
         /** @param client null if the connection was not set up, in which case the client reconnects */
-        Future<GrpcPayload> answer(
+        Future<GrpcPayload> respond(
                 GrpcPayload request, @Nullable NacosGrpcConnection client, HttpConnection connection) {
             if (client == null) {
                 return Future.succeededFuture(unknownConnection());
             }
-            Asked asked = new Asked(request, client, connection);
+            GrpcCall requested = new GrpcCall(request, client, connection);
             return switch (request.type()) {
-                case "ConfigQueryRequest" -> reply(asked, "ConfigQueryResponse", this::read);
-                case "ConfigBatchListenRequest" -> reply(asked, "ConfigChangeBatchListenResponse", this::listen);
-                case "ConfigPublishRequest" -> reply(asked, "ConfigPublishResponse", this::publish);
-                case "ConfigRemoveRequest" -> reply(asked, "ConfigRemoveResponse", this::remove);
+                case "ConfigQueryRequest" -> reply(requested, "ConfigQueryResponse", this::read);
+                case "ConfigBatchListenRequest" -> reply(requested, "ConfigChangeBatchListenResponse", this::listen);
+                case "ConfigPublishRequest" -> reply(requested, "ConfigPublishResponse", this::publish);
+                case "ConfigRemoveRequest" -> reply(requested, "ConfigRemoveResponse", this::remove);
                 default -> Future.succeededFuture(unknown(request));
             };
         }
@@ -408,29 +409,32 @@ final class NacosGrpcServer {
         }
 
         private Future<GrpcPayload> reply(
-                Asked asked, String type, BiFunction<Asked, Present, Future<JsonObject>> action) {
+                GrpcCall requested, String type, BiFunction<GrpcCall, RequestContext, Future<JsonObject>> action) {
             return Future.succeededFuture()
-                    .compose(begun -> asked.isTold() ? contents.present() : contents.newest())
-                    .compose(tree -> asker(asked, tree).compose(asker -> action.apply(asked, new Present(tree, asker))))
-                    .recover(failure -> Future.succeededFuture(refused(failure, type.startsWith("ConfigQ"))))
-                    .map(body -> whole(type, body.put("requestId", asked.body().getValue("requestId"))));
+                    .compose(begun -> requested.isSubscribed() ? contents.localTree() : contents.syncedTree())
+                    .compose(tree -> identifyClient(requested, tree)
+                            .compose(identifyClient ->
+                                    action.apply(requested, new RequestContext(tree, identifyClient))))
+                    .recover(failure -> Future.succeededFuture(rejection(failure, type.startsWith("ConfigQ"))))
+                    .map(body ->
+                            whole(type, body.put("requestId", requested.body().getValue("requestId"))));
         }
 
         /** The latest tree and the requesting client. */
-        private record Present(DataTree tree, ClientDescriptor asker) {}
+        private record RequestContext(DataTree tree, ClientDescriptor identifyClient) {}
 
-        private Future<ClientDescriptor> asker(Asked asked, DataTree tree) {
-            Map<String, String> headers = asked.request().headers();
-            AuthenticatedCaller visitor = credentials.of(asked.connection(), NacosAdapter.CHANNEL);
-            return signIn.visitor(visitor, headers.getOrDefault("accessToken", ""), tree)
+        private Future<ClientDescriptor> identifyClient(GrpcCall requested, DataTree tree) {
+            Map<String, String> headers = requested.request().headers();
+            AuthenticatedCaller caller = credentials.authenticate(requested.connection(), NacosAdapter.CHANNEL);
+            return signIn.authenticate(caller, headers.getOrDefault("accessToken", ""), tree)
                     .map(known -> new ClientDescriptor(
                             known,
                             headers.getOrDefault("Client-AppName", "unknown"),
                             known.address(),
-                            asked.client().labels));
+                            requested.client().labels));
         }
 
-        private static JsonObject refused(Throwable failure, boolean reading) {
+        private static JsonObject rejection(Throwable failure, boolean reading) {
             ProblemException problem = ProblemException.of(failure, !reading);
             int code = switch (problem.status()) {
                 case 401, 403 -> NOT_ALLOWED;
@@ -440,9 +444,11 @@ final class NacosGrpcServer {
             return failed(code, problem.detail());
         }
 
-        private Future<JsonObject> read(Asked asked, Present now) {
-            NacosConfigService.Found found = configs.read(
-                    now.tree(), now.asker(), NacosKey.of(asked.body()).checked());
+        private Future<JsonObject> read(GrpcCall requested, RequestContext now) {
+            NacosConfigService.NacosValue found = configs.read(
+                    now.tree(),
+                    now.identifyClient(),
+                    NacosKey.of(requested.body()).toConfigKey());
             return Future.succeededFuture(new JsonObject()
                     .put(RESULT, DONE)
                     .put("content", new String(found.value(), StandardCharsets.UTF_8))
@@ -450,14 +456,14 @@ final class NacosGrpcServer {
                     .put("contentType", found.type()));
         }
 
-        private Future<JsonObject> publish(Asked asked, Present now) {
-            JsonObject body = asked.body();
+        private Future<JsonObject> publish(GrpcCall requested, RequestContext now) {
+            JsonObject body = requested.body();
             JsonObject more = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
             return configs.publish(
                             now.tree(),
-                            now.asker().visitor(),
+                            now.identifyClient().caller(),
                             new NacosConfigService.Publication(
-                                    NacosKey.of(body).publishable(),
+                                    NacosKey.of(body).toPublishableKey(),
                                     GrpcPayload.text(body, "content"),
                                     GrpcPayload.text(body, "casMd5"),
                                     GrpcPayload.text(more, "betaIps") + GrpcPayload.text(more, "tag"),
@@ -468,29 +474,32 @@ final class NacosGrpcServer {
                             : failed(CONFLICT, "casMd5 does not match the current value; read it again and retry"));
         }
 
-        private Future<JsonObject> remove(Asked asked, Present now) {
+        private Future<JsonObject> remove(GrpcCall requested, RequestContext now) {
             return configs.remove(
                             now.tree(),
-                            now.asker().visitor(),
-                            NacosKey.of(asked.body()).checked(),
-                            GrpcPayload.text(asked.body(), "tag"))
+                            now.identifyClient().caller(),
+                            NacosKey.of(requested.body()).toConfigKey(),
+                            GrpcPayload.text(requested.body(), "tag"))
                     .map(done -> new JsonObject().put(RESULT, DONE));
         }
 
         /**
          * A redirected client may mistake the response for one from its new server, and never register its keys there.
          */
-        private Future<JsonObject> listen(Asked asked, Present now) {
-            if (asked.client().isSentAway()) {
+        private Future<JsonObject> listen(GrpcCall requested, RequestContext now) {
+            if (requested.client().isReconnectRequested()) {
                 return Future.succeededFuture(failed(STOPS, "this server is shutting down; retry on another server"));
             }
-            List<Listened> listened = asked.listened();
+            List<ListenedKey> listened = requested.listened();
             JsonArray changed = new JsonArray();
-            if (!Boolean.FALSE.equals(asked.body().getValue("listen"))) {
-                listened.forEach(each -> each.key().checked());
-                asked.client().listen(loop.latest(), now.asker(), listened).forEach(key -> changed.add(key.json()));
+            if (!Boolean.FALSE.equals(requested.body().getValue("listen"))) {
+                listened.forEach(each -> each.key().toConfigKey());
+                requested
+                        .client()
+                        .listen(loop.latest(), now.identifyClient(), listened)
+                        .forEach(key -> changed.add(key.json()));
             } else {
-                asked.client().forget(listened);
+                requested.client().unlisten(listened);
             }
             return Future.succeededFuture(new JsonObject().put(RESULT, DONE).put("changedConfigs", changed));
         }

@@ -21,7 +21,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     private static final String ENTRY = "\u0001";
 
     /** A key that a client listens to, with the MD5 of its current value, or empty if it has none. */
-    record Listened(NacosKey key, String md5) {}
+    record ListenedKey(NacosKey key, String md5) {}
 
     String namespace() {
         return tenant == null || tenant.isBlank() ? DEFAULT_TENANT : tenant;
@@ -33,9 +33,9 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     }
 
     /** @throws ProblemException if there can't be such a key */
-    ConfigKey checked() {
+    ConfigKey toConfigKey() {
         ConfigKey key = new ConfigKey(namespace(), name());
-        String problem = dataId.isEmpty() ? "dataId is required" : key.problem();
+        String problem = dataId.isEmpty() ? "dataId is required" : key.validationError();
         if (problem != null) {
             throw ProblemException.badName("invalid key '" + name() + "' in '" + namespace() + "': " + problem);
         }
@@ -43,16 +43,16 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     }
 
     /** Validates a key for publishing, which must also be acceptable to other Nacos servers. */
-    ConfigKey publishable() {
+    ConfigKey toPublishableKey() {
         if (!NAMES.matcher(dataId).matches() || !NAMES.matcher(group).matches()) {
             throw ProblemException.badName(
                     "group '" + group + "' and dataId '" + dataId + "' must consist of letters, digits and . : _ -");
         }
-        return checked();
+        return toConfigKey();
     }
 
     /** Returns the Nacos name of a key in a namespace, or null if no client can request it. */
-    static @Nullable NacosKey at(String name, @Nullable String tenant) {
+    static @Nullable NacosKey fromKeyName(String name, @Nullable String tenant) {
         int slash = name.lastIndexOf('/');
         String group = slash < 0 ? DEFAULT_GROUP : name.substring(0, slash);
         return slash >= 0 && group.equals(DEFAULT_GROUP)
@@ -61,12 +61,12 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     }
 
     /** Parses the {@code Listening-Configs} parameter. */
-    static List<Listened> listened(@Nullable String text) {
-        List<Listened> all = new ArrayList<>();
+    static List<ListenedKey> parseListeningConfigs(@Nullable String text) {
+        List<ListenedKey> all = new ArrayList<>();
         for (String entry : text == null ? new String[0] : text.split(ENTRY, -1)) {
             String[] fields = entry.split(FIELD, -1);
             if (fields.length >= 3) {
-                all.add(new Listened(
+                all.add(new ListenedKey(
                         new NacosKey(fields[0], fields[1], fields.length > 3 ? fields[3] : null), fields[2]));
             }
         }
@@ -90,7 +90,7 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     }
 
     /** Returns the form used in listener responses. */
-    String told() {
+    String toListenerResponse() {
         return dataId + FIELD + group + (tenant == null || tenant.isEmpty() ? "" : FIELD + tenant) + ENTRY;
     }
 }

@@ -76,11 +76,11 @@ record NacosListResponses(ConfigContentService contents) {
      * @param types comma-separated types
      */
     record Search(String dataId, String group, boolean exactly, String content, String types) {
-        private boolean covers(NacosKey key) {
-            return covers(dataId, key.dataId()) && covers(group, key.group());
+        private boolean matches(NacosKey key) {
+            return matches(dataId, key.dataId()) && matches(group, key.group());
         }
 
-        private boolean covers(String wanted, String name) {
+        private boolean matches(String wanted, String name) {
             if (wanted.isBlank() || wanted.equals(name)) {
                 return true;
             }
@@ -101,25 +101,25 @@ record NacosListResponses(ConfigContentService contents) {
             return name.substring(at).endsWith(parts[parts.length - 1]);
         }
 
-        private boolean coversValue(String type, String text) {
+        private boolean matchesValue(String type, String text) {
             return (types.isBlank() || List.of(types.split(",")).contains(type))
                     && text.contains(content.replaceAll("^\\*+|\\*+$", ""));
         }
     }
 
     /** Returns the matching configurations of a namespace, with their values. */
-    JsonObject search(DataTree tree, ClientDescriptor asker, NacosKey place, Search search, Page page) {
-        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+    JsonObject search(DataTree tree, ClientDescriptor requester, NacosKey place, Search search, Page page) {
+        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), requester);
         SortedMap<String, byte[]> values = namespace == null ? new TreeMap<>() : namespace.values();
         List<Map.Entry<String, byte[]>> found = new ArrayList<>();
         for (Map.Entry<String, byte[]> each : values.entrySet()) {
-            NacosKey key = NacosKey.at(each.getKey(), place.tenant());
+            NacosKey key = NacosKey.fromKeyName(each.getKey(), place.tenant());
             boolean byValue = !search.types().isBlank() || !search.content().isBlank();
             if (key != null
-                    && search.covers(key)
+                    && search.matches(key)
                     && (!byValue
-                            || search.coversValue(
-                                    NacosConfigService.type(tree, key.checked()),
+                            || search.matchesValue(
+                                    NacosConfigService.type(tree, key.toConfigKey()),
                                     new String(each.getValue(), StandardCharsets.UTF_8)))) {
                 found.add(each);
             }
@@ -132,7 +132,7 @@ record NacosListResponses(ConfigContentService contents) {
                 throw ProblemException.tooLarge(
                         "the values of this page exceed " + contents.pageBytesMax() + " bytes; use a smaller pageSize");
             }
-            NacosKey key = NacosKey.at(each.getKey(), place.tenant());
+            NacosKey key = NacosKey.fromKeyName(each.getKey(), place.tenant());
             if (key != null) {
                 items.add(configuration(tree, key, each.getValue()));
             }
@@ -147,9 +147,9 @@ record NacosListResponses(ConfigContentService contents) {
     }
 
     /** Returns the details of one configuration. */
-    JsonObject detail(DataTree tree, ClientDescriptor asker, NacosKey key, byte[] value) {
-        ConfigTree.Entry live = new ConfigTree(tree).get(key.checked());
-        List<Revision> history = new ConfigTree(tree).history(key.checked());
+    JsonObject detail(DataTree tree, ClientDescriptor requester, NacosKey key, byte[] value) {
+        ConfigTree.Entry live = new ConfigTree(tree).get(key.toConfigKey());
+        List<Revision> history = new ConfigTree(tree).history(key.toConfigKey());
         long changed = live == null ? 0 : live.newest().timeMs();
         return configuration(tree, key, value)
                 .put("md5", contents.md5(value))
@@ -160,25 +160,25 @@ record NacosListResponses(ConfigContentService contents) {
                                 : history.get(history.size() - 1).timeMs())
                 .put("modifyTime", changed)
                 .put("createUser", live == null ? "" : live.newest().author())
-                .put("createIp", asker.address())
+                .put("createIp", requester.address())
                 .put("desc", live == null ? "" : live.newest().comment());
     }
 
     private static JsonObject identified(DataTree tree, NacosKey key) {
-        ZNode node = tree.node(key.checked().path());
+        ZNode node = tree.node(key.toConfigKey().path());
         return key.json()
                 .put("id", Long.toString(node == null ? 0 : node.czxid()))
                 .put("appName", "")
-                .put("type", NacosConfigService.type(tree, key.checked()));
+                .put("type", NacosConfigService.type(tree, key.toConfigKey()));
     }
 
     /** Returns the names that the client may read in a namespace. */
-    JsonArray names(DataTree tree, ClientDescriptor asker, NacosKey place) {
-        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), asker);
+    JsonArray names(DataTree tree, ClientDescriptor requester, NacosKey place) {
+        ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), requester);
         JsonArray names = new JsonArray();
         for (String each :
                 namespace == null ? List.<String>of() : namespace.values().keySet()) {
-            NacosKey key = NacosKey.at(each, place.tenant());
+            NacosKey key = NacosKey.fromKeyName(each, place.tenant());
             if (key != null) {
                 names.add(identified(tree, key));
             }
@@ -189,16 +189,16 @@ record NacosListResponses(ConfigContentService contents) {
     // History.
 
     /** Returns a configuration's history, newest first. */
-    JsonObject history(DataTree tree, ClientDescriptor asker, NacosKey key, Page page) {
-        List<Revision> all = readable(tree, asker, key);
+    JsonObject history(DataTree tree, ClientDescriptor requester, NacosKey key, Page page) {
+        List<Revision> all = readable(tree, requester, key);
         JsonArray items = new JsonArray();
         page.of(all).forEach(each -> items.add(change(tree, key, each, null)));
         return page.json(all.size(), items);
     }
 
     /** Returns one change with the value that it replaced or, for the first change, the value that it set. */
-    JsonObject change(DataTree tree, ClientDescriptor asker, NacosKey key, String nid) {
-        for (Revision each : readable(tree, asker, key)) {
+    JsonObject change(DataTree tree, ClientDescriptor requester, NacosKey key, String nid) {
+        for (Revision each : readable(tree, requester, key)) {
             if (nid.isEmpty() || nid.equals(Integer.toString(each.version()))) {
                 byte[] before = before(tree, key, each);
                 byte[] value = before == null ? value(tree, key, each.version()) : before;
@@ -209,9 +209,9 @@ record NacosListResponses(ConfigContentService contents) {
                 + "' does not exist or is no longer retained");
     }
 
-    private static List<Revision> readable(DataTree tree, ClientDescriptor asker, NacosKey key) {
-        ConfigKey ours = key.checked();
-        if (!asker.visitor().may(Action.READ, Resource.key(ours.namespace(), ours.key()))) {
+    private static List<Revision> readable(DataTree tree, ClientDescriptor requester, NacosKey key) {
+        ConfigKey ours = key.toConfigKey();
+        if (!requester.caller().isAllowed(Action.READ, Resource.key(ours.namespace(), ours.key()))) {
             throw ProblemException.notAllowed("permission denied for '" + ours.namespace() + "/" + ours.key() + "'");
         }
         return new ConfigTree(tree).history(ours);
@@ -222,13 +222,13 @@ record NacosListResponses(ConfigContentService contents) {
     }
 
     private static byte @Nullable [] value(DataTree tree, NacosKey key, int version) {
-        KeyChange stored = version < 1 ? null : new ConfigTree(tree).revision(key.checked(), version);
+        KeyChange stored = version < 1 ? null : new ConfigTree(tree).revision(key.toConfigKey(), version);
         return stored == null ? null : stored.value();
     }
 
     private JsonObject change(DataTree tree, NacosKey key, Revision change, @Nullable String content) {
         String time = TIME.format(Instant.ofEpochMilli(change.timeMs()));
-        String kind = change.kind() == Revision.Kind.DELETE ? "D" : before(tree, key, change) == null ? "I" : "U";
+        String kind = change.kind() == Revision.ChangeType.DELETE ? "D" : before(tree, key, change) == null ? "I" : "U";
         return key.json()
                 .put("id", Integer.toString(change.version()))
                 .put("lastId", -1)

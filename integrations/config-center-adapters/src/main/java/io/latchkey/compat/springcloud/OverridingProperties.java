@@ -20,7 +20,7 @@ final class OverridingProperties {
         document.properties().forEach((property, value) -> {
             spellings.add(property);
             values.putIfAbsent(relaxed(property), value);
-            defined.add(relaxed(PropertyDocument.list(property)));
+            defined.add(relaxed(PropertyDocument.listName(property)));
         });
     }
 
@@ -28,7 +28,7 @@ final class OverridingProperties {
     PropertyDocument removeFrom(PropertyDocument lower) {
         Map<String, String> remaining = new LinkedHashMap<>();
         lower.properties().forEach((property, value) -> {
-            String list = PropertyDocument.list(property);
+            String list = PropertyDocument.listName(property);
             String winner = values.get(relaxed(property));
             if (!defined.contains(relaxed(list))) {
                 remaining.put(property, value);

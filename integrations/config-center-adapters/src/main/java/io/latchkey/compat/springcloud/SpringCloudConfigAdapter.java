@@ -55,24 +55,24 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                of("/spring/{name}", request -> refuseFile()),
-                of("/spring/{name}/{profiles}", request -> answer(request, "")),
+                of("/spring/{name}", request -> rejectFile()),
+                of("/spring/{name}/{profiles}", request -> respond(request, "")),
                 of("/spring/{name}/{profiles}/{label}", request -> {
-                    if (isFileAlone(request)) {
-                        file(request, "name", "", request.part("label"));
+                    if (hasNoLabel(request)) {
+                        file(request, "name", "", request.pathParam("label"));
                     } else {
-                        answer(request, request.part("label"));
+                        respond(request, request.pathParam("label"));
                     }
                 }),
                 of("/spring/{namespace}/{profiles}/{label}/{key}", this::file));
     }
 
-    private static Endpoint of(String path, Endpoint.Action action) {
-        return Endpoint.of(GET, path, RequiredPermission.inside(Action.READ), action)
-                .ignoringOthers();
+    private static Endpoint of(String path, Endpoint.EndpointHandler action) {
+        return Endpoint.of(GET, path, RequiredPermission.checkedByHandler(Action.READ), action)
+                .ignoringUnknownQuery();
     }
 
-    private static void refuseFile() {
+    private static void rejectFile() {
         throw ProblemException.notFound(
                 "single-file rendering is not supported; request /spring/APPLICATION/PROFILE, for example"
                         + " /spring/shop/prod");
@@ -83,9 +83,9 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
      * the profile {@code prod}, {@code logback-prod.xml} takes precedence.
      */
     private void file(ApiRequest request) {
-        String label = request.part("label");
+        String label = request.pathParam("label");
         String key = request.key().key();
-        if (isFileAlone(request)) {
+        if (hasNoLabel(request)) {
             file(request, "namespace", "", label + "/" + key);
         } else {
             file(request, "namespace", label, key);
@@ -93,18 +93,18 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     /** Returns whether the path continues with the file name, without a label. */
-    private static boolean isFileAlone(ApiRequest request) {
+    private static boolean hasNoLabel(ApiRequest request) {
         return request.query("useDefaultLabel") != null;
     }
 
     private void file(ApiRequest request, String names, String label, String key) {
         Sources sources = sources(request, names, label);
-        ClientDescriptor asker = asker(request, sources);
+        ClientDescriptor requester = identifyClient(request, sources);
         boolean asItIs = "false".equalsIgnoreCase(request.query("resolvePlaceholders"));
-        request.answer(contents.newest().compose(tree -> {
+        request.respond(contents.syncedTree().compose(tree -> {
             List<ClientNamespaceView> namespaces = new ArrayList<>();
             for (String name : sources.namespaces()) {
-                ClientNamespaceView namespace = contents.namespace(tree, name, asker);
+                ClientNamespaceView namespace = contents.namespace(tree, name, requester);
                 if (namespace != null) {
                     namespaces.add(namespace);
                 }
@@ -117,7 +117,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                         return text == null || !text.contains("${")
                                 ? Future.succeededFuture(text(Buffer.buffer(value)))
                                 : contents.compute(
-                                        namespaces, () -> text(Buffer.buffer(filled(text, sources, namespaces))));
+                                        namespaces,
+                                        () -> text(Buffer.buffer(withPlaceholdersResolved(text, sources, namespaces))));
                     }
                 }
             }
@@ -130,11 +131,11 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         return new ApiResponse(200, Map.of("Content-Type", "text/plain;charset=UTF-8"), text);
     }
 
-    private String filled(String text, Sources sources, List<ClientNamespaceView> namespaces) {
+    private String withPlaceholdersResolved(String text, Sources sources, List<ClientNamespaceView> namespaces) {
         List<Map<String, String>> all = new ArrayList<>();
         namespaces.forEach(namespace -> all.addAll(
                 sources.of(namespace.name(), contents.documents(namespace)).values()));
-        return FilledText.of(text, name -> {
+        return PlaceholderResolver.of(text, name -> {
             for (Map<String, String> each : all) {
                 if (each.containsKey(name)) {
                     return each.get(name);
@@ -150,50 +151,51 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                     + "' is not supported because Latchkey has no branches; omit spring.cloud.config.label, or set it to"
                     + " main");
         }
-        Sources sources = new Sources(list(request.part(part)), list(request.part("profiles")));
+        Sources sources = new Sources(list(request.pathParam(part)), list(request.pathParam("profiles")));
         if (sources.profiles().stream().anyMatch(profile -> profile.matches(".*\\.(ya?ml|json|properties)"))) {
-            refuseFile(); // A branch followed by the name of such a file.
+            rejectFile(); // A branch followed by the name of such a file.
         }
         for (String namespace : sources.namespaces()) {
-            String problem = ConfigKey.namespaceProblem(namespace);
+            String problem = ConfigKey.namespaceValidationError(namespace);
             if (problem != null) {
                 throw ProblemException.badName("invalid namespace name '" + namespace + "': " + problem);
             }
         }
         for (String name : sources.names()) {
-            if (!name.equals(Sources.ALL) && !request.visitor().seesSomeOf(Resource.namespace(name))) {
+            if (!name.equals(Sources.ALL) && !request.caller().canReadAnyUnder(Resource.namespace(name))) {
                 request.require(Action.READ, Resource.namespace(name));
             }
         }
         return sources;
     }
 
-    private static ClientDescriptor asker(ApiRequest request, Sources sources) {
+    private static ClientDescriptor identifyClient(ApiRequest request, Sources sources) {
         return new ClientDescriptor(
-                request.visitor(),
+                request.caller(),
                 sources.names().get(0),
-                request.visitor().address(),
+                request.caller().address(),
                 ClientDescriptor.labels(request.header(LABELS)));
     }
 
-    private void answer(ApiRequest request, String label) {
+    private void respond(ApiRequest request, String label) {
         Sources sources = sources(request, "name", label);
-        ClientDescriptor asker = asker(request, sources);
+        ClientDescriptor requester = identifyClient(request, sources);
         WatchState state = WatchState.parse(request.header(STATE));
-        Future<DataTree> tree = state == null ? contents.newest() : changed(request, sources, asker, state);
-        request.answer(tree.compose(now -> reply(now, sources, contents.renewed(asker, now))));
+        Future<DataTree> tree = state == null ? contents.syncedTree() : changed(request, sources, requester, state);
+        request.respond(tree.compose(now -> reply(now, sources, contents.reauthorize(requester, now))));
     }
 
     /** Returns the tree once it has a change that the client lacks, or the timeout elapses. */
-    private Future<DataTree> changed(ApiRequest request, Sources sources, ClientDescriptor asker, WatchState state) {
-        return contents.newestFor(state.changed()).compose(tree -> {
+    private Future<DataTree> changed(
+            ApiRequest request, Sources sources, ClientDescriptor requester, WatchState state) {
+        return contents.syncedTreeOrLocal(state.changed()).compose(tree -> {
             if (changedAt(tree, sources) == state.changed()) {
                 sources.namespaces().stream()
                         .filter(name -> contents.changedAt(tree, name) > 0
-                                && asker.visitor().seesSomeOf(Resource.namespace(name)))
-                        .forEach(name -> contents.polling.holds(asker.following(name), tree.zxid()));
+                                && requester.caller().canReadAnyUnder(Resource.namespace(name)))
+                        .forEach(name -> contents.polling.acknowledge(requester.asSubscriber(name), tree.zxid()));
             }
-            return contents.until(
+            return contents.awaitChange(
                     request,
                     sources.applications(),
                     now -> changedAt(now, sources) != state.changed(),
@@ -212,10 +214,10 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 .orElse(0);
     }
 
-    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor asker) {
+    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor requester) {
         Map<String, @Nullable ClientNamespaceView> namespaces = new LinkedHashMap<>();
         for (String name : sources.namespaces()) {
-            ClientNamespaceView namespace = contents.namespace(tree, name, asker);
+            ClientNamespaceView namespace = contents.namespace(tree, name, requester);
             if (namespace == null || namespace.isVisible()) {
                 namespaces.put(name, namespace);
             } else if (!name.matches(Sources.ALL + "(-.*)?")) {
@@ -292,7 +294,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     /** Resolves {@code ${name:otherwise}} placeholders as Spring Cloud Config Server does. */
-    private static final class FilledText {
+    private static final class PlaceholderResolver {
         private static final String OPEN = "${";
         /** The maximum length after nested placeholders are expanded. */
         private static final int LENGTH_MAX = 10_000_000;
@@ -302,21 +304,21 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
 
         private final Function<String, @Nullable String> properties;
         /** The names being resolved, to detect circular references. */
-        private final Set<String> open = new HashSet<>();
+        private final Set<String> resolving = new HashSet<>();
 
         private int placeholders;
         private int levels;
 
-        private FilledText(Function<String, @Nullable String> properties) {
+        private PlaceholderResolver(Function<String, @Nullable String> properties) {
             this.properties = properties;
         }
 
         /** Leaves unknown placeholders unchanged. An escaped placeholder only loses its backslash. */
         static String of(String text, Function<String, @Nullable String> properties) {
-            return new FilledText(properties).fill(text);
+            return new PlaceholderResolver(properties).resolve(text);
         }
 
-        private String fill(String text) {
+        private String resolve(String text) {
             StringBuilder filled = new StringBuilder();
             int at = 0;
             for (int begin = text.indexOf(OPEN); begin >= 0; begin = text.indexOf(OPEN, at)) {
@@ -364,8 +366,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }
 
         private @Nullable String named(String placeholder) {
-            String name = placeholder.contains(OPEN) ? fill(placeholder) : placeholder;
-            if (!open.add(name)) {
+            String name = placeholder.contains(OPEN) ? resolve(placeholder) : placeholder;
+            if (!resolving.add(name)) {
                 return null;
             }
             try {
@@ -373,11 +375,11 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 int colon = name.indexOf(':');
                 if (value == null && colon >= 0) {
                     value = properties.apply(name.substring(0, colon));
-                    return value == null ? name.substring(colon + 1) : fill(value);
+                    return value == null ? name.substring(colon + 1) : resolve(value);
                 }
-                return value == null ? null : fill(value);
+                return value == null ? null : resolve(value);
             } finally {
-                open.remove(name);
+                resolving.remove(name);
             }
         }
     }
@@ -443,7 +445,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             List<PropertyDocument> keys = new ArrayList<>();
             List<PropertyDocument> files = new ArrayList<>();
             for (PropertyDocument document : resolvePrecedence(documents)) {
-                if (!document.isForAll()) {
+                if (!document.isUnconditional()) {
                     some.computeIfAbsent(document.withoutProperties(), first -> new ArrayList<>())
                             .add(document);
                 } else if (document.name().isEmpty()) {
@@ -453,7 +455,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 }
             }
             Map<String, Map<String, String>> sources = new LinkedHashMap<>();
-            sources.put(title(namespace, ""), PropertyDocument.merged(keys));
+            sources.put(sourceName(namespace, ""), PropertyDocument.merged(keys));
             List<PropertyDocument> last = new ArrayList<>(some.keySet());
             last.sort(Comparator.comparingInt(this::place));
             Collections.reverse(last);
@@ -461,10 +463,10 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 Map<String, String> properties = PropertyDocument.merged(some.getOrDefault(each, List.of()));
                 properties.putAll(each.activation());
                 // A profile-specific file and a section of another file can have the same condition.
-                String title = title(namespace, " for " + each.conditions());
+                String title = sourceName(namespace, " for " + each.conditions());
                 sources.put(sources.containsKey(title) ? title + " in other files" : title, properties);
             }
-            sources.put(title(namespace, " files"), PropertyDocument.merged(files));
+            sources.put(sourceName(namespace, " files"), PropertyDocument.merged(files));
             if (!profiles.equals(List.of(NO_PROFILE))) {
                 sources.values().forEach(source -> source.keySet().removeIf(name -> name.startsWith(PROFILES)));
             }
@@ -477,7 +479,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
          */
         private List<PropertyDocument> resolvePrecedence(List<PropertyDocument> documents) {
             List<PropertyDocument> ordered = new ArrayList<>(documents.stream()
-                    .filter(document -> document.isFor(profiles)) // Many clients do not filter by profile.
+                    .filter(document -> document.isActiveFor(profiles)) // Many clients do not filter by profile.
                     .sorted(Comparator.comparingInt(this::place).thenComparing(Sources::fileOrder))
                     .toList());
             // The client may still deactivate a conditional document, so unconditional ones do not yield to it.
@@ -486,11 +488,11 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             for (int i = ordered.size() - 1; i >= 0; i--) {
                 PropertyDocument document = ordered.get(i);
                 if (!document.name().isEmpty()) {
-                    ordered.set(i, (document.isForAll() ? always : active).removeFrom(document));
+                    ordered.set(i, (document.isUnconditional() ? always : active).removeFrom(document));
                     if (document.onPlatform() == null) {
                         active.add(document);
                     }
-                    if (document.isForAll()) {
+                    if (document.isUnconditional()) {
                         always.add(document);
                     }
                 }
@@ -515,7 +517,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
          * Returns the name of a source. The client ranks a source above the application's own files if its name has a
          * profile after a hyphen or comma, as in {@code shop-prod}, so no other name may look like that.
          */
-        private String title(String namespace, String part) {
+        private String sourceName(String namespace, String part) {
             String title = "latchkey:" + namespace + part;
             if (isForProfile(namespace)) {
                 return title;

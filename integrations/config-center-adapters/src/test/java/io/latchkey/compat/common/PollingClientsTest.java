@@ -24,10 +24,10 @@ class PollingClientsTest {
     @Test
     void beyond_a_limit_no_new_ones_are_remembered_and_those_before_go_on() {
         for (int i = 0; i <= MOST; i++) {
-            polling.holds(client(i), 1);
+            polling.acknowledge(client(i), 1);
         }
         assertThat(deliveries.of("shop")).hasSizeBetween(1_000, MOST / 2);
-        polling.holds(client(0), 7);
+        polling.acknowledge(client(0), 7);
         assertThat(deliveries.of("shop")).anyMatch(known -> known.receipt().zxid() == 7);
     }
 }

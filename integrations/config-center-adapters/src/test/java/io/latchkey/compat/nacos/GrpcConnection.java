@@ -108,7 +108,7 @@ public final class GrpcConnection implements AutoCloseable {
         try {
             GrpcPayload push = GrpcPayload.read(bytes);
             told.add(push.body().getString("dataId", push.type()));
-        } catch (GrpcPayload.Malformed e) {
+        } catch (GrpcPayload.MalformedPayloadException e) {
             told.add(e.toString());
         }
     }

@@ -175,7 +175,7 @@ class RealServersTest {
     }
 
     private static HttpTestServer serve(OtherCenter center) {
-        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, center.word()));
+        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, center.externalName()));
     }
 
     /** @param prefix below which ours stands in for the other */

@@ -42,7 +42,7 @@ final class JuteFileReader {
     }
 
     /** Returns the remaining bytes of an in-memory record. */
-    int left() throws IOException {
+    int remaining() throws IOException {
         return in.available();
     }
 
@@ -99,7 +99,8 @@ final class JuteFileReader {
 
     private byte[] bytes(int length) throws IOException {
         if (length < 0 || length > FIELD_BYTES_MAX) {
-            throw new DamagedFile("invalid field length " + length + " at offset " + (position - Integer.BYTES));
+            throw new CorruptFileException(
+                    "invalid field length " + length + " at offset " + (position - Integer.BYTES));
         }
         byte[] bytes = in.readNBytes(length); // Allocates only as much as is actually available.
         advance(bytes.length, length);
@@ -114,11 +115,11 @@ final class JuteFileReader {
     }
 
     /** Thrown if a file is not in ZooKeeper's format. */
-    static final class DamagedFile extends IOException {
+    static final class CorruptFileException extends IOException {
         @Serial
         private static final long serialVersionUID = 1L;
 
-        DamagedFile(String what) {
+        CorruptFileException(String what) {
             super(what);
         }
     }

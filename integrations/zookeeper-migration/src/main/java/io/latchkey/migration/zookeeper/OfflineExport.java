@@ -45,9 +45,9 @@ public record OfflineExport(ProgressListener progress) {
     /**
      * The result of an export.
      *
-     * @param mortal the number of TTL znodes
+     * @param ttlNodes the number of TTL znodes
      */
-    public record Outcome(Path file, long zxid, int znodes, int sessions, int mortal) {}
+    public record ExportResult(Path file, long zxid, int znodes, int sessions, int ttlNodes) {}
 
     /**
      * Reads Latchkey's data and writes ZooKeeper's.
@@ -56,12 +56,12 @@ public record OfflineExport(ProgressListener progress) {
      * @param to ZooKeeper's dataDir, which is created if it is missing
      * @throws IOException with the reason and the fix
      */
-    public Outcome run(Path dataDir, @Nullable Path logDir, Path to) throws IOException {
+    public ExportResult run(Path dataDir, @Nullable Path logDir, Path to) throws IOException {
         Path folder = to.resolve(FOLDER);
-        refuseIfUsed(folder);
-        DataTree tree = OfflineServerData.read(dataDir, logDir).last(progress);
+        requireEmpty(folder);
+        DataTree tree = OfflineServerData.read(dataDir, logDir).latestTree(progress);
         Path file = folder.resolve("snapshot." + Long.toHexString(tree.zxid()));
-        progress.tell("writing " + file);
+        progress.report("writing " + file);
         DirectoryOwner owner = DirectoryOwner.of(folder);
         Files.createDirectories(folder);
         Path unfinished = folder.resolve("unfinished");
@@ -74,13 +74,13 @@ public record OfflineExport(ProgressListener progress) {
             writer.write(Channels.newOutputStream(channel));
             channel.force(true);
         }
-        owner.give(List.of(unfinished));
+        owner.transferOwnership(List.of(unfinished));
         RetryingFileOps.move(unfinished, file);
-        return new Outcome(
-                file, tree.zxid(), writer.nodeCount(), tree.sessions().size(), writer.mortalCount());
+        return new ExportResult(
+                file, tree.zxid(), writer.nodeCount(), tree.sessions().size(), writer.ttlNodeCount());
     }
 
-    private static void refuseIfUsed(Path folder) throws IOException {
+    private static void requireEmpty(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
         }
@@ -99,7 +99,7 @@ public record OfflineExport(ProgressListener progress) {
         private static final long TTL_KIND = 0xffL << 56;
 
         /** Latchkey's internal znodes, which ZooKeeper does not need. */
-        private static final String OWN = "/latchkey";
+        private static final String INTERNAL_ROOT = "/latchkey";
 
         /** Omitted, because ZooKeeper writes its own servers' addresses there. */
         private static final String MEMBERS = "/zookeeper/config";
@@ -110,7 +110,7 @@ public record OfflineExport(ProgressListener progress) {
         private final ProgressListener progress;
         private final Map<List<Acl>, Long> acls = new LinkedHashMap<>();
         private int nodes;
-        private int mortal;
+        private int ttlNodes;
 
         ZooKeeperSnapshotWriter(DataTree tree, ProgressListener progress) {
             this.tree = tree;
@@ -123,12 +123,12 @@ public record OfflineExport(ProgressListener progress) {
         }
 
         /** Returns the number of TTL znodes written. */
-        int mortalCount() {
-            return mortal;
+        int ttlNodeCount() {
+            return ttlNodes;
         }
 
         void write(OutputStream to) throws IOException {
-            FieldOutput out = new FieldOutput(to);
+            JuteFileWriter out = new JuteFileWriter(to);
             out.int32(ZooKeeperSnapshot.MAGIC);
             out.int32(ZooKeeperSnapshot.VERSION);
             out.int64(DATABASE);
@@ -148,7 +148,7 @@ public record OfflineExport(ProgressListener progress) {
             }
             walk((path, node) -> {
                 write(out, path, node);
-                progress.count("wrote", ++nodes);
+                progress.reportCount("wrote", ++nodes);
             });
             out.string(ZooKeeperSnapshot.END);
             out.int64(out.checksum());
@@ -156,9 +156,9 @@ public record OfflineExport(ProgressListener progress) {
             out.flush();
         }
 
-        private void write(FieldOutput out, String path, ZNode node) throws IOException {
+        private void write(JuteFileWriter out, String path, ZNode node) throws IOException {
             long ttl = TimeToLive.of(node.acl());
-            mortal += ttl > 0 ? 1 : 0;
+            ttlNodes += ttl > 0 ? 1 : 0;
             out.string(path.equals(ZPath.ROOT) ? "" : path);
             out.buffer(path.equals(MEMBERS) ? NO_BYTES : node.data());
             out.int64(Objects.requireNonNull(acls.get(TimeToLive.without(node.acl()))));
@@ -194,7 +194,7 @@ public record OfflineExport(ProgressListener progress) {
                     for (String name : new ArrayList<>(HiddenDefaultNodes.childNames(at.path, once))) {
                         ZNode child = Objects.requireNonNull(once.child(name));
                         String path = ZPath.child(at.path, name);
-                        if (!path.equals(OWN) && child.kind() != NodeKind.TOMBSTONE) {
+                        if (!path.equals(INTERNAL_ROOT) && child.kind() != NodeKind.TOMBSTONE) {
                             left.push(new PathAndNode(path, child));
                         }
                     }
@@ -203,13 +203,13 @@ public record OfflineExport(ProgressListener progress) {
         }
 
         /** Writes fields in ZooKeeper's file format and checksums everything written. */
-        private static final class FieldOutput {
+        private static final class JuteFileWriter {
             private static final int BUFFER_BYTES = 1 << 16;
 
             private final CheckedOutputStream summed;
             private final DataOutputStream out;
 
-            FieldOutput(OutputStream out) {
+            JuteFileWriter(OutputStream out) {
                 this.summed = new CheckedOutputStream(out, new Adler32());
                 this.out = new DataOutputStream(new BufferedOutputStream(summed, BUFFER_BYTES));
             }

@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
+import io.latchkey.migration.zookeeper.JuteFileReader.CorruptFileException;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.server.common.WallClock;
@@ -36,7 +36,7 @@ public final class OfflineImport {
      * @param znodes the number of ZooKeeper's znodes, excluding those that Latchkey adds
      * @param notices complete sentences for the operator
      */
-    public record Outcome(long zxid, int znodes, int sessions, int ephemerals, List<String> notices) {}
+    public record ImportResult(long zxid, int znodes, int sessions, int ephemerals, List<String> notices) {}
 
     /**
      * Reads ZooKeeper's data and writes Latchkey's. Never modifies ZooKeeper's files or overwrites existing data.
@@ -47,31 +47,32 @@ public final class OfflineImport {
      * @param toLogs its journal directory, which may be the same
      * @throws IOException with the reason and the fix
      */
-    public Outcome run(Path from, Path fromLogs, Path to, Path toLogs) throws IOException {
+    public ImportResult run(Path from, Path fromLogs, Path to, Path toLogs) throws IOException {
         ImportTarget target = new ImportTarget(to, toLogs);
-        ZooKeeperFiles files = ZooKeeperFiles.in(from, fromLogs);
+        ZooKeeperFiles files = ZooKeeperFiles.scan(from, fromLogs);
         ZooKeeperTree found = replay(files);
         int znodes = found.nodeCount();
         DataTree tree = transfer(found);
-        progress.tell("writing " + to);
+        progress.report("writing " + to);
         long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
         long promised = RestoreMarker.epoch(epoch + RestoreMarker.EPOCHS_AHEAD, WallClock.nowMs());
         target.write(
                 RestoreMarker.of(tree), epoch, promised); // The data may have come from an earlier Latchkey cluster.
-        return new Outcome(tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
+        return new ImportResult(
+                tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
     }
 
     /** Reads the tree without writing anything. */
     DataTree read(Path from, Path fromLogs) throws IOException {
-        return transfer(replay(ZooKeeperFiles.in(from, fromLogs)));
+        return transfer(replay(ZooKeeperFiles.scan(from, fromLogs)));
     }
 
     private DataTree transfer(ZooKeeperTree found) throws IOException {
         TreeConverter transfer = new TreeConverter(found, progress);
         // A tree without any transaction has no position in a history, so give it the first zxid.
         DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
-        if (transfer.closedNodes() > 0) {
-            notices.add("the ACLs of " + transfer.closedNodes()
+        if (transfer.nodesWithMissingAcl() > 0) {
+            notices.add("the ACLs of " + transfer.nodesWithMissingAcl()
                     + " znodes are missing from the files; only the superuser can access these znodes");
         }
         return tree;
@@ -85,14 +86,14 @@ public final class OfflineImport {
         TxnReplay replay = new TxnReplay(replayed);
         long last = snapshot;
         int count = 0;
-        for (ZooKeeperFiles.Named log : logsAfter(files, snapshot)) {
-            progress.tell("replaying " + log.file());
+        for (ZooKeeperFiles.ZxidFile log : logsAfter(files, snapshot)) {
+            progress.report("replaying " + log.file());
             try (InputStream stream = Files.newInputStream(log.file())) {
                 ZooKeeperLog txns = new ZooKeeperLog(log, new JuteFileReader(stream));
                 for (byte[] txn = txns.first(); txn != null; txn = txns.next()) {
                     long zxid = TxnReplay.zxid(txn);
                     if (zxid > snapshot) {
-                        checkFollows(zxid, last, tree == null, log);
+                        checkNoGap(zxid, last, tree == null, log);
                         replay.apply(txn);
                         last = zxid;
                         count++;
@@ -100,7 +101,7 @@ public final class OfflineImport {
                 }
             }
         }
-        progress.tell(String.format("replayed %,d transactions, up to 0x%x", count, last));
+        progress.report(String.format("replayed %,d transactions, up to 0x%x", count, last));
         checkComplete(files, replayed);
         replayed.removeOrphans();
         return replayed;
@@ -123,13 +124,13 @@ public final class OfflineImport {
 
     private @Nullable ZooKeeperTree newestSound(ZooKeeperFiles files) throws IOException {
         List<String> damaged = new ArrayList<>();
-        for (ZooKeeperFiles.Named snapshot : files.snapshots()) {
+        for (ZooKeeperFiles.ZxidFile snapshot : files.snapshots()) {
             try {
-                progress.tell("reading " + snapshot.file());
+                progress.report("reading " + snapshot.file());
                 ZooKeeperTree tree = ZooKeeperSnapshot.read(snapshot, progress);
                 notices.addAll(damaged);
                 return tree;
-            } catch (DamagedFile e) {
+            } catch (CorruptFileException e) {
                 damaged.add("skipped " + snapshot.file() + ": " + e.getMessage());
             }
         }
@@ -144,8 +145,8 @@ public final class OfflineImport {
      * Returns the logs that may contain transactions after the snapshot, including the last one that starts at or
      * before it.
      */
-    private static List<ZooKeeperFiles.Named> logsAfter(ZooKeeperFiles files, long snapshot) {
-        List<ZooKeeperFiles.Named> logs = files.logs();
+    private static List<ZooKeeperFiles.ZxidFile> logsAfter(ZooKeeperFiles files, long snapshot) {
+        List<ZooKeeperFiles.ZxidFile> logs = files.logs();
         int first = 0;
         while (first + 1 < logs.size() && logs.get(first + 1).zxid() <= snapshot + 1) {
             first++;
@@ -154,7 +155,7 @@ public final class OfflineImport {
     }
 
     /** Checks that no log is missing, which ZooKeeper itself would not detect. */
-    private void checkFollows(long zxid, long last, boolean noSnapshot, ZooKeeperFiles.Named log) throws IOException {
+    private void checkNoGap(long zxid, long last, boolean noSnapshot, ZooKeeperFiles.ZxidFile log) throws IOException {
         boolean first = Zxid.epoch(zxid) <= 1 && Zxid.counter(zxid) <= 1;
         if (noSnapshot && last == Zxid.NONE && !first) {
             throw new IOException("no snapshot found, and the oldest log, " + log.file()
@@ -172,7 +173,7 @@ public final class OfflineImport {
      * One log file: a header, then transactions, each preceded by a checksum and followed by {@code B}, then zeros from
      * preallocation.
      */
-    private record ZooKeeperLog(ZooKeeperFiles.Named log, JuteFileReader in) {
+    private record ZooKeeperLog(ZooKeeperFiles.ZxidFile log, JuteFileReader in) {
         private static final int MAGIC = 0x5a4b_4c47; // "ZKLG"
         private static final int WHOLE = 'B';
 
@@ -180,7 +181,7 @@ public final class OfflineImport {
         byte @Nullable [] first() throws IOException {
             try {
                 if (in.int32() != MAGIC) {
-                    throw new DamagedFile(log.file() + " is not a ZooKeeper transaction log");
+                    throw new CorruptFileException(log.file() + " is not a ZooKeeper transaction log");
                 }
                 in.int32(); // A version, which ZooKeeper does not check.
                 in.int64(); // The database ID.
@@ -194,7 +195,7 @@ public final class OfflineImport {
          * Returns the next transaction, or null at the end. As in ZooKeeper, an incomplete last transaction is skipped,
          * because it was never acknowledged.
          *
-         * @throws DamagedFile with the file name and position
+         * @throws CorruptFileException with the file name and position
          */
         byte @Nullable [] next() throws IOException {
             long start = in.position();
@@ -207,7 +208,7 @@ public final class OfflineImport {
                 Adler32 actual = new Adler32();
                 actual.update(txn);
                 if (actual.getValue() != sum) {
-                    throw new DamagedFile(log.file() + " is corrupt at offset " + start
+                    throw new CorruptFileException(log.file() + " is corrupt at offset " + start
                             + ": transaction checksum mismatch. ZooKeeper cannot load it either. Use the files of another"
                             + " ZooKeeper server");
                 }
@@ -245,7 +246,7 @@ public final class OfflineImport {
         }
 
         /** The header shared by all parts of a transaction. */
-        private record Head(long session, long zxid, long timeMs) {}
+        private record TxnHeader(long session, long zxid, long timeMs) {}
 
         /** Returns the zxid of a transaction. */
         static long zxid(byte[] txn) throws IOException {
@@ -255,12 +256,12 @@ public final class OfflineImport {
             return in.int64();
         }
 
-        /** @throws DamagedFile if the transaction type does not exist in ZooKeeper 3.4 to 3.9 */
+        /** @throws CorruptFileException if the transaction type does not exist in ZooKeeper 3.4 to 3.9 */
         void apply(byte[] txn) throws IOException {
             JuteFileReader in = new JuteFileReader(txn);
             long session = in.int64();
             in.int32(); // The client's xid.
-            Head head = new Head(session, in.int64(), in.int64());
+            TxnHeader head = new TxnHeader(session, in.int64(), in.int64());
             int type = in.int32();
             switch (type) {
                 case OPEN_SESSION -> tree.openSession(session, in.int32());
@@ -271,7 +272,7 @@ public final class OfflineImport {
             tree.seen(head.zxid);
         }
 
-        private void applyAll(Head head, JuteFileReader in) throws IOException {
+        private void applyAll(TxnHeader head, JuteFileReader in) throws IOException {
             int count = in.int32();
             List<Integer> types = new ArrayList<>();
             List<JuteFileReader> parts = new ArrayList<>();
@@ -288,7 +289,7 @@ public final class OfflineImport {
             }
         }
 
-        private void applyOne(Head head, int type, JuteFileReader in) throws IOException {
+        private void applyOne(TxnHeader head, int type, JuteFileReader in) throws IOException {
             switch (type) {
                 case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL -> create(head, type, in);
                 case DELETE, DELETE_CONTAINER -> tree.delete(in.string(), head.zxid);
@@ -299,18 +300,18 @@ public final class OfflineImport {
                     // This type changes nothing.
                 }
                 default ->
-                    throw new DamagedFile("transaction 0x" + Long.toHexString(head.zxid) + " has type " + type
+                    throw new CorruptFileException("transaction 0x" + Long.toHexString(head.zxid) + " has type " + type
                             + ", which ZooKeeper 3.4 to 3.9 do not define");
             }
         }
 
-        private void create(Head head, int type, JuteFileReader in) throws IOException {
+        private void create(TxnHeader head, int type, JuteFileReader in) throws IOException {
             String path = in.string();
             byte[] data = in.buffer();
             List<Acl> acl = acl(in);
             boolean ephemeral = (type == CREATE || type == CREATE_2) && in.bool();
             int parentCversion =
-                    in.left() < Integer.BYTES ? -1 : in.int32(); // Versions before 3.4 do not write this field.
+                    in.remaining() < Integer.BYTES ? -1 : in.int32(); // Versions before 3.4 do not write this field.
             long owner = type == CREATE_CONTAINER
                     ? ZooKeeperNode.CONTAINER
                     : type == CREATE_TTL ? TTL_KIND | in.int64() : ephemeral ? head.session : 0;
@@ -327,10 +328,10 @@ public final class OfflineImport {
         /** Versions before 3.6 do not write these paths. A digest, which has no paths, may appear instead. */
         private static List<String> paths(JuteFileReader in) throws IOException {
             List<String> paths = new ArrayList<>();
-            int count = in.left() < Integer.BYTES ? 0 : in.int32();
+            int count = in.remaining() < Integer.BYTES ? 0 : in.int32();
             for (int i = 0; i < count; i++) {
-                int length = in.left() < Integer.BYTES ? -1 : in.int32();
-                if (length <= 0 || length > in.left()) {
+                int length = in.remaining() < Integer.BYTES ? -1 : in.int32();
+                if (length <= 0 || length > in.remaining()) {
                     return List.of();
                 }
                 paths.add(in.string(length));

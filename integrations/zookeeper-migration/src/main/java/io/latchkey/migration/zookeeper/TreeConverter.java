@@ -26,7 +26,7 @@ final class TreeConverter {
     private static final String RESERVED = "latchkey";
 
     /** An ACL with an ID that no client can authenticate as, so that only the super user has access. */
-    private static final List<Acl> CLOSED = List.of(new Acl(Acl.ALL, new Id("digest", "lost-acl:")));
+    private static final List<Acl> SUPER_USER_ONLY = List.of(new Acl(Acl.ALL, new Id("digest", "lost-acl:")));
 
     /** ZooKeeper derives session passwords from the session ID and this number. */
     private static final long PASSWORD_SEED = 0xb341_5c00L;
@@ -44,7 +44,7 @@ final class TreeConverter {
     }
 
     /** Returns the number of znodes whose ACL was missing from all files. */
-    int closedNodes() {
+    int nodesWithMissingAcl() {
         return closed;
     }
 
@@ -107,7 +107,7 @@ final class TreeConverter {
             // Remove it immediately, so that both trees together need little more memory than one.
             ZooKeeperNode node = Objects.requireNonNull(siblings.parent.remove(name));
             loader.node(name, view(node));
-            progress.count("made", ++done);
+            progress.reportCount("made", ++done);
             if (!node.childNames().isEmpty()) {
                 above.push(Siblings.of(node));
             }
@@ -118,7 +118,7 @@ final class TreeConverter {
         long ttl = from.timeToLiveMs(node.owner);
         List<Acl> acl = node.acl;
         if (acl == null) {
-            acl = CLOSED;
+            acl = SUPER_USER_ONLY;
             closed++;
         }
         NodeKind kind = node.owner == ZooKeeperNode.CONTAINER

@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
+import io.latchkey.migration.zookeeper.JuteFileReader.CorruptFileException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param logs the logs, oldest first
  * @param epoch the last epoch in which the server took part, or 0 if unknown
  */
-record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
+record ZooKeeperFiles(List<ZxidFile> snapshots, List<ZxidFile> logs, long epoch) {
     private static final String FOLDER = "version-2";
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
     private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})()");
@@ -30,20 +30,20 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
      *
      * @param zxid the zxid that a snapshot is complete up to, or that a log starts with
      */
-    record Named(Path file, long zxid) {}
+    record ZxidFile(Path file, long zxid) {}
 
     /**
      * @param dataDir ZooKeeper's dataDir, or its version-2 subdirectory
      * @param logDir its dataLogDir in either form, which may be the same
      * @throws IOException if there are no files
      */
-    static ZooKeeperFiles in(Path dataDir, Path logDir) throws IOException {
+    static ZooKeeperFiles scan(Path dataDir, Path logDir) throws IOException {
         Path data = folder(dataDir);
         Path log = folder(logDir);
-        List<Named> snapshots = list(data, SNAPSHOT);
-        snapshots.sort(Comparator.comparingLong(Named::zxid).reversed());
-        List<Named> logs = list(log, LOG);
-        logs.sort(Comparator.comparingLong(Named::zxid));
+        List<ZxidFile> snapshots = list(data, SNAPSHOT);
+        snapshots.sort(Comparator.comparingLong(ZxidFile::zxid).reversed());
+        List<ZxidFile> logs = list(log, LOG);
+        logs.sort(Comparator.comparingLong(ZxidFile::zxid));
         if (snapshots.isEmpty() && logs.isEmpty()) {
             throw new NoSuchFileException("found no snapshot.* in " + data + " and no log.* in " + log
                     + "; specify the dataDir from zoo.cfg, and the dataLogDir if it is set");
@@ -56,13 +56,13 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
         return Files.isDirectory(folder) ? folder : dir;
     }
 
-    private static List<Named> list(Path folder, Pattern pattern) throws IOException {
-        List<Named> found = new ArrayList<>();
+    private static List<ZxidFile> list(Path folder, Pattern pattern) throws IOException {
+        List<ZxidFile> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
                 Matcher name = pattern.matcher(file.getFileName().toString());
                 if (name.matches()) {
-                    found.add(new Named(file, Long.parseUnsignedLong(name.group(1), 16)));
+                    found.add(new ZxidFile(file, Long.parseUnsignedLong(name.group(1), 16)));
                 }
             }
         } catch (NoSuchFileException e) {
@@ -82,7 +82,7 @@ record ZooKeeperFiles(List<Named> snapshots, List<Named> logs, long epoch) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new DamagedFile(file + " must contain a number, but contains '" + text + "'");
+            throw new CorruptFileException(file + " must contain a number, but contains '" + text + "'");
         }
     }
 }

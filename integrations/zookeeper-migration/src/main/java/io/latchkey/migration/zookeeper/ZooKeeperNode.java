@@ -71,7 +71,7 @@ final class ZooKeeperNode {
     }
 
     /** Records the creation of a child. Has no effect if the tree already contains this change. */
-    void onChildMade(int newCversion, long zxid) {
+    void onChildCreated(int newCversion, long zxid) {
         int next = newCversion == -1 ? cversion + 1 : newCversion;
         if (next > cversion) {
             cversion = next;
@@ -79,7 +79,7 @@ final class ZooKeeperNode {
         }
     }
 
-    void onChildGone(long zxid) {
+    void onChildDeleted(long zxid) {
         pzxid = Math.max(pzxid, zxid);
     }
 }

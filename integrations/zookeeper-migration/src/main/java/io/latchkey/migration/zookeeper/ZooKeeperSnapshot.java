@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.JuteFileReader.DamagedFile;
+import io.latchkey.migration.zookeeper.JuteFileReader.CorruptFileException;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.zab.tree.Acl;
 import io.netty.buffer.ByteBuf;
@@ -45,15 +45,15 @@ final class ZooKeeperSnapshot {
         acls.put(OPEN_ACL, Acl.OPEN);
     }
 
-    /** @throws DamagedFile if the file is truncated or corrupt */
-    static ZooKeeperTree read(ZooKeeperFiles.Named snapshot, ProgressListener progress) throws IOException {
+    /** @throws CorruptFileException if the file is truncated or corrupt */
+    static ZooKeeperTree read(ZooKeeperFiles.ZxidFile snapshot, ProgressListener progress) throws IOException {
         try (InputStream stream = open(snapshot.file())) {
             return new ZooKeeperSnapshot(new JuteFileReader(stream), progress).read(snapshot.zxid());
         } catch (EOFException e) {
-            throw new DamagedFile(
+            throw new CorruptFileException(
                     "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");
         } catch (ZipException e) {
-            throw new DamagedFile("cannot decompress the file: " + e.getMessage());
+            throw new CorruptFileException("cannot decompress the file: " + e.getMessage());
         }
     }
 
@@ -72,11 +72,11 @@ final class ZooKeeperSnapshot {
 
     private ZooKeeperTree read(long zxid) throws IOException {
         if (in.int32() != MAGIC) {
-            throw new DamagedFile("the file is not a ZooKeeper snapshot");
+            throw new CorruptFileException("the file is not a ZooKeeper snapshot");
         }
         int version = in.int32();
         if (version != VERSION) {
-            throw new DamagedFile(
+            throw new CorruptFileException(
                     "unsupported snapshot format " + version + "; only format " + VERSION + " is supported");
         }
         in.int64(); // The database ID, which is constant.
@@ -91,7 +91,7 @@ final class ZooKeeperSnapshot {
         sessions.forEach(tree::openSession);
         long sum = in.checksum();
         if (in.int64() != sum) {
-            throw new DamagedFile("checksum mismatch");
+            throw new CorruptFileException("checksum mismatch");
         }
         return tree;
     }
@@ -99,14 +99,14 @@ final class ZooKeeperSnapshot {
     private ZooKeeperTree readNodes(long zxid) throws IOException {
         String path = in.string();
         if (!path.isEmpty()) {
-            throw new DamagedFile("the first znode must be the root, but is " + path);
+            throw new CorruptFileException("the first znode must be the root, but is " + path);
         }
         ZooKeeperTree tree = new ZooKeeperTree(readNode(), zxid);
         for (path = in.string(); !path.equals(END); path = in.string()) {
             if (path.isEmpty() || !tree.restore(path, readNode())) {
-                throw new DamagedFile("the parent of znode " + path + " is missing");
+                throw new CorruptFileException("the parent of znode " + path + " is missing");
             }
-            progress.count("read", tree.nodeCount());
+            progress.reportCount("read", tree.nodeCount());
         }
         return tree;
     }
@@ -143,13 +143,14 @@ final class ZooKeeperSnapshot {
         private final Snappy snappy = new Snappy();
         private final ByteBuf block = Unpooled.buffer();
 
-        /** @throws DamagedFile if the header is invalid */
+        /** @throws CorruptFileException if the header is invalid */
         SnappyInput(InputStream in) throws IOException {
             this.in = new DataInputStream(in);
             byte[] head = in.readNBytes(MAGIC.length + VERSIONS_BYTES);
             if (head.length < MAGIC.length + VERSIONS_BYTES
                     || !Arrays.equals(head, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-                throw new DamagedFile("the file name indicates Snappy compression, but the content is not Snappy");
+                throw new CorruptFileException(
+                        "the file name indicates Snappy compression, but the content is not Snappy");
             }
         }
 
@@ -180,7 +181,7 @@ final class ZooKeeperSnapshot {
                 }
                 int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
                 if (length < 0 || length > BLOCK_BYTES_MAX) {
-                    throw new DamagedFile("invalid compressed block length " + length);
+                    throw new CorruptFileException("invalid compressed block length " + length);
                 }
                 byte[] packed = new byte[length];
                 in.readFully(packed);
@@ -189,7 +190,7 @@ final class ZooKeeperSnapshot {
                 try {
                     snappy.decode(Unpooled.wrappedBuffer(packed), block);
                 } catch (DecompressionException | IndexOutOfBoundsException e) {
-                    throw new DamagedFile("cannot decompress a block: " + e.getMessage());
+                    throw new CorruptFileException("cannot decompress a block: " + e.getMessage());
                 }
             }
             return true;

@@ -122,7 +122,7 @@ final class ZooKeeperTree {
         if (parent == null) {
             return;
         }
-        parent.onChildMade(parentCversion, node.czxid);
+        parent.onChildCreated(parentCversion, node.czxid);
         ZooKeeperNode there = parent.child(name(path));
         if (there == null) {
             add(parent, path, node);
@@ -137,7 +137,7 @@ final class ZooKeeperTree {
             return;
         }
         ZooKeeperNode gone = parent.remove(name(path));
-        parent.onChildGone(atZxid);
+        parent.onChildDeleted(atZxid);
         if (gone != null) {
             nodes--;
             Set<String> others = ephemerals.get(gone.owner);

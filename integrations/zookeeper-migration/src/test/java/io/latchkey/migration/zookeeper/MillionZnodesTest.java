@@ -45,7 +45,7 @@ class MillionZnodesTest {
         List<String> told = new ArrayList<>();
         Path data = dir.resolve("data");
         long start = System.nanoTime();
-        OfflineImport.Outcome outcome =
+        OfflineImport.ImportResult outcome =
                 new OfflineImport(told::add).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
         System.out.println("import: " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertThat(outcome.znodes()).isEqualTo(theirs.getNodeCount() - 1);
@@ -56,7 +56,7 @@ class MillionZnodesTest {
                                 .tree())))
                 .isEqualTo(outcome.znodes());
         start = System.nanoTime();
-        OfflineExport.Outcome back = new OfflineExport(told::add).run(data, null, dir.resolve("back"));
+        OfflineExport.ExportResult back = new OfflineExport(told::add).run(data, null, dir.resolve("back"));
         System.out.println("export: " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertThat(back.znodes()).isEqualTo(outcome.znodes());
     }

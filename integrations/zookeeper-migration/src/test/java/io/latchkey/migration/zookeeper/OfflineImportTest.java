@@ -40,7 +40,7 @@ class OfflineImportTest {
         return new RandomHistory(seed, dir.resolve("zk" + seed), dir.resolve("zk-log" + seed));
     }
 
-    private OfflineImport.Outcome importOf(long seed) throws IOException {
+    private OfflineImport.ImportResult importOf(long seed) throws IOException {
         Path logs = dir.resolve("zk-log" + seed);
         Path to = dir.resolve("data" + seed);
         return new OfflineImport(told::add).run(dir.resolve("zk" + seed), logs, to, to);
@@ -144,7 +144,7 @@ class OfflineImportTest {
             try (RandomAccessFile file = new RandomAccessFile(newest.toFile(), "rw")) {
                 file.setLength(file.length() / 2);
             }
-            OfflineImport.Outcome outcome = importOf(1);
+            OfflineImport.ImportResult outcome = importOf(1);
             assertThat(outcome.notices()).singleElement().asString().contains(newest + ": the file is truncated");
             TreeComparison.check(history.tree(), imported(1));
             Files.delete(dir.resolve("zk1/version-2/snapshot.0"));
@@ -160,7 +160,7 @@ class OfflineImportTest {
             importOf(1);
             DataTree ours = imported(1);
             Path back = dir.resolve("back");
-            OfflineExport.Outcome outcome = new OfflineExport(told::add).run(dir.resolve("data1"), null, back);
+            OfflineExport.ExportResult outcome = new OfflineExport(told::add).run(dir.resolve("data1"), null, back);
             org.apache.zookeeper.server.DataTree theirs = new org.apache.zookeeper.server.DataTree();
             Map<Long, Integer> sessions = new HashMap<>();
             FileTxnSnapLog files = new FileTxnSnapLog(back.toFile(), back.toFile());
@@ -191,7 +191,7 @@ class OfflineImportTest {
         Path alone = Files.createDirectory(dir.resolve("alone"));
         Files.copy(snapshot, alone.resolve("snapshot.5"));
         Path to = dir.resolve("data");
-        OfflineImport.Outcome outcome = new OfflineImport(told::add).run(alone, alone, to, to);
+        OfflineImport.ImportResult outcome = new OfflineImport(told::add).run(alone, alone, to, to);
         assertThat(outcome.zxid()).isBetween(6L, last);
         assertThat(outcome.notices())
                 .anyMatch(notice -> notice.contains("a snapshot but no transaction log"))

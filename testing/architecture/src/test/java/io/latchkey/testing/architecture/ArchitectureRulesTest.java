@@ -127,7 +127,7 @@ class ArchitectureRulesTest {
             .that()
             .resideOutsideOfPackages(RUNTIME, CLIENT_NETWORK)
             .and()
-            .haveNameNotMatching(MAIN + "|.*\\.locks\\.LockedProcessRunner(\\$KeeperWatch\\$KeeperProgram)?")
+            .haveNameNotMatching(MAIN + "|.*\\.locks\\.LockedProcessRunner(\\$Watchdog\\$WatchdogProgram)?")
             .should()
             .callConstructorWhere(target(owner(assignableTo(Thread.class))))
             .orShould()

@@ -45,8 +45,8 @@ class SettingsFileTest {
             if (!setting.secret() || !shipped.containsKey(setting.name() + "File")) {
                 assertThat(shipped).containsKey(setting.name());
             }
-            if (setting.fallback() != null && !setting.fallback().isEmpty()) {
-                assertThat(shipped.get(setting.name())).as(setting.name()).isEqualTo(setting.fallback());
+            if (setting.defaultValue() != null && !setting.defaultValue().isEmpty()) {
+                assertThat(shipped.get(setting.name())).as(setting.name()).isEqualTo(setting.defaultValue());
             }
         }
     }

@@ -8,11 +8,11 @@ import java.util.Map;
 final class CopyProblems {
     private static final int SHOWN_MAX = 10;
 
-    private final Map<String, Refusal> refusals = new LinkedHashMap<>();
-    private boolean told;
+    private final Map<String, Rejection> rejections = new LinkedHashMap<>();
+    private boolean reported;
 
     /** A rejection and the cluster that returned it. */
-    record Refusal(EnsembleConnection where, ResultCode code) {
+    record Rejection(EnsembleConnection where, ResultCode code) {
         private String describe(String path) {
             return where.name + " rejected " + path + " (" + code + ")";
         }
@@ -23,43 +23,43 @@ final class CopyProblems {
             }
             return code != ResultCode.NO_AUTH
                     ? ""
-                    : where.provesName()
+                    : where.isAuthenticated()
                             ? ": the authenticated user is not the superuser; see --super-file"
                             : ": denied by the ACL; authenticate as the superuser with --super-file";
         }
     }
 
     void add(EnsembleConnection where, String path, ResultCode code) {
-        refusals.put(path, new Refusal(where, code));
+        rejections.put(path, new Rejection(where, code));
     }
 
     boolean any() {
-        return !refusals.isEmpty();
+        return !rejections.isEmpty();
     }
 
-    /** Returns whether the problems have not been reported since the last {@link #take}. */
-    boolean isNews() {
-        return any() && !told;
+    /** Returns whether the problems have not been reported since the last {@link #drain}. */
+    boolean isUnreported() {
+        return any() && !reported;
     }
 
     /** Formats the problems for the operator. */
-    String tell() {
-        told = true;
+    String report() {
+        reported = true;
         StringBuilder text = new StringBuilder();
-        refusals.entrySet().stream()
+        rejections.entrySet().stream()
                 .limit(SHOWN_MAX)
                 .forEach(entry -> text.append(text.isEmpty() ? "" : "; ")
                         .append(entry.getValue().describe(entry.getKey()))
                         .append(entry.getValue().advice()));
-        int more = refusals.size() - SHOWN_MAX;
+        int more = rejections.size() - SHOWN_MAX;
         return text + (more > 0 ? "; and " + more + " more" : "");
     }
 
     /** Removes and returns all rejections by path, so that those znodes can be retried. */
-    Map<String, Refusal> take() {
-        Map<String, Refusal> all = new LinkedHashMap<>(refusals);
-        refusals.clear();
-        told = false;
+    Map<String, Rejection> drain() {
+        Map<String, Rejection> all = new LinkedHashMap<>(rejections);
+        rejections.clear();
+        reported = false;
         return all;
     }
 }

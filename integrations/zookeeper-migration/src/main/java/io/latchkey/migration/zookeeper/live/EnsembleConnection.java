@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EnsembleConnection implements AutoCloseable {
     private static final int QUEUED_MAX = 100_000;
-    private static final long AGAIN_MILLIS = 50;
+    private static final long RETRY_MILLIS = 50;
     private static final long LOOP_STOP_MILLIS = 2_000;
-    private static final Duration FOR_EVER = Duration.ofDays(10_000);
+    private static final Duration FOREVER = Duration.ofDays(10_000);
 
     /** The display name. */
     final String name;
@@ -40,8 +40,8 @@ final class EnsembleConnection implements AutoCloseable {
     private final NetworkLoop loop = NetworkLoop.own();
     private final ZkSession session;
     private final String untried;
-    private volatile boolean refused;
-    private int open;
+    private volatile boolean authRejected;
+    private int outstanding;
 
     /** Starts connecting. */
     EnsembleConnection(String name, ClientOptions options, TaskQueue tasks) {
@@ -51,7 +51,7 @@ final class EnsembleConnection implements AutoCloseable {
         SessionConfig config = new SessionConfig(
                 options.servers(),
                 (int) options.sessionTimeout().toMillis(),
-                FOR_EVER.toMillis(),
+                FOREVER.toMillis(),
                 RequestedFeatures.STOCK,
                 QUEUED_MAX,
                 options.tls(),
@@ -61,51 +61,52 @@ final class EnsembleConnection implements AutoCloseable {
         loop.execute(() -> {
             session.start();
             // This request waits for a connection, and fails only if the servers reject the credentials.
-            session.submit(ZkRequest.sync("/"), null, outcome -> refused = outcome.code() == ResultCode.UNAVAILABLE);
+            session.submit(
+                    ZkRequest.sync("/"), null, outcome -> authRejected = outcome.code() == ResultCode.UNAVAILABLE);
         });
     }
 
     /** Returns the name and addresses, for messages. */
-    String place() {
+    String describe() {
         return name + " at " + options.servers().servers();
     }
 
     /** Returns whether there is a connection. */
-    boolean connected() {
+    boolean isConnected() {
         return session.state() == ConnectionState.CONNECTED;
     }
 
     /** Returns whether the servers rejected the credentials before any connection was established. */
-    boolean refused() {
-        return refused;
+    boolean authRejected() {
+        return authRejected;
     }
 
     /** Returns why there is no connection. */
-    String trouble() {
-        String trouble = session.lastTrouble();
-        return trouble.equals(untried) ? "no response yet" : trouble;
+    String connectionError() {
+        String error = session.lastTrouble();
+        return error.equals(untried) ? "no response yet" : error;
     }
 
     /** Returns how long to wait for the first connection. */
-    Duration patience() {
+    Duration connectTimeout() {
         return options.connectTimeout();
     }
 
     /** Returns whether this client authenticates, so that the servers know its identity. */
-    boolean provesName() {
+    boolean isAuthenticated() {
         return options.signIn() != null;
     }
 
     /** Returns the number of outstanding requests. */
-    int open() {
-        return open;
+    int outstanding() {
+        return outstanding;
     }
 
     /** Sends a request, retrying across connections until there is a response. */
-    <R> void ask(ZkRequest<R> request, Consumer<RequestResult<R>> then) {
-        open++;
+    <R> void send(ZkRequest<R> request, Consumer<RequestResult<R>> then) {
+        outstanding++;
         Consumer<RequestResult<R>> answered = outcome -> tasks.add(() -> {
-            open--;
+            outstanding--;
             then.accept(outcome);
         });
         loop.execute(() -> submit(request, answered));
@@ -115,7 +116,7 @@ final class EnsembleConnection implements AutoCloseable {
         session.submit(request, null, outcome -> {
             switch (outcome.code()) {
                 case CONNECTION_LOST -> submit(request, then);
-                case THROTTLED, UNAVAILABLE -> loop.after(AGAIN_MILLIS, () -> submit(request, then));
+                case THROTTLED, UNAVAILABLE -> loop.after(RETRY_MILLIS, () -> submit(request, then));
                 default -> then.accept(outcome);
             }
         });
@@ -159,13 +160,13 @@ final class EnsembleConnection implements AutoCloseable {
      * in flight. Events are unbounded, but each costs less here than on the server.
      */
     static final class TaskQueue {
-        private static final long LOOK_MS = 200;
+        private static final long POLL_MS = 200;
 
         private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
         private final List<Runnable> checks = new ArrayList<>();
 
         /** Adds a quick check to run periodically while the copying thread waits. */
-        void meanwhile(Runnable check) {
+        void addPeriodicCheck(Runnable check) {
             checks.add(check);
         }
 
@@ -174,10 +175,10 @@ final class EnsembleConnection implements AutoCloseable {
         }
 
         /** Runs tasks until the condition holds, checking it after each task and periodically while idle. */
-        void until(BooleanSupplier done) throws InterruptedException {
+        void runUntil(BooleanSupplier done) throws InterruptedException {
             while (!done.getAsBoolean()) {
                 checks.forEach(Runnable::run);
-                @Nullable Runnable task = queue.poll(LOOK_MS, TimeUnit.MILLISECONDS);
+                @Nullable Runnable task = queue.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (task != null) {
                     task.run();
                 }

@@ -58,11 +58,11 @@ public final class LiveImport implements AutoCloseable {
     public record Plan(ClientOptions source, ClientOptions target, boolean resume, boolean once, boolean eachNode) {}
 
     /** Thrown if the copy cannot be performed as requested. */
-    public static final class Refused extends Exception {
+    public static final class ImportRejectedException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Refused(String why) {
-            super(why);
+        ImportRejectedException(String reason) {
+            super(reason);
         }
     }
 
@@ -78,8 +78,8 @@ public final class LiveImport implements AutoCloseable {
         this.switchWanted = switchWanted;
         source = new EnsembleConnection("ZooKeeper", plan.source(), tasks);
         target = new EnsembleConnection("Latchkey", plan.target(), tasks);
-        tasks.meanwhile(new OutageReporter(source, say)::look);
-        tasks.meanwhile(new OutageReporter(target, say)::look);
+        tasks.addPeriodicCheck(new OutageReporter(source, say)::check);
+        tasks.addPeriodicCheck(new OutageReporter(target, say)::check);
         mirror = new TreeReplicator(source, target, problems);
         sweep = new Sweep(mirror, tasks, plan.resume());
         counters = new SequenceCounters(mirror, tasks);
@@ -91,7 +91,7 @@ public final class LiveImport implements AutoCloseable {
      * @throws ServiceUnavailableException if a cluster is unreachable within its connect timeout; after that, an
      *     unresponsive cluster is waited for
      */
-    public int run() throws InterruptedException, Refused {
+    public int run() throws InterruptedException, ImportRejectedException {
         awaitConnection(source);
         awaitConnection(target);
         source.onState(() -> missed = true, () -> unwatched = true);
@@ -99,61 +99,61 @@ public final class LiveImport implements AutoCloseable {
         watch();
         say.accept("copying");
         mirror.changed("/");
-        for (int told = STEP; !mirror.idle(); told += STEP) {
-            int next = told;
-            tasks.until(() -> mirror.idle() || mirror.copied.size() >= next);
-            if (!mirror.idle()) {
+        for (int notified = STEP; !mirror.isIdle(); notified += STEP) {
+            int next = notified;
+            tasks.runUntil(() -> mirror.isIdle() || mirror.copied.size() >= next);
+            if (!mirror.isIdle()) {
                 say.accept(String.format("copied %,d znodes", next));
             }
         }
         counters.raise(sweep.run());
         checkAllCopied();
-        return plan.once() ? switchNow() : follow();
+        return plan.once() ? cutOver() : replicate();
     }
 
     private void awaitConnection(EnsembleConnection remote) throws InterruptedException {
         long begin = System.nanoTime();
-        tasks.until(() -> remote.connected()
-                || remote.refused()
-                || System.nanoTime() - begin > remote.patience().toNanos());
-        if (remote.refused()) {
+        tasks.runUntil(() -> remote.isConnected()
+                || remote.authRejected()
+                || System.nanoTime() - begin > remote.connectTimeout().toNanos());
+        if (remote.authRejected()) {
             throw new ServiceUnavailableException(
-                    remote.place() + " rejected the client's credentials; " + remote.trouble());
+                    remote.describe() + " rejected the client's credentials; " + remote.connectionError());
         }
-        if (!remote.connected()) {
+        if (!remote.isConnected()) {
             throw new ServiceUnavailableException(String.format(
                     "%s has not responded for %d s (%s)",
-                    remote.place(), remote.patience().toSeconds(), remote.trouble()));
+                    remote.describe(), remote.connectTimeout().toSeconds(), remote.connectionError()));
         }
     }
 
-    private int follow() throws InterruptedException, Refused {
+    private int replicate() throws InterruptedException, ImportRejectedException {
         say.accept(String.format(
                 "Latchkey has copied all %,d znodes and is replicating changes from ZooKeeper. To cut over, stop the"
                         + " applications and press Enter; press Ctrl-C to abort",
                 mirror.copied.size()));
         while (true) {
-            tasks.until(() -> missed || problems.isNews() || switchWanted.getAsBoolean());
-            if (problems.isNews()) {
-                say.accept("NOT copied: " + problems.tell());
+            tasks.runUntil(() -> missed || problems.isUnreported() || switchWanted.getAsBoolean());
+            if (problems.isUnreported()) {
+                say.accept("NOT copied: " + problems.report());
                 continue;
             }
             if (missed) {
                 missed = false;
-                watchAgain();
+                restoreWatches();
                 sweep.run();
                 continue;
             }
-            if (isSame()) {
+            if (isInSync()) {
                 return mirror.copied.size();
             }
             say.accept("ZooKeeper is still receiving writes; stop the applications, then press Enter again");
         }
     }
 
-    private int switchNow() throws InterruptedException, Refused {
-        if (!isSame()) {
-            throw new Refused("ZooKeeper is still receiving writes; stop the applications first");
+    private int cutOver() throws InterruptedException, ImportRejectedException {
+        if (!isInSync()) {
+            throw new ImportRejectedException("ZooKeeper is still receiving writes; stop the applications first");
         }
         return mirror.copied.size();
     }
@@ -169,12 +169,12 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /** Returns whether a full comparison found nothing left to copy. */
-    private boolean isSame() throws InterruptedException, Refused {
+    private boolean isInSync() throws InterruptedException, ImportRejectedException {
         for (int i = 0; i < SWEEPS_MAX; i++) {
-            watchAgain();
+            restoreWatches();
             // Once the sync completes, the events of all earlier transactions have arrived.
             zxid = answer(source, ZkRequest.sync("/")).zxid();
-            tasks.until(mirror::idle);
+            tasks.runUntil(mirror::isIdle);
             long before = mirror.writes();
             Map<String, Integer> behind = sweep.run();
             checkAllCopied();
@@ -188,33 +188,34 @@ public final class LiveImport implements AutoCloseable {
         return false;
     }
 
-    private void checkAllCopied() throws Refused {
+    private void checkAllCopied() throws ImportRejectedException {
         if (problems.any()) {
-            throw new Refused("the copy is incomplete: " + problems.tell()
+            throw new ImportRejectedException("the copy is incomplete: " + problems.report()
                     + ". Copied data is kept; fix the cause and continue with --resume");
         }
     }
 
-    private void checkPlaces() throws InterruptedException, Refused {
+    private void checkPlaces() throws InterruptedException, ImportRejectedException {
         List<String> theirs = names(source);
         if (theirs.contains("latchkey")) {
-            throw new Refused("ZooKeeper contains /latchkey, which is reserved in Latchkey; delete or move that znode");
+            throw new ImportRejectedException(
+                    "ZooKeeper contains /latchkey, which is reserved in Latchkey; delete or move that znode");
         }
         List<String> ours = new ArrayList<>(names(target));
         ours.removeAll(List.of("zookeeper", "latchkey"));
         if (!ours.isEmpty() && !plan.resume()) {
-            throw new Refused("Latchkey already contains data ("
+            throw new ImportRejectedException("Latchkey already contains data ("
                     + String.join(", ", ours.subList(0, Math.min(5, ours.size())))
                     + "), which will not be overwritten. To continue an interrupted copy, use --resume; it makes the"
                     + " Latchkey tree identical to ZooKeeper's and deletes znodes that exist only in Latchkey");
         }
     }
 
-    private List<String> names(EnsembleConnection remote) throws InterruptedException, Refused {
+    private List<String> names(EnsembleConnection remote) throws InterruptedException, ImportRejectedException {
         RequestResult<Listing> listing = answer(remote, TreeCopyRequest.readListing("/", null));
         if (listing.code() != ResultCode.OK) {
             problems.add(remote, "/", listing.code());
-            throw new Refused(problems.tell());
+            throw new ImportRejectedException(problems.report());
         }
         return listing.get().names();
     }
@@ -232,7 +233,7 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /** Restores the watches after the session has expired in a long outage. */
-    private void watchAgain() throws InterruptedException {
+    private void restoreWatches() throws InterruptedException {
         if (unwatched) {
             unwatched = false;
             watch();
@@ -241,8 +242,8 @@ public final class LiveImport implements AutoCloseable {
 
     private <R> RequestResult<R> answer(EnsembleConnection remote, ZkRequest<R> request) throws InterruptedException {
         AtomicReference<@Nullable RequestResult<R>> answer = new AtomicReference<>();
-        remote.ask(request, answer::set);
-        tasks.until(() -> answer.get() != null);
+        remote.send(request, answer::set);
+        tasks.runUntil(() -> answer.get() != null);
         return java.util.Objects.requireNonNull(answer.get());
     }
 
@@ -264,7 +265,7 @@ public final class LiveImport implements AutoCloseable {
          * The largest difference to make up if there are none. A lower number would be harmless, but raising it is
          * cheap.
          */
-        private static final int RAISED_FOR_NOTHING_MAX = 1_000;
+        private static final int RAISED_WITHOUT_CHILDREN_MAX = 1_000;
 
         private static final int PAIRS = 250;
         private static final int OPEN_MAX = 16;
@@ -273,11 +274,11 @@ public final class LiveImport implements AutoCloseable {
             for (Map.Entry<String, Integer> counter : behind.entrySet()) {
                 String path = counter.getKey();
                 int missing = counter.getValue();
-                if (missing <= (hasNumbers(mirror.childrenOf(path)) ? RAISED_MAX : RAISED_FOR_NOTHING_MAX)) {
+                if (missing <= (hasNumbers(mirror.childrenOf(path)) ? RAISED_MAX : RAISED_WITHOUT_CHILDREN_MAX)) {
                     raise(path, missing);
                 }
             }
-            tasks.until(() -> mirror.target.open() == 0);
+            tasks.runUntil(() -> mirror.target.outstanding() == 0);
         }
 
         private void raise(String path, int missing) throws InterruptedException {
@@ -288,14 +289,14 @@ public final class LiveImport implements AutoCloseable {
                     parts.add(ZkRequest.createNode(child, null, ZkRequest.Mode.PERSISTENT));
                     parts.add(ZkRequest.deleteNode(child, -1));
                 }
-                mirror.target.ask(Transaction.multi(parts), outcome -> {
+                mirror.target.send(Transaction.multi(parts), outcome -> {
                     ResultCode code =
                             outcome.code() == ResultCode.OK ? outcome.get().code() : outcome.code();
                     if (code != ResultCode.OK && code != ResultCode.NO_NODE) {
                         mirror.problems.add(mirror.target, path, code);
                     }
                 });
-                tasks.until(() -> mirror.target.open() < OPEN_MAX);
+                tasks.runUntil(() -> mirror.target.outstanding() < OPEN_MAX);
             }
         }
 
@@ -322,18 +323,18 @@ public final class LiveImport implements AutoCloseable {
             Map<String, Integer> behind = new HashMap<>();
             EnsembleConnection source = mirror.source;
             EnsembleConnection target = mirror.target;
-            mirror.problems.take().forEach((path, refusal) -> mirror.retry(path, refusal.where()));
-            tasks.until(mirror::idle);
+            mirror.problems.drain().forEach((path, rejection) -> mirror.retry(path, rejection.where()));
+            tasks.runUntil(mirror::isIdle);
             for (String path : List.copyOf(mirror.copied.keySet())) {
-                source.ask(
+                source.send(
                         TreeCopyRequest.readStat(path),
-                        theirs -> target.ask(
+                        theirs -> target.send(
                                 TreeCopyRequest.readStat(path), ours -> compare(path, theirs, ours, behind)));
-                if (source.open() >= OPEN_MAX) {
-                    tasks.until(() -> source.open() + target.open() < OPEN_MAX / 2);
+                if (source.outstanding() >= OPEN_MAX) {
+                    tasks.runUntil(() -> source.outstanding() + target.outstanding() < OPEN_MAX / 2);
                 }
             }
-            tasks.until(mirror::idle);
+            tasks.runUntil(mirror::isIdle);
             return behind;
         }
 
@@ -342,14 +343,14 @@ public final class LiveImport implements AutoCloseable {
                 RequestResult<WholeStat> theirs,
                 RequestResult<WholeStat> ours,
                 Map<String, Integer> behind) {
-            TreeReplicator.Copied copied = mirror.copied.get(path);
+            TreeReplicator.CopiedStat copied = mirror.copied.get(path);
             if (copied == null) {
                 return; // The znode was deleted concurrently.
             }
-            if (theirs.code() != ResultCode.OK || !copied.equals(TreeReplicator.Copied.of(theirs.get()))) {
+            if (theirs.code() != ResultCode.OK || !copied.equals(TreeReplicator.CopiedStat.of(theirs.get()))) {
                 mirror.changed(path);
-            } else if (ours.code() == ResultCode.NO_NODE || isOther(path, theirs.get(), ours)) {
-                mirror.lost(path);
+            } else if (ours.code() == ResultCode.NO_NODE || differs(path, theirs.get(), ours)) {
+                mirror.recopy(path);
             } else if (ours.code() != ResultCode.OK) {
                 mirror.problems.add(mirror.target, path, ours.code());
             } else if (cleaning
@@ -360,20 +361,20 @@ public final class LiveImport implements AutoCloseable {
             }
         }
 
-        private static boolean isOther(String path, WholeStat theirs, RequestResult<WholeStat> ours) {
+        private static boolean differs(String path, WholeStat theirs, RequestResult<WholeStat> ours) {
             return ours.code() == ResultCode.OK
-                    && !SpecialNodes.isGiven(path)
-                    && !SpecialNodes.isCounted(path)
+                    && !SpecialNodes.isBuiltIn(path)
+                    && !SpecialNodes.isServerComputed(path)
                     && ours.get().dataLength() != theirs.dataLength();
         }
 
         /** Deletes the children that were not copied. */
         private void removeLeftovers(String path) {
-            mirror.target.ask(TreeCopyRequest.readListing(path, null), listing -> {
+            mirror.target.send(TreeCopyRequest.readListing(path, null), listing -> {
                 if (listing.code() == ResultCode.OK) {
                     for (String name : listing.get().names()) {
                         String child = ZPath.child(path, name);
-                        if (!mirror.copied.containsKey(child) && !SpecialNodes.isLeftOut(child)) {
+                        if (!mirror.copied.containsKey(child) && !SpecialNodes.isExcluded(child)) {
                             remove(child, () -> {});
                         }
                     }
@@ -382,9 +383,9 @@ public final class LiveImport implements AutoCloseable {
         }
 
         private void remove(String path, Runnable then) {
-            mirror.target.ask(ZkRequest.deleteNode(path, -1), deleted -> {
+            mirror.target.send(ZkRequest.deleteNode(path, -1), deleted -> {
                 if (deleted.code() == ResultCode.NOT_EMPTY) {
-                    mirror.target.ask(
+                    mirror.target.send(
                             TreeCopyRequest.readListing(path, null),
                             listing -> removeAll(
                                     path,
@@ -409,7 +410,7 @@ public final class LiveImport implements AutoCloseable {
             for (String name : names) {
                 remove(ZPath.child(path, name), () -> {
                     if (--left[0] == 0) {
-                        mirror.target.ask(ZkRequest.deleteNode(path, -1), deleted -> then.run());
+                        mirror.target.send(ZkRequest.deleteNode(path, -1), deleted -> then.run());
                     }
                 });
             }

@@ -20,8 +20,8 @@ final class OutageReporter {
     }
 
     /** Call periodically. */
-    void look() {
-        if (remote.connected()) {
+    void check() {
+        if (remote.isConnected()) {
             if (nextSeconds > FIRST_SECONDS) {
                 say.accept(remote.name + " is responding again");
             }
@@ -37,7 +37,7 @@ final class OutageReporter {
         if (seconds >= nextSeconds) {
             say.accept(String.format(
                     "waiting for %s for %d s (%s). The copy resumes when it responds; press Ctrl-C to abort",
-                    remote.place(), seconds, remote.trouble()));
+                    remote.describe(), seconds, remote.connectionError()));
             nextSeconds = seconds + Math.min(seconds, PAUSE_SECONDS_MAX);
         }
     }

@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class TreeReplicator {
     /** The number of znodes read concurrently. */
-    private static final int BUSY_MAX = 500;
+    private static final int CONCURRENT_READS_MAX = 500;
 
     /** Reading pauses while more writes than this are outstanding on the target. */
-    private static final int WRITES_OPEN_MAX = 2_000;
+    private static final int OUTSTANDING_WRITES_MAX = 2_000;
 
-    private static final Copied UNKNOWN = new Copied(-1, -1, -1, -1);
+    private static final CopiedStat UNKNOWN = new CopiedStat(-1, -1, -1, -1);
 
     final EnsembleConnection source;
     final EnsembleConnection target;
     final CopyProblems problems;
-    final Map<String, Copied> copied = new HashMap<>();
+    final Map<String, CopiedStat> copied = new HashMap<>();
     private final Map<String, Set<String>> children = new HashMap<>();
     private final Set<String> ephemerals = new HashSet<>();
     private final Set<String> changed = new LinkedHashSet<>();
@@ -45,9 +45,9 @@ final class TreeReplicator {
     private long writes;
 
     /** The Stat of a znode when it was copied. */
-    record Copied(long czxid, long mzxid, long pzxid, int aversion) {
-        static Copied of(WholeStat stat) {
-            return new Copied(stat.czxid(), stat.mzxid(), stat.pzxid(), stat.aversion());
+    record CopiedStat(long czxid, long mzxid, long pzxid, int aversion) {
+        static CopiedStat of(WholeStat stat) {
+            return new CopiedStat(stat.czxid(), stat.mzxid(), stat.pzxid(), stat.aversion());
         }
     }
 
@@ -61,7 +61,7 @@ final class TreeReplicator {
     void watchEachNode() {
         oneShot = source.watcher(this::changed);
         copied.replaceAll((path, was) ->
-                new Copied(was.czxid(), was.mzxid(), -1, was.aversion())); // Force the children to be listed again.
+                new CopiedStat(was.czxid(), was.mzxid(), -1, was.aversion())); // Force the children to be listed again.
         List.copyOf(copied.keySet()).forEach(this::changed);
     }
 
@@ -80,19 +80,19 @@ final class TreeReplicator {
     }
 
     /** Returns whether all known changes have been copied. */
-    boolean idle() {
-        return changed.isEmpty() && busy.isEmpty() && source.open() == 0 && target.open() == 0;
+    boolean isIdle() {
+        return changed.isEmpty() && busy.isEmpty() && source.outstanding() == 0 && target.outstanding() == 0;
     }
 
     void changed(String path) {
-        if (!SpecialNodes.isLeftOut(path)) {
+        if (!SpecialNodes.isExcluded(path)) {
             changed.add(path);
             advance();
         }
     }
 
     /** Recopies a znode that is missing from the target. */
-    void lost(String path) {
+    void recopy(String path) {
         forget(path);
         changed(path);
     }
@@ -100,7 +100,7 @@ final class TreeReplicator {
     /** Recopies a znode that either side rejected. */
     void retry(String path, EnsembleConnection refusing) {
         if (copied.containsKey(path)) {
-            lost(path);
+            recopy(path);
             return;
         }
         if (refusing == target) {
@@ -118,23 +118,25 @@ final class TreeReplicator {
     }
 
     private void advance() {
-        while (busy.size() < BUSY_MAX && target.open() < WRITES_OPEN_MAX && !changed.isEmpty()) {
+        while (busy.size() < CONCURRENT_READS_MAX
+                && target.outstanding() < OUTSTANDING_WRITES_MAX
+                && !changed.isEmpty()) {
             String path = changed.iterator().next();
             changed.remove(path);
             String parent = ZPath.parent(path);
             if (busy.contains(path)) {
                 again.add(path);
             } else if (!path.equals(ZPath.ROOT) && !copied.containsKey(parent)) {
-                waitFor(parent);
+                copyParentFirst(parent);
             } else {
                 busy.add(path);
-                source.ask(TreeCopyRequest.readWhole(path, oneShot), outcome -> read(path, outcome));
+                source.send(TreeCopyRequest.readWhole(path, oneShot), outcome -> read(path, outcome));
             }
         }
     }
 
     /** Copies the parent first, which discovers this znode among its children. */
-    private void waitFor(String parent) {
+    private void copyParentFirst(String parent) {
         if (busy.contains(parent)) {
             again.add(parent);
         } else {
@@ -162,7 +164,7 @@ final class TreeReplicator {
             return;
         }
         WholeNode node = outcome.get();
-        Copied was = copied.get(path);
+        CopiedStat was = copied.get(path);
         if (SpecialNodes.isSession(node.stat().ephemeralOwner())) {
             ephemerals.add(path);
             remove(path);
@@ -175,14 +177,14 @@ final class TreeReplicator {
             was = null;
         }
         if (was == null || was.aversion() != node.stat().aversion()) {
-            Copied before = was;
-            source.ask(TreeCopyRequest.readAcl(path), acl -> readAcl(path, node, before, acl));
+            CopiedStat before = was;
+            source.send(TreeCopyRequest.readAcl(path), acl -> readAcl(path, node, before, acl));
         } else {
             write(path, node, was, null);
         }
     }
 
-    private void readAcl(String path, WholeNode node, @Nullable Copied was, RequestResult<List<Grant>> acl) {
+    private void readAcl(String path, WholeNode node, @Nullable CopiedStat was, RequestResult<List<Grant>> acl) {
         if (acl.code() == ResultCode.OK && !SpecialNodes.isMasked(acl.get())) {
             write(path, node, was, acl.get());
             return;
@@ -196,15 +198,15 @@ final class TreeReplicator {
     }
 
     /** @param acl null if it is unchanged */
-    private void write(String path, WholeNode node, @Nullable Copied was, @Nullable List<Grant> acl) {
+    private void write(String path, WholeNode node, @Nullable CopiedStat was, @Nullable List<Grant> acl) {
         WholeStat stat = node.stat();
-        copied.put(path, Copied.of(stat));
+        copied.put(path, CopiedStat.of(stat));
         if (was == null) {
             if (!path.equals(ZPath.ROOT)) {
                 children.computeIfAbsent(ZPath.parent(path), parent -> new HashSet<>())
                         .add(ZPath.name(path));
             }
-            make(path, node, acl == null ? List.of() : acl);
+            create(path, node, acl == null ? List.of() : acl);
         } else {
             if (was.mzxid() != stat.mzxid()) {
                 writeData(path, node);
@@ -215,14 +217,14 @@ final class TreeReplicator {
         }
         boolean mayHaveChildren = was == null ? stat.children() > 0 || oneShot != null : was.pzxid() != stat.pzxid();
         if (mayHaveChildren) {
-            source.ask(TreeCopyRequest.readListing(path, oneShot), listing -> list(path, listing));
+            source.send(TreeCopyRequest.readListing(path, oneShot), listing -> list(path, listing));
         } else {
             done(path);
         }
     }
 
-    private void make(String path, WholeNode node, List<Grant> acl) {
-        if (SpecialNodes.isGiven(path)) {
+    private void create(String path, WholeNode node, List<Grant> acl) {
+        if (SpecialNodes.isBuiltIn(path)) {
             if (node.stat().mzxid() != 0) {
                 writeData(path, node);
             }
@@ -232,7 +234,7 @@ final class TreeReplicator {
             return;
         }
         writes++;
-        target.ask(TreeCopyRequest.makeNode(path, node.data(), acl), made -> {
+        target.send(TreeCopyRequest.makeNode(path, node.data(), acl), made -> {
             // The znode already exists, from earlier or from a request whose response was lost.
             if (made.code() == ResultCode.NODE_EXISTS) {
                 writeData(path, node);
@@ -245,17 +247,17 @@ final class TreeReplicator {
 
     private void writeData(String path, WholeNode node) {
         writes++;
-        target.ask(ZkRequest.writeNode(path, node.data(), -1), written -> checkWritten(path, written.code()));
+        target.send(ZkRequest.writeNode(path, node.data(), -1), written -> checkWritten(path, written.code()));
     }
 
     private void writeAcl(String path, List<Grant> acl) {
         writes++;
-        target.ask(TreeCopyRequest.writeAcl(path, acl), written -> checkWritten(path, written.code()));
+        target.send(TreeCopyRequest.writeAcl(path, acl), written -> checkWritten(path, written.code()));
     }
 
     private void checkWritten(String path, ResultCode code) {
         if (code == ResultCode.NO_NODE) { // The znode or its parent was deleted concurrently.
-            lost(path);
+            recopy(path);
         } else if (code != ResultCode.OK) {
             problems.add(target, path, code);
         }
@@ -267,7 +269,8 @@ final class TreeReplicator {
             Listing listing = outcome.get();
             copied.computeIfPresent(
                     path,
-                    (p, c) -> new Copied(c.czxid(), c.mzxid(), listing.stat().pzxid(), c.aversion()));
+                    (p, c) ->
+                            new CopiedStat(c.czxid(), c.mzxid(), listing.stat().pzxid(), c.aversion()));
             Set<String> names = new HashSet<>(listing.names());
             Set<String> known = childrenOf(path);
             for (String gone :
@@ -276,7 +279,7 @@ final class TreeReplicator {
             }
             for (String name : names) {
                 String child = ZPath.child(path, name);
-                if (!known.contains(name) && !ephemerals.contains(child) && !SpecialNodes.isLeftOut(child)) {
+                if (!known.contains(name) && !ephemerals.contains(child) && !SpecialNodes.isExcluded(child)) {
                     changed.add(child);
                 }
             }
@@ -290,7 +293,7 @@ final class TreeReplicator {
 
     /** Deletes a znode and its descendants. */
     private void remove(String path) {
-        if (!copied.containsKey(path) || SpecialNodes.isGiven(path)) {
+        if (!copied.containsKey(path) || SpecialNodes.isBuiltIn(path)) {
             return;
         }
         for (String name : new ArrayList<>(childrenOf(path))) {
@@ -299,7 +302,7 @@ final class TreeReplicator {
         children.remove(path);
         forget(path);
         writes++;
-        target.ask(
+        target.send(
                 ZkRequest.deleteNode(path, -1),
                 deleted -> checkWritten(path, deleted.code() == ResultCode.NO_NODE ? ResultCode.OK : deleted.code()));
     }
@@ -312,17 +315,17 @@ final class TreeReplicator {
         private SpecialNodes() {}
 
         /** Returns whether each cluster maintains this znode itself, so that it is not copied. */
-        static boolean isLeftOut(String path) {
+        static boolean isExcluded(String path) {
             return ZPath.isAtOrBelow(path, "/latchkey") || path.equals("/zookeeper/config");
         }
 
         /** Returns whether every tree has this znode from the start. */
-        static boolean isGiven(String path) {
+        static boolean isBuiltIn(String path) {
             return path.equals("/") || path.equals("/zookeeper") || path.equals("/zookeeper/quota");
         }
 
         /** Returns whether the servers compute this znode's data themselves. */
-        static boolean isCounted(String path) {
+        static boolean isServerComputed(String path) {
             return path.startsWith("/zookeeper/") && path.endsWith("/zookeeper_stats");
         }
 

@@ -36,7 +36,7 @@ final class SettingsReference {
     }
 
     private static List<String> row(Setting<?> setting) {
-        String fallback = setting.fallback();
+        String fallback = setting.defaultValue();
         return List.of(
                 code(setting.name()),
                 fallback == null || fallback.isEmpty() ? "" : code(fallback),
