@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
+import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.TokenStore;
 import io.latchkey.server.ProcessContext;

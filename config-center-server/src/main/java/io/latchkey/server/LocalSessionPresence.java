@@ -1,6 +1,6 @@
 package io.latchkey.server;
 
-import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
+import io.latchkey.server.monitoring.PresenceEntry;
 import io.latchkey.server.zk.ZkServer;
 import io.netty.util.collection.LongObjectHashMap;
 import io.vertx.core.Vertx;

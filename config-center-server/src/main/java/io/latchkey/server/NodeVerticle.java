@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.NodeProcess.NodeRun;
 import io.latchkey.server.audit.AuditFile;
 import io.latchkey.server.audit.AuditForwarder;
 import io.latchkey.server.audit.AuditSyslog;
@@ -15,10 +14,10 @@ import io.latchkey.server.delivery.DeliveryGossip;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.http.HealthPort;
 import io.latchkey.server.http.HttpApi;
-import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpUsage;
+import io.latchkey.server.http.support.PortUnavailableException;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.FeatureLevels;
@@ -30,7 +29,7 @@ import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.EditPresenceTracker;
 import io.latchkey.server.monitoring.PresenceGossip;
-import io.latchkey.server.monitoring.PresenceGossip.PresenceType;
+import io.latchkey.server.monitoring.PresenceType;
 import io.latchkey.server.monitoring.RemotePresenceTable;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
@@ -387,16 +386,14 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<Void> withoutHttp(Throwable problem) {
-        if (config.httpOptional()
-                && PortCheck.isBind(problem)
-                && !(problem instanceof CompatAdapter.PortUnavailableException)) {
+        if (config.httpOptional() && PortCheck.isBind(problem) && !(problem instanceof PortUnavailableException)) {
             log.warn(
                     "port {} is already in use and admin.serverPort is not set; the HTTP API and admin UI are disabled",
                     config.http().port());
             return Future.succeededFuture();
         }
         String address = config.http().address();
-        return problem instanceof CompatAdapter.PortUnavailableException
+        return problem instanceof PortUnavailableException
                 ? cannotListen(
                         "Nacos clients",
                         PeerAddress.format(address, config.http().compat().nacosPort()),

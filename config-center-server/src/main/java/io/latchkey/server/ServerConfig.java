@@ -6,7 +6,7 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.http.support.ApolloKey;
 import io.latchkey.server.http.support.CompatConfig;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.server.http.support.RemoteClusters;
@@ -294,12 +294,12 @@ public record ServerConfig(
         }
 
         private CompatConfig otherCenters() {
-            Set<OtherCenter> served = settings.get(Settings.HTTP_CLIENTS_OF);
+            Set<CompatProtocol> served = settings.get(Settings.HTTP_CLIENTS_OF);
             String key = settings.secret(Settings.HTTP_APOLLO_KEY, Settings.HTTP_APOLLO_KEY_FILE);
             return new CompatConfig(
                     served,
                     key == null ? null : new ApolloKey(SettingsValidator.stripBom(key)),
-                    served.contains(OtherCenter.NACOS) ? nacosPort(settings.get(Settings.HTTP_PORT)) : 0);
+                    served.contains(CompatProtocol.NACOS) ? nacosPort(settings.get(Settings.HTTP_PORT)) : 0);
         }
 
         private int nacosPort(int httpPort) {

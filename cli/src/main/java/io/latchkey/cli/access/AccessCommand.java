@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -139,7 +141,7 @@ public final class AccessCommand extends CommandGroup {
             })
     static final class Close extends ClientPortCommand {
         @Mixin
-        private final Confirmation confirmation = new Confirmation();
+        private final ConfirmationOption confirmation = new ConfirmationOption();
 
         @Override
         protected CommandResult execute() throws InterruptedException {
@@ -199,7 +201,7 @@ public final class AccessCommand extends CommandGroup {
             })
     static final class Open extends ClientPortCommand {
         @Mixin
-        private final Confirmation confirmation = new Confirmation();
+        private final ConfirmationOption confirmation = new ConfirmationOption();
 
         @Override
         protected CommandResult execute() throws InterruptedException {

@@ -2,6 +2,7 @@ package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;

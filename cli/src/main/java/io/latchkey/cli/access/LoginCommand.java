@@ -1,15 +1,15 @@
 package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiOptions;
+import io.latchkey.cli.support.AuthenticationRequiredException;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
-import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
+import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.cli.support.TokenStore;
 import java.net.URI;
@@ -74,56 +74,18 @@ public final class LoginCommand extends ClientCommand {
             LogoutCommand.revoke(client, before.id());
         }
         out().println(Table.printable("signed in to " + nodes.get(0) + " as " + user + " until "
-                + TokensCommand.ListTokens.expiry(made) + " (" + place + ")"));
+                + ListTokensCommand.expiry(made) + " (" + place + ")"));
         return ExitCode.OK;
     }
 
     /** Creates a token. A wrong password surfaces here, and the server's message suffices. */
     private JsonNode createToken(ApiClient client, JsonNode roles) throws InterruptedException {
-        Map<String, Object> body = TokensCommand.CreateToken.body("login", roles, expires);
+        Map<String, Object> body = CreateTokenCommand.body("login", roles, expires);
         body.put("personal", true);
         try {
             return client.sendJson("POST", AdminCommand.TOKENS, body);
-        } catch (AccessDeniedException.AuthenticationRequiredException e) {
+        } catch (AuthenticationRequiredException e) {
             throw new CliException(e.exitCode(), e.detail());
-        }
-    }
-
-    @Command(
-            name = "logout",
-            description = "Revoke and delete the token stored by 'latchkey login'.",
-            footer = {"  latchkey logout", "  latchkey logout --api https://db1.example:8080"})
-    public static final class LogoutCommand extends ClientCommand {
-        @Mixin
-        private final ApiOptions api = new ApiOptions();
-
-        @Override
-        protected int run() throws InterruptedException {
-            TokenStore logins = api.signIn().logins();
-            for (URI node : api.nodes()) {
-                TokenStore.Login login = logins.of(node);
-                if (login == null) {
-                    out().println("you are not signed in to " + node);
-                    continue;
-                }
-                revoke(api.client(ClientCredentials.token(login.token())), login.id());
-                logins.remove(login.id());
-                out().println(Table.printable("signed out " + login.user() + " from " + node));
-            }
-            return ExitCode.OK;
-        }
-
-        /** Revokes a token. It is not an error if the token is already invalid. */
-        static void revoke(ApiClient client, String id) throws InterruptedException {
-            try {
-                client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
-            } catch (AccessDeniedException.AuthenticationRequiredException e) {
-                return; // It has expired or was already revoked.
-            } catch (CliException e) {
-                if (e.exitCode() != ExitCode.NOT_FOUND) {
-                    throw e;
-                }
-            }
         }
     }
 }

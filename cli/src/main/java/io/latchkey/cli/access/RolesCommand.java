@@ -2,7 +2,8 @@ package io.latchkey.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.util.List;

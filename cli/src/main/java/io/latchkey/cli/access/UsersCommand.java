@@ -3,14 +3,17 @@ package io.latchkey.cli.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.CredentialOptions;
-import io.latchkey.cli.support.CredentialOptions.SecretFile;
-import io.latchkey.cli.support.CredentialOptions.Terminal;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.SecretFile;
 import io.latchkey.cli.support.Table;
+import io.latchkey.cli.support.Terminal;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -309,7 +312,7 @@ public final class UsersCommand extends CommandGroup {
         private boolean withTokens;
 
         @Mixin
-        private final Confirmation confirmation = new Confirmation();
+        private final ConfirmationOption confirmation = new ConfirmationOption();
 
         @Override
         protected CommandResult execute() throws InterruptedException {

@@ -1,9 +1,11 @@
 package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.AdminCommand.AdminKeyOption;
+import io.latchkey.cli.support.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.server.backup.Backup;

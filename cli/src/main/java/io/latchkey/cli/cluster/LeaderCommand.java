@@ -5,6 +5,7 @@ import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,8 @@ package io.latchkey.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,7 +116,7 @@ public final class MemoryCommand extends ApiCommand {
         private boolean oldVersions;
 
         @Mixin
-        private final Confirmation confirmation = new Confirmation();
+        private final ConfirmationOption confirmation = new ConfirmationOption();
 
         @Override
         protected CommandResult execute() throws InterruptedException {

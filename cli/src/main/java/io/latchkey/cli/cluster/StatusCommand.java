@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
 import java.net.URI;

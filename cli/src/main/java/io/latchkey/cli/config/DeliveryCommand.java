@@ -3,6 +3,7 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public final class DeliveryCommand extends ApiCommand {
         JsonNode gray = client().get(path + "/gray");
         if (!gray.path("gray").isEmpty()) {
             lines.add("gray releases:");
-            lines.addAll(GrayCommand.ListGray.lines(gray));
+            lines.addAll(ListGrayCommand.lines(gray));
         }
         return new CommandResult(null, lines);
     }

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class DraftsCommand extends CommandGroup {
         private final ChangeOptions signature = new ChangeOptions();
 
         @Mixin
-        private final GrayCommand.AudienceOptions first = new GrayCommand.AudienceOptions();
+        private final AudienceOptions first = new AudienceOptions();
 
         @Override
         protected CommandResult execute() throws InterruptedException {
@@ -92,7 +93,7 @@ public final class DraftsCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts");
             Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
-                    .with("GRAY RULE", draft -> GrayCommand.ListGray.audience(draft.path("first")))
+                    .with("GRAY RULE", draft -> ListGrayCommand.audience(draft.path("first")))
                     .with("STATE", ListDrafts::state);
             return new CommandResult(answer, table.rows(answer.path("drafts")));
         }
@@ -202,7 +203,7 @@ public final class DraftsCommand extends CommandGroup {
             })
     static final class PublishDrafts extends ApiCommand {
         @Mixin
-        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
+        private final ReleaseOptions signature = new ReleaseOptions();
 
         @Mixin
         private final ForceOption check = new ForceOption();

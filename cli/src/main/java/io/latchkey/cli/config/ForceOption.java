@@ -1,7 +1,7 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.migration.ApolloExport;
+import io.latchkey.cli.migration.ApolloItems;
 import io.latchkey.cli.support.CliException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ public final class ForceOption {
             return "is a Git LFS pointer, not the file's content; run 'git lfs pull' first";
         } else if (startsWith(content, GIT_CRYPT)) {
             return "is encrypted by git-crypt; run 'git-crypt unlock' first";
-        } else if (ApolloExport.ApolloItems.read(file, content) != null) {
+        } else if (ApolloItems.read(file, content) != null) {
             return "is an item list exported from Apollo; import it with 'latchkey import NAMESPACE FILE'";
         }
         int line = conflictMarkerLine(content);

@@ -1,7 +1,8 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,16 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ClientCommand.CommandGroup;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = "Manage gray (canary) releases.",
         subcommands = {
             GrayCommand.StartGray.class,
-            GrayCommand.ListGray.class,
+            ListGrayCommand.class,
             GrayCommand.WidenGray.class,
             GrayCommand.Promote.class,
             GrayCommand.Abort.class
@@ -55,7 +51,7 @@ public final class GrayCommand extends CommandGroup {
         private final AudienceOptions audience = new AudienceOptions();
 
         @Mixin
-        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
+        private final ReleaseOptions signature = new ReleaseOptions();
 
         @Mixin
         private final ForceOption check = new ForceOption();
@@ -101,54 +97,6 @@ public final class GrayCommand extends CommandGroup {
     }
 
     @Command(
-            name = "list",
-            description = "List active gray releases and their delivery status.",
-            footer = "  latchkey gray list orders")
-    static final class ListGray extends ApiCommand {
-        /** The states that need no reason. */
-        private static final Set<String> COUNTED = Set.of("applied", "pending", "offline");
-
-        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
-        private String namespace = "";
-
-        @Override
-        protected CommandResult execute() throws InterruptedException {
-            JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray");
-            return new CommandResult(answer, lines(answer));
-        }
-
-        /** Describes the delivery status of each gray release. */
-        static List<String> lines(JsonNode answer) {
-            List<String> lines =
-                    new ArrayList<>(Table.of("NUMBER, KEYS, FOR, APPLIED, PENDING, REFUSED, OFFLINE, AUTHOR, COMMENT")
-                            .with("KEYS", release -> String.join(" ", Table.texts(release.path("keys"), "key")))
-                            .with("FOR", ListGray::audience)
-                            .rows(answer.path("gray"))
-                            .lines());
-            for (JsonNode release : answer.path("gray")) {
-                for (JsonNode client : release.path("clients")) {
-                    if (!COUNTED.contains(client.path("state").asText())) {
-                        lines.add(release.path("number").asText() + ": " + DeliveryCommand.name(client) + ": "
-                                + DeliveryCommand.stateWithReason(client));
-                    }
-                }
-            }
-            return lines;
-        }
-
-        /** Summarizes the audience. */
-        static String audience(JsonNode release) {
-            Stream<String> parts = Stream.of(
-                    DeliveryCommand.labels(release, " "),
-                    Table.joined(release.path("addresses")).replace(",", ""),
-                    release.path("percent").asInt(100) < 100
-                            ? release.path("percent").asText() + "%"
-                            : "");
-            return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
-        }
-    }
-
-    @Command(
             name = "widen",
             description = "Change which instances receive a gray release.",
             footer = "  latchkey gray widen orders 1 --percent 50")
@@ -176,7 +124,7 @@ public final class GrayCommand extends CommandGroup {
     /** Promotes or aborts a gray release. */
     private abstract static class EndGray extends ApiCommand {
         @Mixin
-        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
+        private final ReleaseOptions signature = new ReleaseOptions();
 
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
@@ -260,46 +208,6 @@ public final class GrayCommand extends CommandGroup {
         JsonNode end(String path, ObjectNode signed) throws InterruptedException {
             client().send("DELETE", path, ChangeOptions.headers(signed), null);
             return null;
-        }
-    }
-
-    /** The audience of a gray release. A client must match every option. */
-    static final class AudienceOptions {
-        private static final int ALL = 100;
-
-        @Option(
-                names = "--label",
-                paramLabel = "NAME=VALUE",
-                description = "Select instances with this label, as shown by 'latchkey delivery'.")
-        private Map<String, String> labels = Map.of();
-
-        @Option(
-                names = "--address",
-                paramLabel = "ADDRESS",
-                description = "Select instances at this IP address or in this CIDR range, such as 10.1.0.0/16.")
-        private List<String> addresses = List.of();
-
-        @Option(
-                names = "--percent",
-                paramLabel = "N",
-                description = "Select this percentage of instances. Raising it keeps the instances already selected.")
-        private int percent = ALL;
-
-        /** Returns whether any audience option was given. */
-        boolean areGiven() {
-            return !labels.isEmpty() || !addresses.isEmpty() || percent != ALL;
-        }
-
-        ObjectNode addTo(ObjectNode body) {
-            if (!areGiven()) {
-                throw new CliException(
-                        ExitCode.USAGE,
-                        "select instances with --label, --address, or --percent below 100; to publish to all instances, use"
-                                + " 'latchkey put' or 'latchkey gray promote'");
-            }
-            body.set("labels", ApiClient.JSON.valueToTree(labels));
-            body.set("addresses", ApiClient.JSON.valueToTree(addresses));
-            return body.put("percent", percent);
         }
     }
 }

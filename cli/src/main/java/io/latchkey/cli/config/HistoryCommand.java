@@ -3,6 +3,7 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;

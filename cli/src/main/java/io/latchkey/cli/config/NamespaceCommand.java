@@ -3,7 +3,8 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +118,7 @@ public final class NamespaceCommand extends KeyCommand {
         set(wanted, "auditReads", auditReads);
         if (!wanted.equals(settings)) {
             if (override) {
-                wanted.put(ChangeOptions.ReleaseOptions.OVERRIDE, true).put("comment", comment);
+                wanted.put(ReleaseOptions.OVERRIDE, true).put("comment", comment);
             }
             settings = client().sendJson("PUT", path, wanted);
             if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * Executes change plans, with one release per namespace unless a plan is too large. Nothing is written until every
@@ -62,7 +60,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             return PreflightReport.NONE;
         }
         ObjectNode body = signed.deepCopy().put("reservedBytes", reservedBytes);
-        body.remove(ChangeOptions.ReleaseOptions.OVERRIDE);
+        body.remove(ReleaseOptions.OVERRIDE);
         ArrayNode releases = body.putArray("releases");
         for (List<ChangePlan.Step> part : parts) {
             ObjectNode lengths = releases.addObject();
@@ -181,7 +179,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
                 releases.add(0, number.asText());
             }
         });
-        String override = signed.has(ChangeOptions.ReleaseOptions.OVERRIDE) ? " --override -m REASON" : "";
+        String override = signed.has(ReleaseOptions.OVERRIDE) ? " --override -m REASON" : "";
         return releases.isEmpty()
                 ? null
                 : "latchkey rollback "
@@ -292,33 +290,5 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             parts.get(parts.size() - 1).add(step);
         }
         return parts;
-    }
-
-    /** The options of commands that execute plans. */
-    public static final class PlanOptions {
-        @Option(names = "--dry-run", description = "Print and validate the plan without changing anything.")
-        private boolean dryRun;
-
-        @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
-        private boolean allowIrreversible;
-
-        @Mixin
-        private final ForceOption check = new ForceOption();
-
-        @Mixin
-        private final ChangeOptions.ReleaseOptions signature = new ChangeOptions.ReleaseOptions();
-
-        public boolean isDryRun() {
-            return dryRun;
-        }
-
-        public ForceOption check() {
-            return check;
-        }
-
-        /** Returns an executor configured with these options. */
-        public PlanExecutor run() {
-            return new PlanExecutor(dryRun, allowIrreversible, check, signature.body());
-        }
     }
 }

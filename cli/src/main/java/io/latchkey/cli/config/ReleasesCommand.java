@@ -1,11 +1,10 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,68 +49,5 @@ public final class ReleasesCommand extends KeyCommand {
         names = names.subList(0, Math.min(KEYS_SHOWN, names.size()));
         int more = release.path("changed").asInt() - names.size();
         return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");
-    }
-
-    @Command(
-            name = "release",
-            description = "Show the changes of one release.",
-            footer = {
-                "  latchkey release orders 12                    a diff for each key",
-                "  latchkey release orders 12 -o json            with all values",
-                "  latchkey rollback orders --release 12         undo only this release"
-            })
-    public static final class OneRelease extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
-        private String namespace = "";
-
-        @Parameters(index = "1", paramLabel = "N", description = "Release number; see 'latchkey releases'.")
-        private int number;
-
-        @Override
-        protected String notFoundHint() {
-            return "; see latchkey releases " + namespace;
-        }
-
-        @Override
-        protected CommandResult execute() throws InterruptedException {
-            KeyName name = KeyName.parsePrefix(namespace);
-            JsonNode release = client().get(name.namespaceApiPath() + "/releases/" + number);
-            String comment = release.path("comment").asText();
-            List<String> lines = new ArrayList<>();
-            lines.add(Table.printable(
-                    "release " + number + " of " + name.namespace() + ", " + Table.time(release.path("timeMs"))
-                            + ", by " + release.path("author").asText() + (comment.isEmpty() ? "" : ": " + comment)));
-            if (release.has("draftedBy")) {
-                String approvers = Table.joined(release.path("approvedBy"));
-                lines.add(Table.printable("drafted by " + Table.joined(release.path("draftedBy"))
-                        + (approvers.isEmpty() ? "" : ", approved by " + approvers)));
-            }
-            for (JsonNode change : release.path("changes")) {
-                String key = Table.printable(
-                        name.namespace() + "/" + change.path("key").asText());
-                lines.addAll(difference(key, change.path("before"), change.path("after")));
-            }
-            return new CommandResult(release, lines);
-        }
-
-        private static List<String> difference(String key, JsonNode before, JsonNode after) {
-            return !ValueFormatter.binary(before)
-                            && !ValueFormatter.binary(after)
-                            && before.path("kept").asBoolean()
-                            && after.path("kept").asBoolean()
-                    ? ValueFormatter.diff(label(key, before), before, label(key, after), after)
-                    : List.of(key + ": " + told(before) + " -> " + told(after));
-        }
-
-        private static String label(String key, JsonNode value) {
-            return key + " version " + value.path("version").asText();
-        }
-
-        private static String told(JsonNode value) {
-            if (!value.path("kept").asBoolean()) {
-                return "version " + value.path("version").asText() + " (no longer retained)";
-            }
-            return value.path("value").isNull() ? "no value" : ValueFormatter.bytes(value).length + " bytes";
-        }
     }
 }

@@ -3,9 +3,11 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.ApiCommand.KeyCommand;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -56,7 +58,7 @@ public final class RmCommand extends KeyCommand {
     private boolean allowIrreversible;
 
     @Mixin
-    private final Confirmation confirmation = new Confirmation();
+    private final ConfirmationOption confirmation = new ConfirmationOption();
 
     @Override
     protected CommandResult execute() throws InterruptedException {

@@ -6,6 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;

@@ -2,12 +2,14 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.PlanExecutor.PlanOptions;
+import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.ApiCommand.KeyCommand;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.latchkey.cli.files;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;

@@ -5,6 +5,7 @@ import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.migration.ApolloArchive;
 import io.latchkey.cli.migration.NacosExport;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;

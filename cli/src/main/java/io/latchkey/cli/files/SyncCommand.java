@@ -5,6 +5,7 @@ import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.cli.support.CliException;

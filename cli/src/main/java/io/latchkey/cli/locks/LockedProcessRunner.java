@@ -229,7 +229,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     /**
      * A watchdog that terminates the command if this process dies abruptly, for example through the OOM killer, because
      * the lock then passes to another client. A small shell script waits for its input to close, which happens when
-     * this process exits. Without a shell, {@link KeeperProgram} is used.
+     * this process exits. Without a shell, {@link WatchdogProgram} is used.
      */
     record Watchdog(Process watcher) {
         /** The message that makes the watchdog exit. */
@@ -271,7 +271,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             URL program = Watchdog.class.getProtectionDomain().getCodeSource().getLocation();
             try {
                 String classPath = Path.of(program.toURI()).toString();
-                String main = KeeperProgram.class.getName();
+                String main = WatchdogProgram.class.getName();
                 return List.of(
                         java,
                         "-Xmx16m",
@@ -307,8 +307,8 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /** The equivalent of {@code keeper-watch.sh} in a separate process, for systems without a shell. */
-        static final class KeeperProgram {
-            private KeeperProgram() {}
+        static final class WatchdogProgram {
+            private WatchdogProgram() {}
 
             /** @param args the grace period, in seconds */
             public static void main(String[] args) throws IOException, InterruptedException {

@@ -52,12 +52,12 @@ public record ApolloArchive(
 
     /** A document has a single item. */
     public static Map<String, String> document(byte[] text) {
-        return Map.of(ApolloExport.ApolloItems.CONTENT, new String(text, StandardCharsets.UTF_8));
+        return Map.of(ApolloItems.CONTENT, new String(text, StandardCharsets.UTF_8));
     }
 
     /** Returns whether Apollo treats a key or namespace with this name as one document. */
     public static boolean isDocument(String name) {
-        return ApolloExport.ApolloItems.isDocument(name);
+        return ApolloItems.isDocument(name);
     }
 
     /** Returns the files of the archive. */

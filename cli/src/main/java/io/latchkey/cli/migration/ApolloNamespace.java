@@ -63,9 +63,9 @@ public record ApolloNamespace(
 
     ImportBatch toImportBatch(String namespace) {
         KeyName to = KeyName.parsePrefix(namespace);
-        if (ApolloExport.ApolloItems.isDocument(name)) {
+        if (ApolloItems.isDocument(name)) {
             SortedMap<String, byte[]> document = new TreeMap<>();
-            String text = items.get(ApolloExport.ApolloItems.CONTENT);
+            String text = items.get(ApolloItems.CONTENT);
             if (text != null) {
                 document.put(name, text.getBytes(StandardCharsets.UTF_8));
             }

@@ -1,9 +1,8 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.PortDiscovery;
 import io.latchkey.server.KeyFileGenerator;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.StringJoiner;
-import org.jspecify.annotations.Nullable;
 
 /** The nodes that {@code dev} runs and their locations. Detects problems before anything starts. */
 record DevClusterSpec(Path home, List<DevNode> nodes) {
@@ -102,10 +99,10 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
      * @param clientsOf the other configuration centers whose clients are served
      * @throws CliException if this fails
      */
-    void prepare(Collection<OtherCenter> clientsOf) {
+    void prepare(Collection<CompatProtocol> clientsOf) {
         try {
             Files.createDirectories(home);
-            if (clientsOf.contains(OtherCenter.APOLLO) && Files.notExists(apolloKeyFile())) {
+            if (clientsOf.contains(CompatProtocol.APOLLO) && Files.notExists(apolloKeyFile())) {
                 KeyFileGenerator.write(apolloKeyFile(), "");
             }
             for (DevNode node : nodes) {
@@ -125,80 +122,6 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
             Files.writeString(ignore, "*\n");
         } catch (FileAlreadyExistsException e) {
             return; // An earlier run or the user created it.
-        }
-    }
-
-    /**
-     * One node that {@code dev} runs.
-     *
-     * @param peerPort unused for a single node
-     * @param home its data directory
-     */
-    static record DevNode(int id, int clientPort, int httpPort, int peerPort, Path home) {
-        private static final String MODE = "Mode: ";
-        static final String HOST = "127.0.0.1";
-
-        Path configFile() {
-            return home.resolve("latchkey.yaml");
-        }
-
-        Path logFile() {
-            return home.resolve("latchkey.log");
-        }
-
-        String client() {
-            return HOST + ":" + clientPort;
-        }
-
-        String http() {
-            return "http://localhost:" + httpPort;
-        }
-
-        /** Returns the node's configuration file, which {@code latchkey server --config} also accepts. */
-        String yaml(Collection<DevNode> all, Collection<OtherCenter> clientsOf, Path apolloKeyFile) {
-            StringJoiner lines = new StringJoiner("\n", "", "\n");
-            lines.add("# Generated on every start of 'latchkey dev'; do not edit.");
-            lines.add("id: " + id);
-            lines.add("data:");
-            lines.add("  dir: " + quoted(home.resolve("data").toString()));
-            lines.add("client:");
-            lines.add("  address: " + HOST);
-            lines.add("  port: " + clientPort);
-            lines.add("  fourLetterWords: \"*\"");
-            lines.add("http:");
-            lines.add("  port: " + httpPort);
-            lines.add("  adminKeyRequired: false");
-            lines.add("  clientsOf: "
-                    + clientsOf.stream()
-                            .distinct()
-                            .map(OtherCenter::externalName)
-                            .toList());
-            if (clientsOf.contains(OtherCenter.APOLLO)) {
-                lines.add("  apolloKeyFile: " + quoted(apolloKeyFile.toString()));
-            }
-            if (all.size() > 1) {
-                lines.add("peers:");
-                lines.add("  servers:");
-                all.forEach(node -> lines.add("    " + node.id + ": \"" + HOST + ":" + node.peerPort + "\""));
-            }
-            return lines.toString();
-        }
-
-        private static String quoted(String text) {
-            return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
-        }
-
-        /**
-         * Returns the role of the local node on this client port, such as {@code leader}, or null if it does not
-         * respond or is not serving.
-         */
-        static @Nullable String mode(int port) {
-            return PortDiscovery.sendWord(HOST, port, null, "srvr")
-                    .lines()
-                    .filter(line -> line.startsWith(MODE))
-                    .map(line -> line.substring(MODE.length()))
-                    .findFirst()
-                    .orElse(null);
         }
     }
 }

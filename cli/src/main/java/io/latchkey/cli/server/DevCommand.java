@@ -3,7 +3,7 @@ package io.latchkey.cli.server;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +78,7 @@ public final class DevCommand extends ClientCommand {
             split = ",",
             converter = CenterConverter.class,
             description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
-    private List<OtherCenter> clientsOf = List.of();
+    private List<CompatProtocol> clientsOf = List.of();
 
     @Override
     protected int run() throws InterruptedException {
@@ -105,11 +105,11 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** Returns the setting that points that center's client at the node. */
-    private static String setting(OtherCenter center, DevClusterSpec.DevNode node) {
+    private static String setting(CompatProtocol center, DevNode node) {
         return switch (center) {
             case SPRING_CLOUD_CONFIG -> "spring.config.import=configserver:" + node.http() + "/spring";
             case APOLLO -> "apollo.meta=" + node.http() + "/apollo";
-            case NACOS -> "serverAddr=" + DevClusterSpec.DevNode.HOST + ":" + node.httpPort();
+            case NACOS -> "serverAddr=" + DevNode.HOST + ":" + node.httpPort();
         };
     }
 
@@ -117,8 +117,8 @@ public final class DevCommand extends ClientCommand {
         PrintWriter out = out();
         String program = context().environment().getOrDefault("LATCHKEY_PROGRAM", "latchkey");
         Table table = new Table("NODE", "MODE", "CLIENTS", "ADMIN UI AND HTTP API", "LOG");
-        for (DevClusterSpec.DevNode node : plan.nodes()) {
-            String mode = DevClusterSpec.DevNode.mode(node.clientPort());
+        for (DevNode node : plan.nodes()) {
+            String mode = DevNode.mode(node.clientPort());
             table.row(
                     Integer.toString(node.id()),
                     mode == null ? "" : mode,
@@ -153,14 +153,14 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** Parses a configuration center's name, as in the setting {@code http.clientsOf}. */
-    private static final class CenterConverter implements ITypeConverter<OtherCenter> {
+    private static final class CenterConverter implements ITypeConverter<CompatProtocol> {
         @Override
-        public OtherCenter convert(String word) {
-            return Stream.of(OtherCenter.values())
+        public CompatProtocol convert(String word) {
+            return Stream.of(CompatProtocol.values())
                     .filter(center -> center.externalName().equals(word.strip()))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(
-                            "must be one of " + OtherCenter.allNames() + ", not '" + word + "'"));
+                            "must be one of " + CompatProtocol.allNames() + ", not '" + word + "'"));
         }
     }
 
@@ -230,9 +230,8 @@ public final class DevCommand extends ClientCommand {
         private static final String HEAP = "-Xmx512m";
 
         private final DevClusterSpec plan;
-        private final BlockingQueue<DevClusterSpec.DevNode> ends;
-        private final Map<DevClusterSpec.DevNode, Running> running =
-                new ConcurrentSkipListMap<>(Comparator.comparingInt(DevClusterSpec.DevNode::id));
+        private final BlockingQueue<DevNode> ends;
+        private final Map<DevNode, Running> running = new ConcurrentSkipListMap<>(Comparator.comparingInt(DevNode::id));
         private final ReentrantLock lock = new ReentrantLock();
         private volatile boolean stopping;
 
@@ -247,16 +246,16 @@ public final class DevCommand extends ClientCommand {
         boolean start() throws InterruptedException {
             plan.nodes().forEach(this::start);
             long giveUp = System.nanoTime() + START_NANOS_MAX;
-            List<DevClusterSpec.DevNode> waiting = new ArrayList<>(plan.nodes());
+            List<DevNode> waiting = new ArrayList<>(plan.nodes());
             while (!waiting.isEmpty()) {
-                waiting.removeIf(node -> DevClusterSpec.DevNode.mode(node.clientPort()) != null);
-                DevClusterSpec.DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
+                waiting.removeIf(node -> DevNode.mode(node.clientPort()) != null);
+                DevNode dead = waiting.isEmpty() ? null : ends.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (dead != null) {
                     printNote(exitDetails(dead));
                     return false;
                 }
                 if (!waiting.isEmpty() && System.nanoTime() > giveUp) {
-                    DevClusterSpec.DevNode late = waiting.get(0);
+                    DevNode late = waiting.get(0);
                     printNote("server " + late.id() + " is not ready after "
                             + TimeUnit.NANOSECONDS.toSeconds(START_NANOS_MAX) + " s; see " + late.logFile());
                     return false;
@@ -265,7 +264,7 @@ public final class DevCommand extends ClientCommand {
             return true;
         }
 
-        private void start(DevClusterSpec.DevNode node) {
+        private void start(DevNode node) {
             lock.lock();
             try {
                 if (stopping) {
@@ -294,7 +293,7 @@ public final class DevCommand extends ClientCommand {
         /** Restarts nodes that exit, unless they ran only briefly. Returns when no node is left. */
         void supervise() throws InterruptedException {
             while (running.values().stream().anyMatch(r -> r.process().isAlive()) || !ends.isEmpty()) {
-                DevClusterSpec.DevNode dead = ends.take();
+                DevNode dead = ends.take();
                 Running was = running.get(dead);
                 if (was == null || stopping) {
                     return;
@@ -308,7 +307,7 @@ public final class DevCommand extends ClientCommand {
             }
         }
 
-        private String exitDetails(DevClusterSpec.DevNode node) {
+        private String exitDetails(DevNode node) {
             Running was = running.get(node);
             String code = was == null ? "" : " with exit code " + was.process().exitValue();
             String words = lastError(node);
@@ -317,7 +316,7 @@ public final class DevCommand extends ClientCommand {
         }
 
         /** Returns the node's last log line at level ERROR. */
-        private static @Nullable String lastError(DevClusterSpec.DevNode node) {
+        private static @Nullable String lastError(DevNode node) {
             try {
                 List<String> lines = Files.readAllLines(node.logFile(), StandardCharsets.UTF_8);
                 for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 20); i--) {

@@ -264,7 +264,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             }
             await(Future.join(deployed));
             for (NodeVerticle node : nodes) {
-                until(vertx, "a server is ready", () -> DevClusterSpec.DevNode.mode(node.clientPort()) != null);
+                until(vertx, "a server is ready", () -> DevNode.mode(node.clientPort()) != null);
             }
             if (writing) {
                 write(nodes.get(0).clientPort());

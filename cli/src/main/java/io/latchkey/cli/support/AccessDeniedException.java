@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when the server denies the caller access. */
@@ -61,39 +60,6 @@ public class AccessDeniedException extends CliException {
             return InetAddress.getByName(node.getHost()).isLoopbackAddress();
         } catch (UnknownHostException e) {
             return false;
-        }
-    }
-
-    /** Thrown when the server requires authentication and the command has no credentials. */
-    public static final class AuthenticationRequiredException extends AccessDeniedException {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        /** How current and earlier servers start the response to a request without credentials. */
-        private static final Pattern NO_CREDENTIALS = Pattern.compile("authentication required|sign in first");
-
-        private final URI node;
-        private final String detail;
-
-        /** Appends advice to the server's message. */
-        AuthenticationRequiredException(URI node, String detail, String keyFile) {
-            super(
-                    (NO_CREDENTIALS.matcher(detail).lookingAt() ? "authentication required" : detail)
-                            + "; run 'latchkey login --api " + node + "', or pass --token-file FILE or --user NAME",
-                    node,
-                    keyFile);
-            this.node = node;
-            this.detail = detail;
-        }
-
-        /** Returns the server that denied access. */
-        URI node() {
-            return node;
-        }
-
-        /** Returns the message without the advice. */
-        public String detail() {
-            return detail;
         }
     }
 }

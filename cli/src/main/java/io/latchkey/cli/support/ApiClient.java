@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
-import io.latchkey.cli.support.CredentialOptions.ClientCredentials;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -134,7 +133,7 @@ public final class ApiClient {
             throws InterruptedException {
         try {
             return send(nodes, method, path, headers, body);
-        } catch (AccessDeniedException.AuthenticationRequiredException e) {
+        } catch (AuthenticationRequiredException e) {
             String key = e.localAdminKey();
             if (key == null || !method.equals("GET")) {
                 throw e;
@@ -270,7 +269,7 @@ public final class ApiClient {
     static CliException toFailure(URI node, int status, JsonNode problem) {
         String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
         if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
-            return new AccessDeniedException.AuthenticationRequiredException(
+            return new AuthenticationRequiredException(
                     node, detail, problem.path("keyFile").asText());
         } else if (status == 401) {
             // Remove the advice that applies only to raw HTTP requests.

@@ -36,12 +36,4 @@ public abstract class ApiCommand extends PrintingCommand {
         }
         return client;
     }
-
-    /** A command that operates on something that {@code latchkey ls} lists. */
-    public abstract static class KeyCommand extends ApiCommand {
-        @Override
-        protected String notFoundHint() {
-            return KeyName.WHERE_TO_LOOK;
-        }
-    }
 }

@@ -3,14 +3,9 @@ package io.latchkey.cli.support;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.server.security.tls.ClientTls;
-import io.latchkey.server.settings.IoErrorMessages;
-import java.io.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -216,130 +211,6 @@ public abstract class CredentialOptions {
                     ClientOptions.builder("localhost").tls(authority).build().tls(), "TLS was configured");
         } catch (IllegalArgumentException e) {
             throw new CliException(e.getMessage());
-        }
-    }
-
-    /**
-     * The credentials that a command sends.
-     *
-     * @param user the user name, or null if the secret is a token
-     * @param secret the password or token
-     */
-    public record ClientCredentials(@Nullable String user, String secret) {
-        public static ClientCredentials token(String text) {
-            return new ClientCredentials(null, text);
-        }
-
-        /** Returns the value of the {@code Authorization} header. */
-        public String header() {
-            return user == null
-                    ? "Bearer " + secret
-                    : "Basic "
-                            + Base64.getEncoder()
-                                    .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
-        }
-
-        /** @throws IllegalArgumentException if the secret is malformed */
-        public void addTo(ClientOptions.Builder options) {
-            if (user == null) {
-                options.token(secret);
-            } else {
-                options.credentials(user, secret);
-            }
-        }
-
-        /** Omits the secret. */
-        @Override
-        public String toString() {
-            return user == null ? "a token" : user;
-        }
-    }
-
-    /** Reads a file that contains a single secret. Error messages never include the secret. */
-    public static final class SecretFile {
-        /** A longer secret would not fit in a request header. */
-        private static final int CHARS_MAX = 4_096;
-
-        private SecretFile() {}
-
-        /** Reads a token, trimming whitespace. */
-        static String token(Path file) {
-            String what = "the token";
-            String token = read(file, what).strip();
-            if (!token.matches("[!-~]+")) {
-                throw new CliException(file + " must contain only " + what + ", on one line");
-            }
-            return token;
-        }
-
-        /**
-         * Reads a secret, stripping a byte-order mark and a trailing line feed.
-         *
-         * @param what a description such as "the token"
-         */
-        public static String read(Path file, String what) {
-            String text;
-            try {
-                text = Files.readString(file);
-            } catch (IOException e) {
-                throw new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.describe(e));
-            }
-            String secret = text.replaceFirst("^\uFEFF", "").replaceFirst("\\R\\z", "");
-            if (secret.length() > CHARS_MAX) {
-                throw new CliException(file + " is too long; it must contain only " + what);
-            }
-            if (secret.isBlank() || secret.lines().count() > 1) {
-                throw new CliException(file + " must contain only " + what + ", on one line");
-            }
-            return secret;
-        }
-    }
-
-    /** Prompts the user at the terminal. */
-    public static final class Terminal {
-        private Terminal() {}
-
-        /**
-         * Prompts for a line.
-         *
-         * @param otherwise advice for when there is no terminal
-         */
-        static String line(String question, String otherwise) {
-            return requireInput(console(otherwise).readLine("%s: ", question), question);
-        }
-
-        /** Prompts for a password without echoing it. */
-        static String password(String question, String otherwise) {
-            char[] typed = console(otherwise).readPassword("%s: ", question);
-            return requireInput(typed == null ? null : new String(typed), question);
-        }
-
-        /** Prompts twice, because the input is not echoed. */
-        public static String newPassword(String user, String otherwise) {
-            String password = password("New password for " + user, otherwise);
-            if (!password.equals(password("Repeat the password", otherwise))) {
-                throw new CliException("the passwords do not match; nothing was changed");
-            }
-            return password;
-        }
-
-        /**
-         * Java 22 to 24 provide a console even without a terminal, which would read standard input and reach its end.
-         */
-        @SuppressWarnings("SystemConsoleNull")
-        private static Console console(String otherwise) {
-            Console console = System.console();
-            if (console == null) {
-                throw new CliException(ExitCode.USAGE, "cannot prompt without a terminal; " + otherwise);
-            }
-            return console;
-        }
-
-        private static String requireInput(@Nullable String response, String question) {
-            if (response == null || response.isEmpty()) {
-                throw new CliException("no input for '" + question + "'; nothing was changed");
-            }
-            return response;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ClientCommand.ApiOptions;
 import io.latchkey.client.session.ConnectString;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,10 +3,6 @@ package io.latchkey.cli.support;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command whose result can be printed as a table or as JSON. */
@@ -56,44 +52,6 @@ public abstract class PrintingCommand extends ClientCommand {
         out().print(text);
         if (!text.endsWith("\n")) {
             out().println();
-        }
-    }
-
-    /**
-     * The result of a command.
-     *
-     * @param json the JSON output, or null for none
-     * @param lines the human-readable output
-     * @param notes additional messages for standard error
-     * @param exitCode one of {@link ExitCode}
-     */
-    public record CommandResult(@Nullable JsonNode json, List<String> lines, List<String> notes, int exitCode) {
-        /** A result with nothing left to print. */
-        public static final CommandResult NONE = new CommandResult(null, List.of());
-
-        public CommandResult(@Nullable JsonNode json, List<String> lines) {
-            this(json, lines, List.of(), ExitCode.OK);
-        }
-
-        public CommandResult(@Nullable JsonNode json, String line) {
-            this(json, List.of(Table.printable(line)));
-        }
-
-        public CommandResult(JsonNode json, Table table) {
-            this(json, table.lines());
-        }
-
-        public CommandResult withNote(String note) {
-            return new CommandResult(
-                    json, lines, Stream.concat(notes.stream(), Stream.of(note)).toList(), exitCode);
-        }
-
-        public CommandResult withNote(Optional<String> note) {
-            return note.map(this::withNote).orElse(this);
-        }
-
-        public CommandResult with(int code) {
-            return new CommandResult(json, lines, notes, code);
         }
     }
 }

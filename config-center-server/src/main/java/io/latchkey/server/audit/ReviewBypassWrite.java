@@ -5,6 +5,7 @@ import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.Release;
 import io.latchkey.server.config.ReleaseMetadata;
+import io.latchkey.server.config.WritePlan;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Request;
@@ -24,8 +25,8 @@ public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttr
     }
 
     @Override
-    public Plan plan(ConfigTree center) {
-        Plan plan = write.plan(center);
+    public WritePlan plan(ConfigTree center) {
+        WritePlan plan = write.plan(center);
         if (plan.requests().isEmpty() || NamespaceSettings.reviewingNamespace(center.tree(), namespace) == null) {
             return plan;
         }
@@ -38,7 +39,7 @@ public record ReviewBypassWrite(ConfigWrite write, String namespace, RequestAttr
         ReleaseMetadata mark = Objects.requireNonNullElse(plan.mark(), ReleaseMetadata.NONE);
         ReleaseMetadata overrides =
                 new ReleaseMetadata(Release.ReleaseType.OVERRIDE, mark.restores(), mark.latest(), true);
-        return new Plan(plan.requests(), overrides, plan.indirectValues())
+        return new WritePlan(plan.requests(), overrides, plan.indirectValues())
                 .withRequests(record == null ? List.of() : List.of(record));
     }
 }

@@ -67,7 +67,7 @@ final class BoundedPattern {
     boolean find(String text, CpuBudget budget) {
         try {
             return backtrack(new MeteredText(text, budget, STEPS_MIN + STEPS_PER_CHARACTER * text.length()));
-        } catch (TooManySteps | StackOverflowError e) {
+        } catch (StepLimitException | StackOverflowError e) {
             com.google.re2j.Pattern fallback = linear();
             return fallback == null
                     ? findByBacktracking(text, budget)
@@ -152,10 +152,10 @@ final class BoundedPattern {
         }
     }
 
-    private static final class TooManySteps extends RuntimeException {
+    private static final class StepLimitException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooManySteps() {
+        StepLimitException() {
             super(null, null, false, false);
         }
     }
@@ -179,7 +179,7 @@ final class BoundedPattern {
             if (++steps % STEPS_PER_CHECK == 0) {
                 budget.check();
                 if (steps > stepsMax) {
-                    throw new TooManySteps();
+                    throw new StepLimitException();
                 }
             }
         }

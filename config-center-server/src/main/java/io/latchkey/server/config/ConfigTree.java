@@ -22,13 +22,6 @@ public record ConfigTree(DataTree tree) {
     /** World-readable, and writable only by the server. */
     static final List<Acl> WORLD_READS = List.of(new Acl(Acl.READ, Id.ANYONE));
 
-    /**
-     * A key that has a value.
-     *
-     * @param newest the revision that set the value
-     */
-    public record Entry(ConfigKey key, byte[] value, Revision newest) {}
-
     /** Returns the sorted namespace names. */
     public List<String> namespaces() {
         ZNode root = tree.node(ConfigKey.ROOT);
@@ -44,20 +37,21 @@ public record ConfigTree(DataTree tree) {
     }
 
     /** Returns null if the znode does not exist or is a folder. */
-    public @Nullable Entry get(ConfigKey key) {
+    public @Nullable ConfigKeyEntry get(ConfigKey key) {
         ZNode node = tree.node(key.path());
         if (node == null || node.data() == null) {
             return null;
         }
         Revision newest = newest(key);
-        return new Entry(key, node.data(), newest == null || !newest.hasValue() ? syntheticRevision(node) : newest);
+        return new ConfigKeyEntry(
+                key, node.data(), newest == null || !newest.hasValue() ? syntheticRevision(node) : newest);
     }
 
     /** @throws ConfigWriteException if the namespace does not exist */
     public void requireNamespace(String namespace) {
         if (!hasNamespace(namespace)) {
             throw new ConfigWriteException(
-                    ConfigWriteException.Reason.NO_NAMESPACE,
+                    ConfigFailureReason.NO_NAMESPACE,
                     "namespace '" + namespace
                             + "' not found; choose an existing namespace, or create it by publishing a key");
         }
@@ -104,7 +98,7 @@ public record ConfigTree(DataTree tree) {
     /** Synthesizes a revision from the znode's metadata, for a value written by a server that kept no history. */
     static Revision syntheticRevision(ZNode node) {
         Stat stat = node.stat();
-        return new Revision(0, Revision.ChangeType.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
+        return new Revision(0, ChangeType.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
     }
 
     /** Returns the latest revision, which may be a deletion, or null if there has been none. */
@@ -121,7 +115,7 @@ public record ConfigTree(DataTree tree) {
 
     /** Returns the version of the live value, or 0 if there is none or it was not recorded. */
     public int liveVersion(ConfigKey key) {
-        Entry live = get(key);
+        ConfigKeyEntry live = get(key);
         return live == null ? 0 : live.newest().version();
     }
 
@@ -144,7 +138,7 @@ public record ConfigTree(DataTree tree) {
         int now = writeCount(path);
         if (seen >= 0 && seen != now) {
             throw new ConfigWriteException(
-                    ConfigWriteException.Reason.CHANGED_SINCE,
+                    ConfigFailureReason.CHANGED_SINCE,
                     "concurrent update of " + what + " (now version " + now
                             + "); nothing was changed. Review the current state and retry");
         }

@@ -9,56 +9,25 @@ public final class ConfigWriteException extends RuntimeException {
     /** The maximum number of keys listed in the message. */
     private static final int KEYS_IN_MESSAGE_MAX = 5;
 
-    private final Reason reason;
+    private final ConfigFailureReason reason;
     private final String detail;
     private final int currentVersion;
-    private final transient List<Conflict> conflicts;
+    private final transient List<KeyConflict> conflicts;
     private final transient List<ValidationIssue> findings;
 
-    /** The reason for the rejection. */
-    public enum Reason {
-        NO_NAMESPACE,
-        NAMESPACE_EXISTS,
-        NAMESPACE_NOT_EMPTY,
-        NO_KEY,
-        NO_SUCH_VERSION,
-        VERSION_HAS_NO_VALUE,
-        CONDITION_FAILED,
-        PARENT_IS_EPHEMERAL,
-        TOO_CONTENDED,
-        NOT_ACCEPTED,
-        /** The values are too many or too large for one transaction. */
-        TOO_LARGE,
-        /** Keys were modified concurrently; see {@link #conflicts}. */
-        CHANGED_SINCE,
-        /** The requested state predates the retained history. */
-        HISTORY_GONE,
-        /** The namespace accepts only reviewed drafts. */
-        REVIEW_NEEDED,
-        /** Values do not match their declared format. */
-        MALFORMED
-    }
-
-    /**
-     * A key that is not in the expected state.
-     *
-     * @param version its current version, or 0 if it does not exist
-     */
-    public record Conflict(String key, int version) {}
-
-    public ConfigWriteException(Reason reason, String message) {
+    public ConfigWriteException(ConfigFailureReason reason, String message) {
         this(reason, message, 0);
     }
 
-    ConfigWriteException(Reason reason, String message, int currentVersion) {
+    ConfigWriteException(ConfigFailureReason reason, String message, int currentVersion) {
         this(reason, message, currentVersion, List.of(), List.of());
     }
 
     private ConfigWriteException(
-            Reason reason,
+            ConfigFailureReason reason,
             String message,
             int currentVersion,
-            List<Conflict> conflicts,
+            List<KeyConflict> conflicts,
             List<ValidationIssue> findings) {
         super(message, null, false, false);
         this.reason = reason;
@@ -69,7 +38,7 @@ public final class ConfigWriteException extends RuntimeException {
     }
 
     /** @param what the suggested fix */
-    public static ConfigWriteException changedSince(List<Conflict> conflicts, String what) {
+    public static ConfigWriteException changedSince(List<KeyConflict> conflicts, String what) {
         String names = conflicts.stream()
                 .limit(KEYS_IN_MESSAGE_MAX)
                 .map(conflict -> "'" + conflict.key() + "' ("
@@ -77,7 +46,7 @@ public final class ConfigWriteException extends RuntimeException {
                 .collect(Collectors.joining(", "));
         int more = conflicts.size() - KEYS_IN_MESSAGE_MAX;
         return new ConfigWriteException(
-                Reason.CHANGED_SINCE,
+                ConfigFailureReason.CHANGED_SINCE,
                 "concurrent update of " + names + (more > 0 ? " and " + more + " more" : "") + "; nothing was changed. "
                         + what,
                 0,
@@ -93,7 +62,7 @@ public final class ConfigWriteException extends RuntimeException {
                 .collect(Collectors.joining());
         int more = findings.size() - KEYS_IN_MESSAGE_MAX;
         return new ConfigWriteException(
-                Reason.MALFORMED,
+                ConfigFailureReason.MALFORMED,
                 sentences + (more > 0 ? "and " + more + " more; " : "")
                         + "nothing was changed. Correct the value, or skip validation with --force (HTTP: Latchkey-Check: warn)",
                 0,
@@ -101,7 +70,7 @@ public final class ConfigWriteException extends RuntimeException {
                 findings);
     }
 
-    public Reason reason() {
+    public ConfigFailureReason reason() {
         return reason;
     }
 
@@ -110,17 +79,17 @@ public final class ConfigWriteException extends RuntimeException {
         return detail;
     }
 
-    /** For {@link Reason#CONDITION_FAILED}, returns the key's current version, or 0 if it does not exist. */
+    /** For {@link ConfigFailureReason#CONDITION_FAILED}, returns the key's current version, or 0 if it does not exist. */
     public int currentVersion() {
         return currentVersion;
     }
 
-    /** Returns the conflicts for {@link Reason#CHANGED_SINCE}. */
-    public List<Conflict> conflicts() {
+    /** Returns the conflicts for {@link ConfigFailureReason#CHANGED_SINCE}. */
+    public List<KeyConflict> conflicts() {
         return conflicts;
     }
 
-    /** Returns the issues for {@link Reason#MALFORMED}. */
+    /** Returns the issues for {@link ConfigFailureReason#MALFORMED}. */
     public List<ValidationIssue> findings() {
         return findings;
     }

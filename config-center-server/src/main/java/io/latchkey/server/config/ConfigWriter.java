@@ -1,8 +1,6 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.ConfigWrite.Plan;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Request;
@@ -50,7 +48,7 @@ public record ConfigWriter(LocalTreeView view) {
                 return write.planInBackground(Vertx.currentContext().owner(), before)
                         .compose(plan -> submit(plan, before, round), failure -> onRejected(failure, round));
             }
-            Plan plan;
+            WritePlan plan;
             try {
                 plan = write.plan(before);
             } catch (ConfigWriteException rejection) {
@@ -65,7 +63,7 @@ public record ConfigWriter(LocalTreeView view) {
                     : view.sync().compose(tree -> attempt(new ConfigTree(tree), 2));
         }
 
-        private Future<AppliedChange> submit(Plan plan, ConfigTree before, int round) {
+        private Future<AppliedChange> submit(WritePlan plan, ConfigTree before, int round) {
             if (plan.requests().isEmpty()) {
                 return Future.succeededFuture(new AppliedChange(before, before));
             }
@@ -79,10 +77,11 @@ public record ConfigWriter(LocalTreeView view) {
                 } else if (error == ErrorCode.NO_AUTH) { // ACLs do not apply here.
                     return Future.failedFuture(reviewNeeded());
                 } else if (!isLostRace(error)) {
-                    return Future.failedFuture(new ConfigWriteException(Reason.NOT_ACCEPTED, toException(error)));
+                    return Future.failedFuture(
+                            new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, toException(error)));
                 } else if (round >= ATTEMPTS_MAX) {
                     return Future.failedFuture(new ConfigWriteException(
-                            Reason.TOO_CONTENDED,
+                            ConfigFailureReason.TOO_CONTENDED,
                             "the write conflicted with concurrent updates " + ATTEMPTS_MAX + " times; retry"));
                 }
                 return attempt(after, round + 1);
@@ -92,7 +91,7 @@ public record ConfigWriter(LocalTreeView view) {
 
     private static ConfigWriteException reviewNeeded() {
         return new ConfigWriteException(
-                Reason.REVIEW_NEEDED,
+                ConfigFailureReason.REVIEW_NEEDED,
                 "this namespace requires review; nothing was changed. Save a draft, have another user approve it,"
                         + " and publish it. Users with administer permission can bypass review");
     }

@@ -1,9 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Reason;
-import io.latchkey.server.config.NamespaceSettings.Review;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Identity;
@@ -28,7 +24,7 @@ public sealed interface DraftWrite extends ConfigWrite {
     private static Draft required(ConfigTree center, ConfigKey key) {
         Draft draft = new DraftStore(center.tree(), key.namespace()).get(key);
         if (draft == null) {
-            throw new ConfigWriteException(Reason.NO_KEY, "no draft found for key '" + key.key() + "'");
+            throw new ConfigWriteException(ConfigFailureReason.NO_KEY, "no draft found for key '" + key.key() + "'");
         }
         return draft;
     }
@@ -38,7 +34,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         int version = present == null ? 0 : present.version();
         if (expected >= 0 && expected != version) {
             throw ConfigWriteException.changedSince(
-                    List.of(new Conflict(key.key(), version)), "The draft was modified; review it again");
+                    List.of(new KeyConflict(key.key(), version)), "The draft was modified; review it again");
         }
     }
 
@@ -59,12 +55,12 @@ public sealed interface DraftWrite extends ConfigWrite {
      */
     record Save(Draft draft, int expected) implements DraftWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             ConfigKey key = draft.key();
             DraftStore drafts = new DraftStore(center.tree(), key.namespace());
             Draft present = drafts.get(key);
             requireVersion(key, present, expected);
-            ConfigTree.Entry live = center.get(key);
+            ConfigKeyEntry live = center.get(key);
             int now = live == null ? 0 : live.newest().version();
             byte[] data = DraftStore.encode(new Draft(
                     key,
@@ -88,37 +84,28 @@ public sealed interface DraftWrite extends ConfigWrite {
             return saving(ops);
         }
 
-        private Plan saving(List<Request> ops) {
+        private WritePlan saving(List<Request> ops) {
             byte[] value = draft.value();
-            return new Plan(ops, null, value == null ? Map.of() : Map.of(draft.key(), value));
+            return new WritePlan(ops, null, value == null ? Map.of() : Map.of(draft.key(), value));
         }
 
         private static void checkCapacity(DraftStore drafts, ConfigKey key, int bytes, int more) {
             if (drafts.count() + more > DRAFTS_MAX || drafts.bytesExcluding(key) + bytes > BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Reason.TOO_LARGE,
+                        ConfigFailureReason.TOO_LARGE,
                         "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
                                 + " bytes of drafts; publish or discard some first");
             }
         }
     }
 
-    /**
-     * A draft version that the caller has reviewed.
-     *
-     * @param version the reviewed version, or {@link #ANY}
-     */
-    record DraftVersion(ConfigKey key, int version) {
-        public static final int ANY = -1;
-    }
-
     /** Discards a draft. */
     record Discard(ConfigKey key, int expected) implements DraftWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             Draft draft = required(center, key);
             requireVersion(key, draft, expected);
-            return new Plan(removal(center, draft));
+            return new WritePlan(removal(center, draft));
         }
     }
 
@@ -135,7 +122,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             AccessPolicy policy = new AccessStore().of(center.tree());
             LinkedIdentities persons = LinkedIdentities.of(center.tree(), policy);
             List<Request> ops = new ArrayList<>();
@@ -149,7 +136,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                                     ? ""
                                     : " (" + draft.person() + " is the same person as you)";
                     throw new ConfigWriteException(
-                            Reason.REVIEW_NEEDED,
+                            ConfigFailureReason.REVIEW_NEEDED,
                             "you cannot approve your own draft for key '"
                                     + one.key().key() + "'" + other + "; another user must approve it");
                 }
@@ -162,7 +149,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                                 ? new Request.Create(path, data, center.readers(one.key()), CreateMode.PERSISTENT)
                                 : new Request.SetData(path, data, Request.ANY_VERSION));
             }
-            return new Plan(ops);
+            return new WritePlan(ops);
         }
     }
 
@@ -181,17 +168,17 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             List<Draft> drafts = publishableDrafts(center);
             List<KeyWrite> edits = new ArrayList<>();
             for (Draft draft : drafts) {
                 boolean live = center.has(draft.key());
                 if (live || draft.value() != null) {
-                    Condition condition = live ? Condition.version(draft.base()) : Condition.ABSENT;
+                    WriteCondition condition = live ? WriteCondition.version(draft.base()) : WriteCondition.ABSENT;
                     edits.add(new KeyWrite(draft.key(), draft.value(), condition));
                 }
             }
-            return new Plan(ReleaseWrite.requests(center, edits, noteBytes), mark(center))
+            return new WritePlan(ReleaseWrite.requests(center, edits, noteBytes), mark(center))
                     .withRequests(removal(center, drafts));
         }
 
@@ -212,7 +199,8 @@ public sealed interface DraftWrite extends ConfigWrite {
                     ? new DraftStore(center.tree(), namespace).all()
                     : seen.stream().map(one -> required(center, one.key())).toList();
             if (drafts.isEmpty()) {
-                throw new ConfigWriteException(Reason.NO_KEY, "namespace '" + namespace + "' has no drafts");
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NO_KEY, "namespace '" + namespace + "' has no drafts");
             }
             drafts.forEach(draft -> allowed.accept(draft.key()));
             for (int i = 0; i < seen.size(); i++) {
@@ -221,11 +209,11 @@ public sealed interface DraftWrite extends ConfigWrite {
             if (NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null && !override) {
                 requireApproval(center, drafts);
             }
-            List<Conflict> conflicts = new ArrayList<>(0);
+            List<KeyConflict> conflicts = new ArrayList<>(0);
             for (Draft draft : drafts) {
                 int now = center.liveVersion(draft.key());
                 if (now != draft.base()) {
-                    conflicts.add(new Conflict(draft.key().key(), now));
+                    conflicts.add(new KeyConflict(draft.key().key(), now));
                 }
             }
             if (!conflicts.isEmpty()) {
@@ -244,7 +232,7 @@ public sealed interface DraftWrite extends ConfigWrite {
                             .toList(),
                     policy);
             if (!missing.isEmpty()) {
-                throw new ConfigWriteException(Reason.REVIEW_NEEDED, missing);
+                throw new ConfigWriteException(ConfigFailureReason.REVIEW_NEEDED, missing);
             }
         }
 
@@ -281,7 +269,7 @@ public sealed interface DraftWrite extends ConfigWrite {
      *
      * @param settings the new settings, whose review fields are ignored
      * @param review whether review is required, or null to leave it unchanged
-     * @param overlays see {@link NamespaceSettings.Review}; null to leave it unchanged
+     * @param overlays see {@link ReviewSettings}; null to leave it unchanged
      * @param seen the expected settings version per {@link ConfigTree#writeCount}, or -1 for any
      * @param person the authenticated person; empty for a program, or null if no second person is required
      */
@@ -300,30 +288,30 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             center.requireNamespace(namespace);
             String path = NamespaceSettings.path(namespace);
             center.requireVersion(path, seen, "the settings of namespace '" + namespace + "'");
-            Review now = NamespaceSettings.of(center.tree(), namespace).review();
+            ReviewSettings now = NamespaceSettings.of(center.tree(), namespace).review();
             byte[] data = settings.withReview(agreed(center, now)).encode();
             if (center.tree().node(path) != null) {
-                return new Plan(List.of(new Request.SetData(path, data, center.writeCount(path) - 1)));
+                return new WritePlan(List.of(new Request.SetData(path, data, center.writeCount(path) - 1)));
             }
             List<Request> ops = new ArrayList<>(center.createInternalFolders(NamespaceSettings.ROOT));
             ops.add(ConfigTree.createInternalNode(path, data));
-            return new Plan(ops);
+            return new WritePlan(ops);
         }
 
-        private Review agreed(ConfigTree center, Review now) {
+        private ReviewSettings agreed(ConfigTree center, ReviewSettings now) {
             boolean needed = review == null ? now.needed() : review;
             boolean more = overlays != null ? overlays : !now.needed() || now.overlays();
             boolean isLess = now.needed() && (!needed || (now.overlays() && !more));
             String by = person;
             if (!isLess || by == null) {
-                return new Review(needed, more, "", false);
+                return new ReviewSettings(needed, more, "", false);
             } else if (by.isEmpty()) {
                 throw new ConfigWriteException(
-                        Reason.REVIEW_NEEDED,
+                        ConfigFailureReason.REVIEW_NEEDED,
                         "disabling review requires requests from two users; sign in as a user, or bypass review with a reason");
             }
             String before = now.endAskedBy();
@@ -333,7 +321,9 @@ public sealed interface DraftWrite extends ConfigWrite {
                     && !by.equals(key)
                     && (needed || now.endAsked()) // Requesting one change does not imply agreeing to the other.
                     && !LinkedIdentities.from(center.tree()).areSame(before, by);
-            return isAgreed ? new Review(needed, more, "", false) : new Review(true, now.overlays(), by, !needed);
+            return isAgreed
+                    ? new ReviewSettings(needed, more, "", false)
+                    : new ReviewSettings(true, now.overlays(), by, !needed);
         }
     }
 }

@@ -6,8 +6,8 @@ package io.latchkey.server.config;
  */
 public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat format) implements ConfigWrite {
     @Override
-    public Plan plan(ConfigTree center) {
-        Plan plan = write.plan(center);
+    public WritePlan plan(ConfigTree center) {
+        WritePlan plan = write.plan(center);
         FormatSettings settings = FormatSettings.of(center.tree(), key.namespace());
         return format == ValueFormat.ANY
                         || settings.hasKnownFormat(key.key())

@@ -4,7 +4,6 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -134,29 +133,5 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
             }
         }
         return found;
-    }
-
-    /** The policy for a value that does not match its declared format. */
-    public enum CheckLevel {
-        /** The value is published, with a warning in the response. */
-        WARN,
-        /** The value is rejected unless the request specifies {@link #WARN}. */
-        REFUSE,
-        /** Like {@link #REFUSE}, and ZooKeeper clients cannot write unvalidated values to keys that have a format. */
-        EVERYWHERE;
-
-        public String externalName() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** Returns null if the name is unknown. */
-        public static @Nullable CheckLevel fromName(String word) {
-            for (CheckLevel level : values()) {
-                if (level.externalName().equals(word)) {
-                    return level;
-                }
-            }
-            return null;
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +16,9 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
     static final int KEYS_MAX = 200;
 
     @Override
-    public Plan plan(ConfigTree center) {
+    public WritePlan plan(ConfigTree center) {
         center.requireNamespace(namespace);
-        return new Plan(requests(center));
+        return new WritePlan(requests(center));
     }
 
     /** Returns the requests for a namespace that the same transaction may still have to create. */
@@ -27,7 +26,7 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
         byte[] data = settings.encode();
         if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {
             throw new ConfigWriteException(
-                    Reason.TOO_LARGE,
+                    ConfigFailureReason.TOO_LARGE,
                     "a namespace must not have more than " + KEYS_MAX + " format declarations or " + BYTES_MAX
                             + " bytes of schemas; use wildcards such as teams/*");
         }

@@ -23,7 +23,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
     }
 
     @Override
-    public Plan plan(ConfigTree center) {
+    public WritePlan plan(ConfigTree center) {
         DataTree tree = center.tree();
         Batch batch = new Batch();
         purgeDeletedKeys(tree, batch);
@@ -35,7 +35,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
                 batch.delete(ReleaseStore.path(namespace) + "/" + number, Request.ANY_VERSION);
             }
         }
-        return new Plan(List.copyOf(batch.requests));
+        return new WritePlan(List.copyOf(batch.requests));
     }
 
     static boolean isOfDeletedKey(ZNode history) {

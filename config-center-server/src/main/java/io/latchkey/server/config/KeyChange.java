@@ -40,13 +40,12 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
     }
 
     private static Revision forgotten(Committed committed) {
-        return new Revision(
-                0, Revision.ChangeType.DELETE, "", "", committed.txn().timeMs(), committed.zxid(), 0);
+        return new Revision(0, ChangeType.DELETE, "", "", committed.txn().timeMs(), committed.zxid(), 0);
     }
 
     /** Returns the key's latest change, or null if the key is a folder that never had a value. */
     static @Nullable KeyChange of(ConfigTree center, ConfigKey key) {
-        ConfigTree.Entry entry = center.get(key);
+        ConfigKeyEntry entry = center.get(key);
         if (entry != null) {
             return new KeyChange(key, entry.newest(), entry.value());
         }

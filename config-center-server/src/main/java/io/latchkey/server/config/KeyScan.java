@@ -2,10 +2,7 @@ package io.latchkey.server.config;
 
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,7 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                     begun = true;
                     last = name;
                     ConfigKey key = new ConfigKey(namespace, name);
-                    ConfigTree.Entry entry = allowed.test(key) ? center.get(key) : null;
+                    ConfigKeyEntry entry = allowed.test(key) ? center.get(key) : null;
                     KeySearch.Match match = entry == null ? null : search.match(entry);
                     if (match != null) {
                         found.add(match);
@@ -54,75 +51,5 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
             }
         }
         return new Page(found, null);
-    }
-
-    /**
-     * Matches keys against search terms. Every term must occur in the qualified key, its value, or the comment of its
-     * latest revision. Matching ignores case, and also hyphens and underscores in names and comments.
-     */
-    public static final class KeySearch {
-        private static final int LINE_MAX = 200;
-
-        private final List<String> terms;
-
-        /** @param query one or more space-separated terms */
-        public KeySearch(String query) {
-            this.terms = Arrays.stream(query.toLowerCase(Locale.ROOT).strip().split("\\s+"))
-                    .distinct()
-                    .toList();
-        }
-
-        /**
-         * A key that matches all terms.
-         *
-         * @param line the 1-based number of the first line of the value that contains a term, or 0
-         * @param text that line, or else the first line, shortened around the term if it is long
-         */
-        public record Match(ConfigTree.Entry entry, int line, String text) {}
-
-        /** Returns null unless the key matches all terms. */
-        public @Nullable Match match(ConfigTree.Entry entry) {
-            String notified = (entry.key().namespace() + "/" + entry.key().key() + "\n"
-                            + entry.newest().comment())
-                    .toLowerCase(Locale.ROOT);
-            String joined = stripSeparators(notified);
-            String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");
-            String lower = value.toLowerCase(Locale.ROOT);
-            int first = -1;
-            for (String word : terms) {
-                int at = lower.indexOf(word);
-                if (at < 0
-                        && !notified.contains(word)
-                        && !(stripSeparators(word).length() > 0 && joined.contains(stripSeparators(word)))) {
-                    return null;
-                }
-                first = at >= 0 && (first < 0 || at < first) ? at : first;
-            }
-            // Case conversion changes the length of a few letters. The line is only for display and need not be exact.
-            Match found = found(entry, value, Math.min(Math.max(0, first), value.length()));
-            return first < 0 ? new Match(entry, 0, found.text()) : found;
-        }
-
-        /** Removes separators, so that "backoff" and "back-off" match each other. */
-        private static String stripSeparators(String text) {
-            return text.replace("-", "").replace("_", "");
-        }
-
-        private static Match found(ConfigTree.Entry entry, String value, int at) {
-            int from = value.lastIndexOf('\n', Math.max(0, at - 1)) + 1;
-            int end = value.indexOf('\n', at);
-            int to = end < 0 ? value.length() : end;
-            int line = 1
-                    + (int) value.substring(0, at)
-                            .chars()
-                            .filter(c -> c == '\n')
-                            .count();
-            if (to - from > LINE_MAX) {
-                from = Math.max(from, at - LINE_MAX / 2);
-                to = Math.min(to, from + LINE_MAX);
-            }
-            return new Match(
-                    entry, line, value.substring(Math.min(from, to), to).strip());
-        }
     }
 }

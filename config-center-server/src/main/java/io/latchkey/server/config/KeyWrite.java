@@ -1,7 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.NodeKind;
@@ -19,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param value null to delete the key; if it has children, only its value is removed
  * @param condition the precondition for the change
  */
-public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition condition) implements ConfigWrite {
+public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition condition) implements ConfigWrite {
     @Override
-    public Plan plan(ConfigTree center) {
-        return new Plan(requests(center, List.of(this)));
+    public WritePlan plan(ConfigTree center) {
+        return new WritePlan(requests(center, List.of(this)));
     }
 
     /**
@@ -43,7 +41,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
         return requests.all();
     }
 
-    /** Builds the requests, including the precondition checks described in {@link Plan}. */
+    /** Builds the requests, including the precondition checks described in {@link WritePlan}. */
     private static final class RequestBuilder {
         private final ConfigTree center;
         private final List<Request> requests = new ArrayList<>();
@@ -58,13 +56,13 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             this.center = center;
         }
 
-        private void put(ConfigKey key, byte[] value, Condition condition) {
-            ConfigTree.Entry present = center.get(key);
+        private void put(ConfigKey key, byte[] value, WriteCondition condition) {
+            ConfigKeyEntry present = center.get(key);
             require(condition, key, present);
             ZNode node = center.tree().node(key.path());
-            if (present != null && condition.kind() != Condition.ConditionType.NONE) {
+            if (present != null && condition.kind() != WriteCondition.ConditionType.NONE) {
                 requests.add(checkUnchanged(center, key));
-            } else if (node != null && present == null && condition.kind() == Condition.ConditionType.ABSENT) {
+            } else if (node != null && present == null && condition.kind() == WriteCondition.ConditionType.ABSENT) {
                 checkStillAbsent(key);
             }
             List<Acl> acl = createFolders(key);
@@ -89,7 +87,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
                     }
                 } else if (node.kind() == NodeKind.EPHEMERAL) {
                     throw new ConfigWriteException(
-                            Reason.PARENT_IS_EPHEMERAL,
+                            ConfigFailureReason.PARENT_IS_EPHEMERAL,
                             folder + " is an ephemeral znode and cannot have children; choose another key");
                 } else {
                     acl = node.acl();
@@ -98,12 +96,12 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             return acl;
         }
 
-        private void delete(ConfigKey key, Condition condition) {
+        private void delete(ConfigKey key, WriteCondition condition) {
             center.requireNamespace(key.namespace());
-            ConfigTree.Entry present = center.get(key);
+            ConfigKeyEntry present = center.get(key);
             if (present == null) {
                 throw new ConfigWriteException(
-                        Reason.NO_KEY,
+                        ConfigFailureReason.NO_KEY,
                         "key '" + key.key() + "' not found in namespace '" + key.namespace()
                                 + "'; nothing was deleted");
             }
@@ -143,14 +141,14 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, Condition conditi
             requests.add(new Request.Delete(key.historyPath(), Request.ANY_VERSION));
         }
 
-        private static void require(Condition condition, ConfigKey key, ConfigTree.@Nullable Entry present) {
+        private static void require(WriteCondition condition, ConfigKey key, ConfigKeyEntry present) {
             if (condition.holds(present)) {
                 return;
             }
             int version = present == null ? 0 : present.newest().version();
             String is = present == null ? "does not exist" : "is at version " + version;
             throw new ConfigWriteException(
-                    Reason.CONDITION_FAILED,
+                    ConfigFailureReason.CONDITION_FAILED,
                     "key '" + key.key() + "' " + is + ", but " + condition.expected() + "; nothing was changed",
                     version);
         }

@@ -1,6 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -48,7 +47,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             bytes += BYTES_OF_ZNODE + 3L * to.length() + node.dataLength();
             if (bytes > ReleaseWrite.BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Reason.TOO_LARGE,
+                        ConfigFailureReason.TOO_LARGE,
                         "the drafts and gray releases of the namespace exceed the size of one transaction; discard or"
                                 + " publish some of them first");
             }
@@ -88,9 +87,9 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
     /** Deletes a namespace that has no keys, together with its metadata. */
     record RemoveNamespace(String namespace) implements NamespaceMetadataWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             DeleteNamespace deletion = new DeleteNamespace(namespace);
-            Plan plan = deletion.plan(center);
+            WritePlan plan = deletion.plan(center);
             return deletion.isFinal(plan) ? plan.withRequests(archive(center)) : plan;
         }
 
@@ -113,7 +112,8 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             DataTree tree = center.tree();
             ZNode top = center.namespaceNode(namespace);
             if (top == null) {
-                throw new ConfigWriteException(Reason.NO_NAMESPACE, "namespace '" + namespace + "' not found");
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NO_NAMESPACE, "namespace '" + namespace + "' not found");
             }
             List<Request> steps = new ArrayList<>();
             MoveBatch move = new MoveBatch(steps);
@@ -152,13 +152,13 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
      */
     record RestoreNamespace(String namespace, boolean mustBeNew) implements NamespaceMetadataWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             DataTree tree = center.tree();
             List<Request> steps = new ArrayList<>(
                     new CreateNamespace(namespace, mustBeNew).plan(center).requests());
             ZNode kept = tree.node(archivePath(namespace));
             if (kept == null) {
-                return new Plan(steps);
+                return new WritePlan(steps);
             }
             if (!steps.isEmpty()) { // Its keys will inherit the ACL.
                 String top = ConfigKey.namespacePath(namespace);
@@ -181,7 +181,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
             if (all) {
                 steps.add(new Request.Delete(archivePath(namespace), kept.version()));
             }
-            return new Plan(steps);
+            return new WritePlan(steps);
         }
 
         /** Restores the znodes unless newer ones exist. */

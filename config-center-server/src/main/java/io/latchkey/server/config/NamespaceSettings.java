@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record NamespaceSettings(
         String description,
         String color,
-        Review review,
+        ReviewSettings review,
         int releases,
         int releaseDays,
         int revisions,
@@ -37,25 +37,13 @@ public record NamespaceSettings(
     /** The parent of each namespace's settings. Only the server writes it. */
     public static final String ROOT = ReservedPath.NAMESPACE_SETTINGS;
 
-    public static final NamespaceSettings DEFAULT = new NamespaceSettings("", "", Review.NONE, 0, 0, 0, 0, 0, 0, false);
+    public static final NamespaceSettings DEFAULT =
+            new NamespaceSettings("", "", ReviewSettings.NONE, 0, 0, 0, 0, 0, 0, false);
 
     /** The characters that separate a namespace from a profile, a cluster or an Apollo namespace. */
     private static final String SEPARATORS = "-+";
 
     private static final String OF_ALL = "application";
-
-    /**
-     * The two-person review policy.
-     *
-     * @param needed whether values can change only through approved drafts
-     * @param overlays whether this also covers the namespaces that Spring and Apollo clients layer above or below this
-     *     one
-     * @param endAskedBy the person who requested less review, pending a second person; empty if there is none
-     * @param endAsked whether that request is to disable review entirely, rather than only for overlays
-     */
-    public record Review(boolean needed, boolean overlays, String endAskedBy, boolean endAsked) {
-        static final Review NONE = new Review(false, true, "", false);
-    }
 
     /** The empty string means no color. */
     public static final List<String> COLORS = List.of("", "red", "orange", "yellow", "green", "blue", "purple");
@@ -101,11 +89,11 @@ public record NamespaceSettings(
     }
 
     private static boolean reviewsOverlays(DataTree tree, String namespace) {
-        Review review = of(tree, namespace).review();
+        ReviewSettings review = of(tree, namespace).review();
         return review.needed() && review.overlays();
     }
 
-    public NamespaceSettings withReview(Review other) {
+    public NamespaceSettings withReview(ReviewSettings other) {
         return new NamespaceSettings(
                 description, color, other, releases, releaseDays, revisions, revisionDays, nodes, bytes, auditReads);
     }
@@ -143,7 +131,7 @@ public record NamespaceSettings(
             return new NamespaceSettings(
                     json.getString("description", ""),
                     json.getString("color", ""),
-                    new Review(
+                    new ReviewSettings(
                             json.getBoolean("review", false),
                             // Reviews enabled before this field existed did not cover overlays.
                             json.getBoolean("reviewOverlays", !json.getBoolean("review", false)),

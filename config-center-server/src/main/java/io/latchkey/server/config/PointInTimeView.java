@@ -1,18 +1,12 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.HistoryKeyEncoder;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.ZNode;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A namespace at a point in time, reconstructed from its revisions, including those that predate releases. It never
@@ -40,7 +34,7 @@ public final class PointInTimeView {
         if (moment instanceof PointInTime.AtZxid at) {
             if (at.zxid() > center.tree().zxid()) {
                 throw new ConfigWriteException(
-                        Reason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
+                        ConfigFailureReason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
             }
             return new PointInTimeView(center, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
         } else if (moment instanceof PointInTime.AtTime at) {
@@ -58,12 +52,12 @@ public final class PointInTimeView {
             return release;
         } else if (number < 1 || number > releases.newest()) {
             throw new ConfigWriteException(
-                    Reason.NO_SUCH_VERSION,
+                    ConfigFailureReason.NO_SUCH_VERSION,
                     "release " + number + " of namespace '" + namespace + "' does not exist; the latest is "
                             + releases.newest());
         }
         throw new ConfigWriteException(
-                Reason.HISTORY_GONE,
+                ConfigFailureReason.HISTORY_GONE,
                 "release " + number + " of namespace '" + namespace + "' is no longer retained; the oldest is "
                         + releases.oldest());
     }
@@ -74,14 +68,14 @@ public final class PointInTimeView {
      * @return null if it did not exist
      * @throws ConfigWriteException if its state is no longer known
      */
-    public ConfigTree.@Nullable Entry get(ConfigKey key) {
+    public ConfigKeyEntry get(ConfigKey key) {
         int version = versionOf(key);
         if (version == NOW) {
             return center.get(key);
         }
         KeyChange stored = version == ABSENT ? null : center.revision(key, version);
         byte[] value = stored == null ? null : stored.value();
-        return stored == null || value == null ? null : new ConfigTree.Entry(key, value, stored.revision());
+        return stored == null || value == null ? null : new ConfigKeyEntry(key, value, stored.revision());
     }
 
     /**
@@ -193,43 +187,8 @@ public final class PointInTimeView {
 
     private ConfigWriteException historyEvicted(String since) {
         return new ConfigWriteException(
-                Reason.HISTORY_GONE,
+                ConfigFailureReason.HISTORY_GONE,
                 "the history of namespace '" + namespace + "' does not cover that point in time; it starts with "
                         + since);
-    }
-
-    /** A point in a namespace's history, identified by a release, a transaction or a time. */
-    public sealed interface PointInTime {
-        /** Immediately after the release. */
-        record AtRelease(int number) implements PointInTime {}
-
-        /** Immediately after the transaction. */
-        record AtZxid(long zxid) implements PointInTime {}
-
-        /** At the given time on the leader's clock. */
-        record AtTime(long timeMs) implements PointInTime {}
-
-        Pattern NUMBER = Pattern.compile("\\d{1,19}");
-
-        /**
-         * Parses a release number, a zxid (any number of at least 2^32), or an ISO 8601 time with an offset.
-         *
-         * @throws IllegalArgumentException if the text is none of these; the message describes the accepted forms
-         */
-        static PointInTime parse(String text) {
-            try {
-                if (NUMBER.matcher(text).matches()) {
-                    long number = Long.parseLong(text);
-                    return number > Integer.MAX_VALUE ? new AtZxid(number) : new AtRelease((int) number);
-                }
-                return new AtTime(Instant.from(DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(text))
-                        .toEpochMilli());
-            } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
-                throw new IllegalArgumentException(
-                        "'" + text + "' must be a release number, a zxid, or a time such as 2026-11-27T18:30:00Z or"
-                                + " 2026-11-27T19:30:00+01:00",
-                        e);
-            }
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.server.config.WriteSimulator.Simulation;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.NodeKind;
@@ -58,7 +57,7 @@ public final class Preflight {
         try {
             simulation.apply(write);
         } catch (ConfigWriteException e) {
-            throw e.reason() == Reason.NOT_ACCEPTED
+            throw e.reason() == ConfigFailureReason.NOT_ACCEPTED
                     ? new ConfigWriteException(e.reason(), "nothing was changed, because " + e.detail())
                     : e;
         }
@@ -87,9 +86,9 @@ public final class Preflight {
                 undo();
             }
         } catch (ConfigWriteException e) {
-            if (e.reason() == Reason.TOO_CONTENDED) {
+            if (e.reason() == ConfigFailureReason.TOO_CONTENDED) {
                 throw e;
-            } else if (e.reason() == Reason.NOT_ACCEPTED) {
+            } else if (e.reason() == ConfigFailureReason.NOT_ACCEPTED) {
                 warnings.add("an undo is not possible with the current limits, because " + e.detail());
             } else {
                 irreversible.add(e.detail());

@@ -1,9 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Reason;
-import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,13 +32,13 @@ public sealed interface ReleaseWrite extends ConfigWrite {
 
     /** @param noteBytes the size of the author and comment, which each revision repeats */
     static List<Request> requests(ConfigTree center, List<KeyWrite> edits, int noteBytes) {
-        List<Conflict> conflicts = new ArrayList<>(0);
+        List<KeyConflict> conflicts = new ArrayList<>(0);
         long bytes = 0;
         for (KeyWrite edit : edits) {
-            ConfigTree.Entry present = center.get(edit.key());
+            ConfigKeyEntry present = center.get(edit.key());
             if (!edit.condition().holds(present)) {
                 int version = present == null ? 0 : present.newest().version();
-                conflicts.add(new Conflict(edit.key().key(), version));
+                conflicts.add(new KeyConflict(edit.key().key(), version));
             }
             bytes += bytes(edit, noteBytes);
         }
@@ -50,7 +46,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
         } else if (bytes > BYTES_MAX) {
             throw new ConfigWriteException(
-                    Reason.TOO_LARGE,
+                    ConfigFailureReason.TOO_LARGE,
                     "a release of these " + edits.size() + " keys requires " + bytes
                             + " bytes including history, which exceeds the limit of " + BYTES_MAX
                             + " bytes; split it into several releases");
@@ -60,13 +56,14 @@ public sealed interface ReleaseWrite extends ConfigWrite {
 
     /** Returns an unconditional edit that sets the value, or null if the key already has it. */
     private static @Nullable KeyWrite edit(ConfigTree center, ConfigKey key, byte @Nullable [] value) {
-        ConfigTree.Entry present = center.get(key);
+        ConfigKeyEntry present = center.get(key);
         if (present == null) {
-            return value == null ? null : new KeyWrite(key, value, Condition.ABSENT);
+            return value == null ? null : new KeyWrite(key, value, WriteCondition.ABSENT);
         }
         return Arrays.equals(present.value(), value)
                 ? null
-                : new KeyWrite(key, value, Condition.version(present.newest().version()));
+                : new KeyWrite(
+                        key, value, WriteCondition.version(present.newest().version()));
     }
 
     /** Publishes the given edits. */
@@ -89,8 +86,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public Plan plan(ConfigTree center) {
-            return new Plan(requests(center, edits, noteBytes));
+        public WritePlan plan(ConfigTree center) {
+            return new WritePlan(requests(center, edits, noteBytes));
         }
     }
 
@@ -109,17 +106,17 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             ReleaseSplitter splitter)
             implements ReleaseWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             splitter.reset();
             Release undone = PointInTimeView.find(ReleaseStore.of(center.tree(), namespace), namespace, release);
             if (undone.unnamed() > 0) {
                 throw new ConfigWriteException(
-                        Reason.HISTORY_GONE,
+                        ConfigFailureReason.HISTORY_GONE,
                         "release " + release + " changed " + undone.unnamed()
                                 + " more keys than its record lists, so it cannot be undone; restore the namespace to release "
                                 + (release - 1) + " instead");
             }
-            List<Conflict> conflicts = new ArrayList<>(0);
+            List<KeyConflict> conflicts = new ArrayList<>(0);
             List<KeyWrite> edits = new ArrayList<>();
             for (Release.Item item : undone.items()) {
                 ConfigKey key = new ConfigKey(namespace, item.key());
@@ -128,7 +125,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 KeyWrite edit = edit(center, key, before(center, key, item));
                 boolean alreadyUndone = edit == null && splitter.isEnabled();
                 if (version != item.version() && !force && !alreadyUndone) {
-                    conflicts.add(new Conflict(item.key(), center.has(key) ? version : 0));
+                    conflicts.add(new KeyConflict(item.key(), center.has(key) ? version : 0));
                 }
                 if (edit != null) {
                     splitter.offer(edits, edit, noteBytes);
@@ -140,14 +137,14 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             }
             ReleaseMetadata mark =
                     new ReleaseMetadata(Release.ReleaseType.ROLLBACK, release, ReleaseMetadata.ANY, false);
-            return new Plan(requests(center, edits, noteBytes), mark);
+            return new WritePlan(requests(center, edits, noteBytes), mark);
         }
 
         private static byte @Nullable [] before(ConfigTree center, ConfigKey key, Release.Item item) {
             KeyChange stored = center.revision(key, item.before());
             if (stored == null && item.before() > 0) {
                 throw new ConfigWriteException(
-                        Reason.HISTORY_GONE,
+                        ConfigFailureReason.HISTORY_GONE,
                         "version " + item.before() + " of key '" + key.key() + "' is no longer retained");
             }
             return stored == null ? null : stored.value();
@@ -173,7 +170,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             splitter.reset();
             PointInTimeView past = PointInTimeView.of(center, namespace, moment);
             Set<String> keys = new TreeSet<>(seen.keySet());
@@ -181,11 +178,11 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 keys.addAll(past.keys());
                 keys.addAll(KeyIndex.all(center, namespace));
             }
-            List<Conflict> conflicts = new ArrayList<>(0);
+            List<KeyConflict> conflicts = new ArrayList<>(0);
             List<KeyWrite> edits = new ArrayList<>();
             for (String name : keys) {
                 ConfigKey key = new ConfigKey(namespace, name);
-                ConfigTree.Entry then = past.get(key);
+                ConfigKeyEntry then = past.get(key);
                 KeyWrite edit = edit(center, key, then == null ? null : then.value());
                 if (edit != null) {
                     allowed.accept(key);
@@ -193,7 +190,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 }
                 int live = center.liveVersion(key);
                 if (seen.getOrDefault(name, live) != live) {
-                    conflicts.add(new Conflict(name, live));
+                    conflicts.add(new KeyConflict(name, live));
                 }
             }
             if (!conflicts.isEmpty()) {
@@ -206,7 +203,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                     ? at.number()
                     : 0;
             ReleaseMetadata mark = new ReleaseMetadata(Release.ReleaseType.ROLLBACK, restores, latest, false);
-            return new Plan(requests(center, edits, noteBytes), mark);
+            return new WritePlan(requests(center, edits, noteBytes), mark);
         }
     }
 }

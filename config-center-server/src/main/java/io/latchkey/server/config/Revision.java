@@ -34,13 +34,6 @@ public record Revision(
         this(version, kind, author, comment, timeMs, zxid, restores, "");
     }
 
-    /** The type of change. */
-    public enum ChangeType {
-        PUT,
-        DELETE,
-        ROLLBACK
-    }
-
     /** Returns whether the key had a value after the change. */
     public boolean hasValue() {
         return kind != ChangeType.DELETE;

@@ -1,6 +1,5 @@
 package io.latchkey.server.config;
 
-import io.latchkey.server.config.Revision.ChangeType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;

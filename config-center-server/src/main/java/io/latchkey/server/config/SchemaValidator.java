@@ -1,7 +1,6 @@
 package io.latchkey.server.config;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.latchkey.server.config.ValidationIssue.SyntaxFault;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
@@ -146,10 +145,8 @@ final class SchemaValidator {
             case YAML ->
                 new Load(LoadSettings.builder()
                                 .setCodePointLimit(Integer.MAX_VALUE)
-                                .setSchema(
-                                        new ValidatedWrite
-                                                .Yaml11AmbiguityCheck()) // Parse as applications do, including <<
-                                                                         // merges.
+                                .setSchema(new Yaml11AmbiguityCheck()) // Parse as applications do, including <<
+                                // merges.
                                 .build())
                         .loadAllFromString(text);
             case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import io.latchkey.server.config.ValidationIssue.SyntaxFault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;

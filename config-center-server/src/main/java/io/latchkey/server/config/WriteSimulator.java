@@ -1,7 +1,6 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Preparer;
@@ -76,14 +75,15 @@ public final class WriteSimulator {
             long limit = dataBytesMax.applyAsLong(tree);
             if (error == ErrorCode.QUOTA_EXCEEDED) {
                 throw new ConfigWriteException(
-                        Reason.NOT_ACCEPTED,
+                        ConfigFailureReason.NOT_ACCEPTED,
                         "it would exceed a limit or quota of the namespace; see 'latchkey memory', and raise the limit"
                                 + " with 'latchkey namespace NS --bytes N' or '--nodes N'");
             } else if (error != ErrorCode.OK) {
-                throw new ConfigWriteException(Reason.NOT_ACCEPTED, "the leader would reject it with " + error);
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NOT_ACCEPTED, "the leader would reject it with " + error);
             } else if (addsData && applied.tree().memoryBytes() + reservedBytes > limit) {
                 throw new ConfigWriteException(
-                        Reason.NOT_ACCEPTED,
+                        ConfigFailureReason.NOT_ACCEPTED,
                         "it would exceed the data limit of the cluster, " + limit
                                 + " bytes; free memory with 'latchkey memory', or increase the heap");
             }
@@ -97,7 +97,7 @@ public final class WriteSimulator {
             chargedBytes = growth;
             if (all > growth && initial.memoryBytes() + all > limit) {
                 throw new ConfigWriteException(
-                        Reason.TOO_CONTENDED, "other preflight checks are using the free memory; retry");
+                        ConfigFailureReason.TOO_CONTENDED, "other preflight checks are using the free memory; retry");
             }
         }
 

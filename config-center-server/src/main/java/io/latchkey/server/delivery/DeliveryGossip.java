@@ -1,7 +1,5 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
@@ -179,7 +177,7 @@ public final class DeliveryGossip implements PeerGossip {
         }
 
         private DeliveryAck receipt() {
-            Presence presence = Presence.of(in.get());
+            SubscriberPresence presence = SubscriberPresence.of(in.get());
             long since = in.getLong();
             long zxid = in.getLong();
             long took = in.getLong();

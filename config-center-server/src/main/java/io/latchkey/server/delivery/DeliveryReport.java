@@ -1,20 +1,12 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.protocol.DeliveryRemark;
-import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
-import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,47 +22,6 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             .thenComparing(client -> client.known().who().instance())
             .thenComparing(client -> client.known().who().client())
             .thenComparing(client -> client.known().who().feed());
-
-    /** The delivery status at one client. If several apply, the first takes precedence. */
-    public enum DeliveryState {
-        OFFLINE,
-        PENDING,
-        REFUSED,
-        /** The value takes effect after a restart. */
-        RESTART,
-        /** Another property source takes precedence. */
-        OVERRIDDEN,
-        /** The client has a different value from a gray release. */
-        GRAY,
-        /** The value is bound, but something built from the previous value may still be in use. */
-        UNCONFIRMED,
-        APPLIED
-    }
-
-    /** The last change that affects a client. */
-    public record LastChange(long zxid, long timeMs) {
-        public static final LastChange NONE = new LastChange(0, 0);
-    }
-
-    /** The values that clients should have. */
-    public interface ExpectedValues {
-        /** Returns null if the client subscribes to none of the keys. */
-        @Nullable
-        LastChange lastFor(ConfigSubscriber who);
-
-        /** Returns a key's version, or null if the report does not cover the key. */
-        @Nullable
-        Integer version(String key);
-
-        /** Returns the keys for which the client has a different value, each with its gray release number. */
-        Map<String, Integer> gray(ConfigSubscriber who);
-
-        /**
-         * Returns the zxid of the last gray release change. {@link #gray} holds only once the client has acknowledged
-         * it. Returns 0 if the client does not report this.
-         */
-        long grayZxid(SubscriberEntry known);
-    }
 
     /**
      * @param sinceMs when the client entered this state
@@ -137,7 +88,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
                 refused.add(new RejectedValue(each.key(), version, each.reason()));
             }
         }
-        boolean here = receipt.presence() == Presence.CONNECTED;
+        boolean here = receipt.presence() == SubscriberPresence.CONNECTED;
         long sinceMs = here ? Math.max(receipt.sinceMs(), last.timeMs()) : receipt.sinceMs();
         DeliveryState state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
         return new ClientStatus(
@@ -158,7 +109,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
 
     private static DeliveryState state(
             DeliveryAck receipt, long zxid, List<RejectedValue> refused, Map<String, Integer> gray) {
-        if (receipt.presence() != Presence.CONNECTED) {
+        if (receipt.presence() != SubscriberPresence.CONNECTED) {
             return DeliveryState.OFFLINE;
         }
         if (receipt.zxid() < zxid) {
@@ -179,58 +130,5 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
         return latencies.isEmpty()
                 ? 0
                 : latencies.get((int) Math.min(latencies.size() - 1L, (long) Math.ceil(latencies.size() * part) - 1));
-    }
-
-    /** Determines which gray release, if any, gives a client a value other than the expected one. */
-    public static final class GrayValues {
-        private final List<ReleaseKeys> parts = new ArrayList<>();
-
-        /** @param others the release's keys whose values differ */
-        private record ReleaseKeys(GrayRelease release, Set<String> keys, Set<String> others) {}
-
-        /**
-         * @param releases the releases in order of precedence
-         * @param wanted returns a key's expected value, or null if the report does not cover it
-         */
-        public GrayValues(List<GrayRelease> releases, Function<String, @Nullable KeyChange> wanted) {
-            for (GrayRelease release : releases) {
-                Set<String> keys = new HashSet<>();
-                Set<String> others = new HashSet<>();
-                for (GrayRelease.Item item : release.items()) {
-                    String key = item.key().key();
-                    KeyChange change = wanted.apply(key);
-                    if (change != null) {
-                        keys.add(key);
-                        if (!Arrays.equals(item.value(), change.value())) {
-                            others.add(key);
-                        }
-                    }
-                }
-                if (!keys.isEmpty()) {
-                    parts.add(new ReleaseKeys(release, keys, others));
-                }
-            }
-        }
-
-        /** Returns the release number for each key for which the client has a different value. */
-        public Map<String, Integer> of(ConfigSubscriber who) {
-            if (parts.isEmpty()) {
-                return Map.of();
-            }
-            Map<String, Integer> found = new HashMap<>();
-            Set<String> decided = new HashSet<>();
-            for (ReleaseKeys part : parts) {
-                if (part.release().audience().matches(who, part.release().number())) {
-                    for (String key : part.keys()) {
-                        if (who.subscribesTo(key)
-                                && decided.add(key)
-                                && part.others().contains(key)) {
-                            found.put(key, part.release().number());
-                        }
-                    }
-                }
-            }
-            return found;
-        }
     }
 }

@@ -1,7 +1,5 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +37,6 @@ public final class DeliveryTable {
     }
 
     /**
-     * A client and its last acknowledgment.
-     *
-     * @param server the server that it is or was connected to, or 0 for this one
-     */
-    public record SubscriberEntry(ConfigSubscriber who, DeliveryAck receipt, int server) {}
-
-    /**
      * A client of this server.
      *
      * @param session the session that holds the subscription
@@ -57,7 +48,7 @@ public final class DeliveryTable {
     /** Registers a subscriber. */
     public void joined(ConfigSubscriber who, long session) {
         long change = changesStarted.incrementAndGet();
-        DeliveryAck first = new DeliveryAck(Presence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
+        DeliveryAck first = new DeliveryAck(SubscriberPresence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
         own.put(who.id(), new LocalSubscriber(who, session, first, change, change));
         changesCompleted.incrementAndGet();
     }
@@ -90,7 +81,10 @@ public final class DeliveryTable {
 
     /** Records that a client is no longer subscribed. */
     public void unregister(ConfigSubscriber who, boolean byItself) {
-        update(who, was -> was.withPresence(byItself ? Presence.LEFT : Presence.LOST, nowMs.getAsLong()));
+        update(
+                who,
+                was -> was.withPresence(
+                        byItself ? SubscriberPresence.LEFT : SubscriberPresence.LOST, nowMs.getAsLong()));
     }
 
     /** Does not affect a later connection of the same client, which uses a different object. */
@@ -138,7 +132,7 @@ public final class DeliveryTable {
         own.values().removeIf(each -> isExpired(each.receipt(), now));
         others.values().forEach(known -> known.values().removeIf(each -> isExpired(each.receipt(), now)));
         List<LocalSubscriber> gone = new ArrayList<>(own.values().stream()
-                .filter(each -> each.receipt().presence() != Presence.CONNECTED)
+                .filter(each -> each.receipt().presence() != SubscriberPresence.CONNECTED)
                 .toList());
         if (gone.size() > GONE_MAX) {
             gone.sort((a, b) -> Long.compare(a.receipt().sinceMs(), b.receipt().sinceMs()));
@@ -149,8 +143,8 @@ public final class DeliveryTable {
 
     private static boolean isExpired(DeliveryAck receipt, long now) {
         long age = now - receipt.sinceMs();
-        return (receipt.presence() == Presence.LEFT && age > LEFT_MS)
-                || (receipt.presence() == Presence.LOST && age > LOST_MS);
+        return (receipt.presence() == SubscriberPresence.LEFT && age > LEFT_MS)
+                || (receipt.presence() == SubscriberPresence.LOST && age > LOST_MS);
     }
 
     /** Returns a number that changes with every local or remote update. */
@@ -185,8 +179,9 @@ public final class DeliveryTable {
     void lostPeer(int peer) {
         long now = nowMs.getAsLong();
         ofPeer(peer)
-                .replaceAll((id, known) -> known.receipt().presence() == Presence.CONNECTED
-                        ? new SubscriberEntry(known.who(), known.receipt().withPresence(Presence.LOST, now), peer)
+                .replaceAll((id, known) -> known.receipt().presence() == SubscriberPresence.CONNECTED
+                        ? new SubscriberEntry(
+                                known.who(), known.receipt().withPresence(SubscriberPresence.LOST, now), peer)
                         : known);
         peerUpdate.incrementAndGet();
     }
@@ -205,8 +200,8 @@ public final class DeliveryTable {
         Map<SubscriberSlot, SubscriberEntry> last = new HashMap<>();
         found.values().forEach(each -> last.merge(SubscriberSlot.of(each.who()), each, DeliveryTable::newer));
         found.values()
-                .removeIf(each -> each.receipt().presence() == Presence.LEFT
-                        || (each.receipt().presence() == Presence.LOST
+                .removeIf(each -> each.receipt().presence() == SubscriberPresence.LEFT
+                        || (each.receipt().presence() == SubscriberPresence.LOST
                                 && last.get(SubscriberSlot.of(each.who())) != each));
         return List.copyOf(found.values());
     }
@@ -221,7 +216,7 @@ public final class DeliveryTable {
     /** Returns the subscriptions of this server's connected clients, by session. */
     public Map<Long, List<ConfigSubscriber>> localBySession() {
         return own.values().stream()
-                .filter(each -> each.receipt().presence() == Presence.CONNECTED)
+                .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED)
                 .collect(Collectors.groupingBy(
                         LocalSubscriber::session, Collectors.mapping(LocalSubscriber::who, Collectors.toList())));
     }
@@ -234,8 +229,8 @@ public final class DeliveryTable {
 
     /** Prefers the connected entry. If neither or both are connected, prefers the more recent. */
     private static SubscriberEntry newer(SubscriberEntry a, SubscriberEntry b) {
-        boolean here = a.receipt().presence() == Presence.CONNECTED;
-        boolean there = b.receipt().presence() == Presence.CONNECTED;
+        boolean here = a.receipt().presence() == SubscriberPresence.CONNECTED;
+        boolean there = b.receipt().presence() == SubscriberPresence.CONNECTED;
         if (here != there) {
             return here ? a : b;
         }
@@ -245,7 +240,7 @@ public final class DeliveryTable {
     /** Returns the number of subscribers on this server. */
     public long count() {
         return own.values().stream()
-                .filter(each -> each.receipt().presence() == Presence.CONNECTED)
+                .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED)
                 .count();
     }
 }

@@ -1,6 +1,8 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.Revision;
@@ -83,15 +85,12 @@ public final class GrayOverlay {
 
     /** Returns the published value, for a client that had a gray value. */
     public static KeyChange published(ConfigTree center, ConfigKey key) {
-        ConfigTree.Entry entry = center.get(key);
+        ConfigKeyEntry entry = center.get(key);
         long now = center.tree().zxid();
         return entry == null
-                ? new KeyChange(
-                        key, new Revision(center.version(key), Revision.ChangeType.DELETE, "", "", 0, now, 0), null)
+                ? new KeyChange(key, new Revision(center.version(key), ChangeType.DELETE, "", "", 0, now, 0), null)
                 : new KeyChange(
-                        key,
-                        new Revision(entry.newest().version(), Revision.ChangeType.PUT, "", "", 0, now, 0),
-                        entry.value());
+                        key, new Revision(entry.newest().version(), ChangeType.PUT, "", "", 0, now, 0), entry.value());
     }
 
     /** Resets the state for a full snapshot with these gray values. */

@@ -1,6 +1,8 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.Reviewers;
@@ -46,7 +48,7 @@ public record GrayRelease(
 
         /** Returns whether this value is already published to all clients. */
         boolean isLive(ConfigTree center) {
-            ConfigTree.Entry live = center.get(key);
+            ConfigKeyEntry live = center.get(key);
             return Arrays.equals(value, live == null ? null : live.value());
         }
     }
@@ -76,12 +78,12 @@ public record GrayRelease(
      * fails.
      */
     public int version() {
-        return DeliveryAck.RejectedValue.grayVersion(number);
+        return RejectedValue.grayVersion(number);
     }
 
     /** Returns the change delivered to the selected clients. */
     public KeyChange change(Item item) {
-        Revision.ChangeType kind = item.value() == null ? Revision.ChangeType.DELETE : Revision.ChangeType.PUT;
+        ChangeType kind = item.value() == null ? ChangeType.DELETE : ChangeType.PUT;
         return new KeyChange(item.key(), new Revision(version(), kind, author, comment, timeMs, zxid, 0), item.value());
     }
 }

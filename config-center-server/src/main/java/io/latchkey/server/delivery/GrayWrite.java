@@ -1,26 +1,20 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.ConfigWriteException.Conflict;
-import io.latchkey.server.config.ConfigWriteException.Reason;
-import io.latchkey.server.config.Draft;
-import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.KeyConflict;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.ReleaseMetadata;
-import io.latchkey.server.config.Reviewers;
-import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.config.WriteCondition;
+import io.latchkey.server.config.WritePlan;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +64,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             }
         }
         throw new ConfigWriteException(
-                Reason.NO_KEY,
+                ConfigFailureReason.NO_KEY,
                 "gray release " + number + " not found in namespace '" + namespace
                         + "'; it may have been promoted or aborted");
     }
@@ -82,7 +76,7 @@ public sealed interface GrayWrite extends ConfigWrite {
     private static void requireApproval(GrayRelease release) {
         if (!release.approved()) {
             throw new ConfigWriteException(
-                    Reason.REVIEW_NEEDED,
+                    ConfigFailureReason.REVIEW_NEEDED,
                     "gray release " + release.number() + " is not approved; abort it and save drafts for review");
         }
     }
@@ -90,9 +84,9 @@ public sealed interface GrayWrite extends ConfigWrite {
     /** @param isAsSeen tests whether a key is unchanged since the caller read it */
     private static void require(
             ConfigTree center, GrayRelease release, Predicate<GrayRelease.Item> isAsSeen, String what) {
-        List<Conflict> conflicts = release.items().stream()
+        List<KeyConflict> conflicts = release.items().stream()
                 .filter(isAsSeen.negate())
-                .map(item -> new Conflict(item.key().key(), center.liveVersion(item.key())))
+                .map(item -> new KeyConflict(item.key().key(), center.liveVersion(item.key())))
                 .toList();
         if (!conflicts.isEmpty()) {
             throw ConfigWriteException.changedSince(conflicts, what);
@@ -117,11 +111,11 @@ public sealed interface GrayWrite extends ConfigWrite {
      */
     record Start(String namespace, GrayRelease requested, boolean override) implements GrayWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             center.requireNamespace(namespace);
             if (!requested.approved() && !override && isReviewed(center, namespace)) {
                 throw new ConfigWriteException(
-                        Reason.REVIEW_NEEDED,
+                        ConfigFailureReason.REVIEW_NEEDED,
                         "this namespace requires review; save drafts with gray release rules, have them approved, and"
                                 + " publish them");
             }
@@ -130,7 +124,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
                 throw new ConfigWriteException(
-                        Reason.TOO_LARGE,
+                        ConfigFailureReason.TOO_LARGE,
                         "namespace '" + namespace + "' has reached the limit of " + RELEASES_MAX
                                 + " gray releases; promote or abort one first");
             }
@@ -148,7 +142,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                         center.readers(item.key()),
                         CreateMode.PERSISTENT));
             }
-            return new Plan(ops, null, values());
+            return new WritePlan(ops, null, values());
         }
 
         /** Rejects values based on an outdated version, which would revert later changes. */
@@ -180,7 +174,7 @@ public sealed interface GrayWrite extends ConfigWrite {
             }
             if (requested.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
                 throw new ConfigWriteException(
-                        Reason.TOO_LARGE,
+                        ConfigFailureReason.TOO_LARGE,
                         "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
                                 + " bytes of values, but has "
                                 + requested.items().size() + " keys and " + bytes
@@ -197,7 +191,7 @@ public sealed interface GrayWrite extends ConfigWrite {
     record ChangeAudience(String namespace, int number, GrayTargeting audience, int seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
             String path = GrayReleaseStore.path(namespace, number);
             center.requireVersion(
@@ -207,7 +201,7 @@ public sealed interface GrayWrite extends ConfigWrite {
                 requireApproval(release);
             }
             byte[] data = GrayReleaseStore.encode(release.withAudience(audience));
-            return new Plan(List.of(
+            return new WritePlan(List.of(
                     new Request.SetData(path, data, center.writeCount(path) - 1),
                     change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace))))));
         }
@@ -216,12 +210,12 @@ public sealed interface GrayWrite extends ConfigWrite {
     /** Aborts a gray release, returning its clients to the published values. */
     record Abort(String namespace, int number, Consumer<ConfigKey> allowed) implements GrayWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
             release.items().forEach(item -> allowed.accept(item.key()));
             List<Request> ops = new ArrayList<>();
             removal(center, namespace, release, ops);
-            return new Plan(ops);
+            return new WritePlan(ops);
         }
     }
 
@@ -253,7 +247,7 @@ public sealed interface GrayWrite extends ConfigWrite {
     record Promote(String namespace, int number, boolean override, ExpectedVersions seen, Consumer<ConfigKey> allowed)
             implements GrayWrite {
         @Override
-        public Plan plan(ConfigTree center) {
+        public WritePlan plan(ConfigTree center) {
             GrayRelease release = find(center, namespace, number);
             release.items().forEach(item -> allowed.accept(item.key()));
             if (!override && isReviewed(center, namespace)) {
@@ -275,76 +269,14 @@ public sealed interface GrayWrite extends ConfigWrite {
                 boolean live = center.has(item.key());
                 if (live || item.value() != null) {
                     // Never overwrite a change made between planning and commit.
-                    Condition condition = live ? Condition.version(center.liveVersion(item.key())) : Condition.ABSENT;
+                    WriteCondition condition =
+                            live ? WriteCondition.version(center.liveVersion(item.key())) : WriteCondition.ABSENT;
                     edits.add(new KeyWrite(item.key(), item.value(), condition));
                 }
             }
             List<Request> ops = new ArrayList<>(KeyWrite.requests(center, edits));
             removal(center, namespace, release, ops);
-            return new Plan(ops, isReviewed(center, namespace) ? ReleaseMetadata.APPROVED : null, Map.of());
-        }
-    }
-
-    /**
-     * Publishes drafts to all clients, or as a gray release if they specify an initial audience. The approval covers
-     * the audience, so both cases need the same approval.
-     *
-     * @param note the author and comment of a gray release
-     */
-    record GrayDrafts(DraftWrite.Publish publish, Note note) implements ConfigWrite {
-        @Override
-        public boolean isExpensive() {
-            return publish.isExpensive();
-        }
-
-        @Override
-        public Plan plan(ConfigTree center) {
-            List<Draft> drafts = publish.publishableDrafts(center);
-            Start start = start(center, drafts);
-            if (start == null) {
-                return publish.plan(center);
-            }
-            Plan plan = start.plan(center).withRequests(DraftWrite.Publish.removal(center, drafts));
-            return new Plan(plan.requests(), publish.mark(center), plan.indirectValues());
-        }
-
-        /** Returns null if the drafts are published to all clients. */
-        private @Nullable Start start(ConfigTree center, List<Draft> drafts) {
-            String first = drafts.get(0).initialAudience();
-            for (Draft draft : drafts) {
-                if (!draft.initialAudience().equals(first)) {
-                    throw new ConfigWriteException(
-                            Reason.NOT_ACCEPTED,
-                            "the drafts for '" + drafts.get(0).key().key() + "' and '"
-                                    + draft.key().key()
-                                    + "' have different gray release rules; publish them separately");
-                }
-            }
-            if (first.isEmpty()) {
-                return null;
-            }
-            JsonObject json = new JsonObject(first);
-            List<GrayRelease.Item> items = drafts.stream()
-                    .map(draft -> new GrayRelease.Item(draft.key(), draft.value(), draft.base()))
-                    .toList();
-            AccessPolicy policy = new AccessStore().of(center.tree());
-            boolean approved =
-                    publish.override() || drafts.stream().allMatch(draft -> draft.missingApprovals(policy) == 0);
-            int priority = json.getInteger("priority", 0);
-            return new Start(
-                    publish.namespace(),
-                    new GrayRelease(
-                            0,
-                            GrayTargeting.of(json),
-                            priority,
-                            note.author(),
-                            note.comment(),
-                            0,
-                            0,
-                            approved,
-                            Reviewers.of(drafts),
-                            items),
-                    false);
+            return new WritePlan(ops, isReviewed(center, namespace) ? ReleaseMetadata.APPROVED : null, Map.of());
         }
     }
 }

@@ -31,9 +31,9 @@ public final class SubscriptionCharge {
     }
 
     /** Charges the subscription with these refusals in its receipt. Returns false if the memory is not available. */
-    public boolean tryCharge(List<DeliveryAck.RejectedValue> refused) {
+    public boolean tryCharge(List<RejectedValue> refused) {
         long text = clientBytes;
-        for (DeliveryAck.RejectedValue rejection : refused) {
+        for (RejectedValue rejection : refused) {
             text += bytes(rejection.key()) + bytes(rejection.reason());
         }
         long more = BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES) - charged;

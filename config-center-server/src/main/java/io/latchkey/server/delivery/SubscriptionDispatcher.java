@@ -5,7 +5,7 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.runtime.ZabServer.Committed;

@@ -4,7 +4,6 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
 import io.latchkey.server.delivery.SubscriptionDispatcher;
-import io.latchkey.server.http.HttpApi.HttpContext;
 import io.latchkey.server.http.admin.AccessRoutes;
 import io.latchkey.server.http.admin.AdminServerRoutes;
 import io.latchkey.server.http.admin.BackupRoutes;
@@ -33,6 +32,7 @@ import io.latchkey.server.http.locks.LeaseRoutes;
 import io.latchkey.server.http.locks.LockEventRoutes;
 import io.latchkey.server.http.locks.LockRoutes;
 import io.latchkey.server.http.locks.LockViewRoutes;
+import io.latchkey.server.http.locks.QueueKind;
 import io.latchkey.server.http.proxy.ClusterProxyRoutes;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.AuthorizationHandler;
@@ -115,8 +115,8 @@ final class ApiRouter {
         endpoints.addAll(new LockViewRoutes(loop).endpoints());
         endpoints.addAll(new ForcedReleaseRoutes(loop).endpoints());
         endpoints.addAll(new LeaseRoutes(loop).endpoints());
-        endpoints.addAll(new LockRoutes(loop, LockRoutes.QueueKind.LOCK).endpoints());
-        endpoints.addAll(new LockRoutes(loop, LockRoutes.QueueKind.ELECTION).endpoints());
+        endpoints.addAll(new LockRoutes(loop, QueueKind.LOCK).endpoints());
+        endpoints.addAll(new LockRoutes(loop, QueueKind.ELECTION).endpoints());
         endpoints.addAll(new MemberRoutes(loop).endpoints());
         endpoints.addAll(new ConfigRoutes(loop).endpoints());
         endpoints.addAll(new DeliveryRoutes(loop).endpoints());

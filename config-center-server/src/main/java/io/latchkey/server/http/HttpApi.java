@@ -303,26 +303,4 @@ public final class HttpApi {
             return server == null ? Future.succeededFuture() : server.close();
         }
     }
-
-    /**
-     * The state shared by the event loops of one HTTP server.
-     *
-     * @param openApi the API description as served
-     * @param exposedZxid the highest zxid exposed to any client
-     * @param adapters the adapters for clients of other configuration centers
-     * @param port the HTTP port
-     * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
-     */
-    record HttpContext(
-            HttpConfig config,
-            HttpDependencies dependencies,
-            AdminUi ui,
-            Buffer openApi,
-            KeyIndex keys,
-            KeyChangeIndex history,
-
-            AtomicLong exposedZxid,
-            CompatAdapter.AdapterFactory adapters,
-            SharedPort port,
-            SharedPort nacosPort) {}
 }

@@ -2,8 +2,7 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
-import io.latchkey.server.lock.DeadlockRegistry.Deadlock.Wait;
+import io.latchkey.server.lock.Deadlock.Wait;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Role;

@@ -2,9 +2,6 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.EntryName.EntryKind;
-import io.latchkey.server.lock.LockQueue.Entry;
-import io.latchkey.server.lock.LockQueue.Mode;
-import io.latchkey.server.lock.LockQueue.QueueType;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.NodeKind;
@@ -33,14 +30,6 @@ public final class LockInspector {
     private static final int OWNER_BYTES_MAX = 200;
 
     private LockInspector() {}
-
-    /** The sort order of queues. */
-    public enum SortOrder {
-        /** Locks, then elections, then other queues, each by path. */
-        NAME,
-        /** Longest queue first. */
-        WAITING
-    }
 
     /**
      * The result of a listing.
@@ -104,10 +93,10 @@ public final class LockInspector {
         // Include some waiters even if many readers share the lock.
         List<String> names = queue.first(entriesMax + Math.max(held, 1));
         ZNode parent = tree.node(path);
-        List<Entry> holders = new ArrayList<>();
-        List<Entry> waiting = new ArrayList<>();
+        List<LockQueueEntry> holders = new ArrayList<>();
+        List<LockQueueEntry> waiting = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            List<Entry> side = i < held ? holders : waiting;
+            List<LockQueueEntry> side = i < held ? holders : waiting;
             ZNode node = parent == null ? null : parent.child(names.get(i));
             if (node != null && side.size() < entriesMax) {
                 side.add(entry(names.get(i), node));
@@ -118,17 +107,18 @@ public final class LockInspector {
     }
 
     /** Describes one entry of a lock queue. */
-    public static Entry entry(String name, ZNode node) {
-        Mode mode = node.kind() == NodeKind.TOMBSTONE ? Mode.DELAY : mode(name);
-        return new Entry(name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node));
+    public static LockQueueEntry entry(String name, ZNode node) {
+        LockMode mode = node.kind() == NodeKind.TOMBSTONE ? LockMode.DELAY : mode(name);
+        return new LockQueueEntry(
+                name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node));
     }
 
-    private static Mode mode(String name) {
+    private static LockMode mode(String name) {
         EntryName entry = EntryName.parse(name);
         if (entry != null && entry.shared()) {
-            return Mode.READER;
+            return LockMode.READER;
         }
-        return entry != null && entry.kind() == EntryKind.WRITER ? Mode.WRITER : Mode.MUTEX;
+        return entry != null && entry.kind() == EntryKind.WRITER ? LockMode.WRITER : LockMode.MUTEX;
     }
 
     private static String owner(ZNode node) {

@@ -1,9 +1,8 @@
 package io.latchkey.server.lock;
 
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -45,7 +44,7 @@ public final class LockMonitor extends VerticleBase {
     /** The time since which no transaction was missed, in epoch milliseconds, or 0 before the first. */
     private volatile long knownSinceMs;
 
-    private volatile DeadlockRegistry.DeadlockSnapshot deadlocked = DeadlockRegistry.DeadlockSnapshot.NONE;
+    private volatile DeadlockSnapshot deadlocked = DeadlockSnapshot.NONE;
     /** The state of the waits at the last search, and its result. */
     private long changesAtLastSearch = -1;
 
@@ -131,7 +130,7 @@ public final class LockMonitor extends VerticleBase {
     }
 
     /** Returns the deadlocks as of the last check. Thread-safe. */
-    public DeadlockRegistry.DeadlockSnapshot deadlocks() {
+    public DeadlockSnapshot deadlocks() {
         return deadlocked;
     }
 

@@ -1,11 +1,7 @@
 package io.latchkey.server.lock;
 
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.lock.LockStats.Histogram;
-import io.latchkey.server.lock.LockStats.QueueLength;
-import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.server.monitoring.MetricsReport;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,8 +32,8 @@ public record LockStats(
         long grantsAfterWait,
         long withdrawn,
         Map<ReleaseCause, Long> ended,
-        Histogram.Snapshot waits,
-        Histogram.Snapshot holds,
+        DurationHistogram.Snapshot waits,
+        DurationHistogram.Snapshot holds,
         List<QueueLength> top) {
     /** Returns a copy restricted to the paths that the caller may see. */
     public LockStats visibleTo(Predicate<String> paths) {
@@ -58,7 +54,7 @@ public record LockStats(
     }
 
     /** Writes the metrics. Clients cannot increase the number of samples. */
-    public void write(MetricsReport text, DeadlockRegistry.DeadlockSnapshot deadlocks) {
+    public void write(MetricsReport text, DeadlockSnapshot deadlocks) {
         text.gauge("latchkey_locks_in_use", "Locks that have a holder or a waiter.", inUse)
                 .gauge("latchkey_locks_held", "Lock holders. Each reader of a shared lock is counted.", held)
                 .gauge("latchkey_locks_waiting", "Lock requests that are waiting.", waiting)
@@ -101,77 +97,10 @@ public record LockStats(
         }
     }
 
-    private static void histogram(MetricsReport text, String name, String help, Histogram.Snapshot of) {
-        text.histogram(name, help, Histogram.BOUNDS_SECONDS, of.counts(), of.sumSeconds());
+    private static void histogram(MetricsReport text, String name, String help, DurationHistogram.Snapshot of) {
+        text.histogram(name, help, DurationHistogram.BOUNDS_SECONDS, of.counts(), of.sumSeconds());
     }
-
-    /** How a hold ended. */
-    public enum ReleaseCause {
-        /** The owning session deleted the entry. */
-        RELEASED,
-        /** The owning session deleted the entry after marking it as having reached its maximum hold time. */
-        MAX_HOLD,
-        /** The session was closed. */
-        SESSION_CLOSED,
-        /** The session expired. */
-        SESSION_EXPIRED,
-        /** An administrator force-released the entry with Latchkey's own command. */
-        FORCED,
-        /** Another session deleted the entry. */
-        REMOVED
-    }
-
-    /** The number of waiters for one lock. */
-    public record QueueLength(String path, int waiting) {}
 
     /** The metrics before any transaction has been seen. */
     static final LockStats NONE = new LockTracker().stats();
-
-    /** A histogram of durations. One thread writes; others read a {@link #snapshot}. */
-    static final class Histogram {
-        private static final List<Double> BOUNDS_SECONDS = List.of(
-                0.001,
-                0.0025,
-                0.005,
-                0.01,
-                0.025,
-                0.05,
-                0.1,
-                0.25,
-                0.5,
-                1.0,
-                2.5,
-                5.0,
-                10.0,
-                30.0,
-                60.0,
-                300.0,
-                3600.0,
-                Double.POSITIVE_INFINITY);
-
-        private final long[] counts = new long[BOUNDS_SECONDS.size()];
-        private long sumMs;
-
-        /** The count of each bucket at one moment. */
-        public record Snapshot(List<Long> counts, double sumSeconds) {
-            public long count() {
-                return counts.stream().mapToLong(Long::longValue).sum();
-            }
-        }
-
-        /** Records a duration. A negative one, caused by a clock adjustment, counts as 0. */
-        void record(long ms) {
-            long counted = Math.max(0, ms);
-            int i = 0;
-            while (counted > BOUNDS_SECONDS.get(i) * 1_000) {
-                i++;
-            }
-            counts[i]++;
-            sumMs += counted;
-        }
-
-        Snapshot snapshot() {
-            return new Snapshot(Arrays.stream(counts).boxed().toList(), sumMs / 1_000.0);
-        }
-    }
 }

@@ -2,9 +2,6 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.LockStats.Histogram;
-import io.latchkey.server.lock.LockStats.QueueLength;
-import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -45,8 +42,8 @@ final class LockTracker {
     private final Map<String, Long> granted = new ConcurrentHashMap<>();
 
     private final Map<ReleaseCause, Long> ended = new EnumMap<>(ReleaseCause.class);
-    private final Histogram waitTimes = new Histogram();
-    private final Histogram holdTimes = new Histogram();
+    private final DurationHistogram waitTimes = new DurationHistogram();
+    private final DurationHistogram holdTimes = new DurationHistogram();
     /** Every grant after this zxid was observed. */
     private volatile long seenFromZxid;
 

@@ -1,6 +1,5 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;

@@ -4,7 +4,6 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.FeatureLevels;
-import io.latchkey.server.monitoring.ServerStatus.Lag;
 import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.zab.runtime.EngineStatus;
 import java.time.Duration;
@@ -99,18 +98,20 @@ public final class ClusterStatus implements PeerStatus {
      * @param own this server's status
      * @return null if there is no leader, or its release does not report lag
      */
-    public @Nullable Map<Integer, Lag> lags(EngineStatus own) {
+    public @Nullable Map<Integer, ReplicationLag> lags(EngineStatus own) {
         if (own.state().leading()) {
-            return Lag.of(own);
+            return ReplicationLag.of(own);
         }
         ServerStatus leader = heard.get(own.state().leader());
         return leader == null ? null : leader.behind();
     }
 
-    /** Returns this server's lag, or {@link Lag#NONE} if none is reported. */
-    public Lag lag(EngineStatus own) {
-        Map<Integer, Lag> lags = lags(own);
-        return lags == null ? Lag.NONE : lags.getOrDefault(own.state().serverId(), Lag.NONE);
+    /** Returns this server's lag, or {@link ReplicationLag#NONE} if none is reported. */
+    public ReplicationLag lag(EngineStatus own) {
+        Map<Integer, ReplicationLag> lags = lags(own);
+        return lags == null
+                ? ReplicationLag.NONE
+                : lags.getOrDefault(own.state().serverId(), ReplicationLag.NONE);
     }
 
     public FeatureLevels features() {

@@ -1,6 +1,5 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

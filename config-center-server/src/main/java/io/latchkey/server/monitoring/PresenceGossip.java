@@ -1,6 +1,5 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
@@ -37,22 +36,6 @@ public final class PresenceGossip implements PeerGossip {
 
     private long count; // The total number of changes.
     private long lastCheckNanos;
-
-    /** The type of presence. A message starts with its code, or with the code plus one to reset the sender's state. */
-    public enum PresenceType {
-        /** Clients, by session. */
-        SESSIONS(16),
-        /** Users editing a key, by window. */
-        EDITORS(18);
-
-        private final byte cursors;
-        private final byte resetCode;
-
-        PresenceType(int code) {
-            this.cursors = (byte) code;
-            this.resetCode = (byte) (code + 1);
-        }
-    }
 
     /** @param present null for a departure */
     private record Change(long id, @Nullable PresenceEntry present) {}

@@ -11,17 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class RemotePresenceTable {
     private final Map<Integer, Map<Long, PresenceEntry>> byServer = new ConcurrentHashMap<>();
 
-    /**
-     * A presence entry.
-     *
-     * @param where a client's address and port, or the item being edited
-     * @param who the authenticated identity, or empty
-     */
-    public record PresenceEntry(String where, String who) {}
-
-    /** A presence entry and its server. */
-    public record LocatedPresence(int server, PresenceEntry present) {}
-
     void put(int server, long id, PresenceEntry present) {
         find(server).put(id, present);
     }

@@ -2,9 +2,7 @@ package io.latchkey.server.monitoring;
 
 import io.latchkey.server.membership.Feature;
 import io.latchkey.zab.core.Role;
-import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineStatus;
-import io.latchkey.zab.runtime.EngineStatus.LearnerStatus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +34,7 @@ public record ServerStatus(
         boolean readOnly,
         long clockMs,
         boolean diskHangs,
-        @Nullable Map<Integer, Lag> behind,
+        @Nullable Map<Integer, ReplicationLag> behind,
         long dataBytesMax,
         Map<Integer, Long> memberLimits) {
     /** Keeps a status within the size of a peer message. */
@@ -53,7 +51,7 @@ public record ServerStatus(
                 status.disk().low(),
                 clockMs,
                 status.disk().hangs(),
-                status.state().leading() ? Lag.of(status) : null,
+                status.state().leading() ? ReplicationLag.of(status) : null,
                 dataBytesMax,
                 memberLimits);
     }
@@ -86,14 +84,16 @@ public record ServerStatus(
         return json.toBuffer().getBytes();
     }
 
-    private static @Nullable Map<Integer, Lag> lags(@Nullable JsonObject json) {
+    private static @Nullable Map<Integer, ReplicationLag> lags(@Nullable JsonObject json) {
         if (json == null) {
             return null;
         }
-        Map<Integer, Lag> lags = new TreeMap<>();
+        Map<Integer, ReplicationLag> lags = new TreeMap<>();
         for (String id : json.fieldNames()) {
             if (json.getValue(id) instanceof JsonObject lag) {
-                lags.put(Integer.valueOf(id), new Lag(lag.getLong("ms", 0L), lag.getLong("transactions", 0L)));
+                lags.put(
+                        Integer.valueOf(id),
+                        new ReplicationLag(lag.getLong("ms", 0L), lag.getLong("transactions", 0L)));
             }
         }
         return lags;
@@ -132,38 +132,6 @@ public record ServerStatus(
                     memberLimits(json.getJsonObject("memberLimits", new JsonObject())));
         } catch (DecodeException | ClassCastException | IllegalArgumentException e) {
             return null; // From another release, or corrupt. Nothing depends on it.
-        }
-    }
-
-    /**
-     * How far a server lags behind the committed state, as known to the leader.
-     *
-     * @param ms how long it has been lagging
-     * @param transactions the transactions missing from its disk; a lower bound if some belong to an earlier epoch
-     */
-    public record Lag(long ms, long transactions) {
-        /** The lag of a server that is up to date, or nearly so. */
-        public static final Lag NONE = new Lag(0, 0);
-
-        /** Shorter lags are not reported, because something is always in flight under load. */
-        private static final int MS_MIN = 1_000;
-
-        /** Keeps the status small. */
-        private static final int SERVERS_MAX = 50;
-
-        /** Returns the lagging servers by ID. Call on the leader. */
-        static Map<Integer, Lag> of(EngineStatus leader) {
-            Map<Integer, Lag> lags = new TreeMap<>();
-            for (LearnerStatus l : leader.learners()) {
-                if (l.linked() && l.behindMs() >= MS_MIN && lags.size() < SERVERS_MAX) {
-                    lags.put(l.serverId(), new Lag(l.behindMs(), missing(l.ackedZxid(), leader.committedZxid())));
-                }
-            }
-            return lags;
-        }
-
-        private static long missing(long acked, long committed) {
-            return Zxid.epoch(acked) == Zxid.epoch(committed) ? committed - acked : Zxid.counter(committed);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.latchkey.server.peer;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.security.tls.CertificateNameMapping;
+import io.latchkey.server.security.tls.RevocationCheck;
 import io.latchkey.server.security.tls.ServerTls;
-import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import io.vertx.core.http.ClientAuth;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package io.latchkey.server.peer;
 
 import io.latchkey.server.common.RateLimitedLogger;
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import io.latchkey.server.security.tls.ServerTls;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;

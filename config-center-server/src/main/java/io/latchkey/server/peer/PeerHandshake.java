@@ -1,6 +1,5 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 

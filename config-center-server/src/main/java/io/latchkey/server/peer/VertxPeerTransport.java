@@ -2,7 +2,6 @@ package io.latchkey.server.peer;
 
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;

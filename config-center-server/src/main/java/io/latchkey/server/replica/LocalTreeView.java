@@ -420,37 +420,4 @@ public final class LocalTreeView implements Subscriber {
             promise.fail(new NotServingException(true));
         }
     }
-
-    /** Receives the result of a submission. Called on the event loop, at most once. */
-    public interface ReplyHandle {
-        /**
-         * Called on commit. The event loop's tree is the one immediately after the transaction, and its watch events
-         * have been written.
-         */
-        void onCommitted(Committed committed);
-    }
-
-    /** Observes a {@link LocalTreeView} one transaction at a time. All methods are called on the event loop. */
-    public interface LoopObserver {
-        /**
-         * Called before the transaction is visible and before its submitter receives the response. Send watch events
-         * here.
-         */
-        default void beforeReply(Committed committed) {}
-
-        /**
-         * Called when the server stops serving or this event loop misses transactions, so clients may miss changes
-         * before the next tree. In-flight submissions receive no response.
-         */
-        default void onLost() {}
-
-        /** Called after all queued batches have been applied. Flush here, once for all of them. */
-        void onCaughtUp(ServerState state);
-    }
-
-    /** Receives the completion of a sync. Called on the event loop, at most once. */
-    public interface SyncHandle {
-        /** Called when the tree contains everything committed before the sync was requested. */
-        void onSynced();
-    }
 }

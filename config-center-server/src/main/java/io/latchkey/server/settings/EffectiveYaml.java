@@ -1,6 +1,5 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

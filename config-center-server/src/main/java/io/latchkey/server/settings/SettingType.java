@@ -1,7 +1,7 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.audit.AuditRetentionClass;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.TrustedProxies;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
@@ -217,9 +217,9 @@ record SettingType<T>(
                 });
     }
 
-    static SettingType<Set<OtherCenter>> centers() {
-        return new SettingType<>("a list of " + OtherCenter.allNames(), Form.LIST, text -> {
-            Set<OtherCenter> centers = EnumSet.noneOf(OtherCenter.class);
+    static SettingType<Set<CompatProtocol>> centers() {
+        return new SettingType<>("a list of " + CompatProtocol.allNames(), Form.LIST, text -> {
+            Set<CompatProtocol> centers = EnumSet.noneOf(CompatProtocol.class);
             if (!text.isBlank()) {
                 parts(text).forEach(word -> centers.add(center(word)));
             }
@@ -227,8 +227,8 @@ record SettingType<T>(
         });
     }
 
-    private static OtherCenter center(String word) {
-        return Arrays.stream(OtherCenter.values())
+    private static CompatProtocol center(String word) {
+        return Arrays.stream(CompatProtocol.values())
                 .filter(center -> center.externalName().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new InvalidPartException("\"" + word + "\" is not one of them"));
@@ -347,14 +347,5 @@ record SettingType<T>(
     /** Splits a LIST or MAP value. */
     static List<String> parts(String text) {
         return Arrays.asList(text.strip().split("\\s*,\\s*", -1));
-    }
-
-    /** Thrown with a message that identifies the invalid part of a long value. */
-    static final class InvalidPartException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1;
-
-        InvalidPartException(String message) {
-            super(message);
-        }
     }
 }

@@ -1,7 +1,7 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.audit.AuditRetentionClass;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
@@ -202,9 +202,9 @@ public final class Settings {
             "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
                     + " trusted");
     /** All valid values of {@link #HTTP_CLIENTS_OF}. */
-    public static final String ALL_CENTERS = OtherCenter.allNames();
+    public static final String ALL_CENTERS = CompatProtocol.allNames();
 
-    public static final Setting<Set<OtherCenter>> HTTP_CLIENTS_OF = setting(
+    public static final Setting<Set<CompatProtocol>> HTTP_CLIENTS_OF = setting(
             "http.clientsOf", SettingType.centers(), "", "other configuration centers whose clients are also served");
     public static final Setting<Path> HTTP_APOLLO_KEY_FILE = path(
             "http.apolloKeyFile",

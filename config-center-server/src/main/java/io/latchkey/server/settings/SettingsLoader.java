@@ -1,9 +1,7 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.peer.PeerAddress;
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
-import io.latchkey.server.settings.SettingType.InvalidPartException;
+import io.latchkey.server.settings.SourcedValue.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

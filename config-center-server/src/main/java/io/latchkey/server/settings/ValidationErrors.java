@@ -1,7 +1,6 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue.Source;
+import io.latchkey.server.settings.SourcedValue.Source;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package io.latchkey.server.settings;
 
-import io.latchkey.server.settings.ResolvedSettings.SourcedValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
+import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;

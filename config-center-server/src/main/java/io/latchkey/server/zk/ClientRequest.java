@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.DeliveryAck;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission.Note;
@@ -164,7 +164,7 @@ sealed interface ClientRequest {
     }
 
     /** Acknowledges that all values up to the zxid were applied, except the rejected ones. */
-    record AckDelivery(int id, long zxid, List<DeliveryAck.RejectedValue> refused) implements Local {
+    record AckDelivery(int id, long zxid, List<RejectedValue> refused) implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {
             handler.subscriptions().acknowledge(xid, this);

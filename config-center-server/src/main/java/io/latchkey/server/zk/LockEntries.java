@@ -70,7 +70,7 @@ final class LockEntries {
         if (entry.state() != notified.state()) {
             listener.onEntry(entry, now.zxid());
         }
-        if (entry.state() == LockEntry.EntryState.GONE) {
+        if (entry.state() == EntryState.GONE) {
             return;
         }
         QueuePosition position = now.queue(entry.queue()).position(ZPath.name(entry.path()));
@@ -83,7 +83,7 @@ final class LockEntries {
             forget(before);
         }
         byListener.computeIfAbsent(listener, c -> new HashSet<>()).add(entry.path());
-        if (entry.state() == LockEntry.EntryState.QUEUED && position != null) {
+        if (entry.state() == EntryState.QUEUED && position != null) {
             local.waiting.put(position, registration);
         }
         if (local.kazooSeen) {
@@ -93,9 +93,7 @@ final class LockEntries {
 
     private static void warn(Registration registration, long zxid) {
         LockEntry entry = registration.entry();
-        registration
-                .listener()
-                .onEntry(new LockEntry(entry.path(), entry.czxid(), LockEntry.EntryState.BESIDE_KAZOO), zxid);
+        registration.listener().onEntry(new LockEntry(entry.path(), entry.czxid(), EntryState.BESIDE_KAZOO), zxid);
     }
 
     void removeAll(Listener listener) {
@@ -162,7 +160,7 @@ final class LockEntries {
         forget(registration);
         long session = registration.listener().sessionId();
         if (committed.txn().sessionId() != session && committed.tree().session(session) != null) {
-            LockEntry gone = new LockEntry(path, registration.entry().czxid(), LockEntry.EntryState.GONE);
+            LockEntry gone = new LockEntry(path, registration.entry().czxid(), EntryState.GONE);
             registration.listener().onEntry(gone, committed.zxid());
         }
     }
@@ -181,7 +179,7 @@ final class LockEntries {
         for (Registration registration : granted) {
             local.stopWaiting(registration);
             LockEntry now = new LockEntry(
-                    registration.entry().path(), registration.entry().czxid(), LockEntry.EntryState.GRANTED);
+                    registration.entry().path(), registration.entry().czxid(), EntryState.GRANTED);
             registration.listener().onEntry(now, committed.zxid());
         }
     }

@@ -11,32 +11,6 @@ import io.latchkey.zab.tree.ZNode;
  * @param czxid the entry's czxid, which is the fencing token, or 0 if there is none
  */
 record LockEntry(String path, long czxid, EntryState state) {
-    /** The state of a queue entry. */
-    enum EntryState {
-        /** Other entries are ahead of it. */
-        QUEUED(0),
-        /** It holds the lock. */
-        GRANTED(1),
-        /** It was removed, or belongs to another session. */
-        GONE(2),
-        /**
-         * Its state is unchanged, but kazoo also uses the queue and may consider itself the holder. Sent in addition to
-         * the other states, and only to clients that support it.
-         */
-        BESIDE_KAZOO(3);
-
-        private static final int KAZOO_VERSION = 4;
-        final int code;
-
-        EntryState(int code) {
-            this.code = code;
-        }
-
-        /** Returns whether clients with this extension version support the state. */
-        boolean isSupportedBy(int extension) {
-            return this != BESIDE_KAZOO || extension >= KAZOO_VERSION;
-        }
-    }
 
     /** Reads the entry from the tree. It is treated as gone if it belongs to another session. */
     static LockEntry of(String path, long sessionId, DataTree tree) {

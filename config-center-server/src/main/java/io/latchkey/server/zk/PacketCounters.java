@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.server.monitoring.PacketStats;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,8 +58,8 @@ final class PacketCounters {
                 .forEach(MinAvgMaxRecorder::reset);
     }
 
-    ServerReport.PacketStats packets() {
-        return new ServerReport.PacketStats(
+    PacketStats packets() {
+        return new PacketStats(
                 receivedBytes.summary(),
                 sent.get(),
                 opened.get(),

@@ -6,7 +6,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
+import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
@@ -381,7 +381,7 @@ final class ReadRequestHandler {
             List<LockEntry> notified = new ArrayList<>();
             for (String path : held(r.request(), committed)) {
                 ZNode node = committed.tree().node(path);
-                notified.add(new LockEntry(path, node == null ? 0 : node.czxid(), LockEntry.EntryState.GRANTED));
+                notified.add(new LockEntry(path, node == null ? 0 : node.czxid(), EntryState.GRANTED));
             }
             boolean queued = notified.isEmpty();
             if (queued) {

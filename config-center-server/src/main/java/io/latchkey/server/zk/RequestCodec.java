@@ -2,7 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.replica.LocalTreeView.ReplyHandle;
+import io.latchkey.server.replica.ReplyHandle;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;

@@ -6,17 +6,17 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
+import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
-import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.delivery.ConfigSubscriber;
-import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
+import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -133,8 +133,7 @@ final class SubscriptionHandler {
         subscribers.clear();
     }
 
-    void acknowledge(
-            ConfigSubscriber who, long zxid, long tookMicros, List<DeliveryAck.RejectedValue> refused, boolean late) {
+    void acknowledge(ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
         loop.server.deliveries.acknowledge(who, zxid, tookMicros, refused, late);
     }
 

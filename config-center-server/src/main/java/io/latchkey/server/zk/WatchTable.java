@@ -7,6 +7,7 @@ import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.monitoring.MinAvgMax;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.WatchList;
+import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
@@ -241,8 +242,8 @@ final class WatchTable {
     }
 
     /** Thread-safe. */
-    ServerReport.WatchStats stats() {
-        return new ServerReport.WatchStats(total.get(), ofNodes.get(), paths.get(), watchers.get(), fanOut());
+    WatchStats stats() {
+        return new WatchStats(total.get(), ofNodes.get(), paths.get(), watchers.get(), fanOut());
     }
 
     private ServerReport.WatchFanOut fanOut() {

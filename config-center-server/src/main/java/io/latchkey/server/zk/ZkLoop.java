@@ -12,7 +12,7 @@ import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;

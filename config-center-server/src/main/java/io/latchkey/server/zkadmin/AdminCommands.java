@@ -1,9 +1,11 @@
 package io.latchkey.server.zkadmin;
 
 import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.PortStats;
 import io.latchkey.server.monitoring.ServerMode;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.WatchList;
+import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.server.peer.MemberAddress;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Zxid;
@@ -287,7 +289,7 @@ public final class AdminCommands {
     }
 
     private static JsonObject server(ServerReport report, DirectorySizes sizes) {
-        ServerReport.PortStats figures = report.stats();
+        PortStats figures = report.stats();
         MinAvgMax latency = figures.packets().latencyMs();
         JsonObject stats = new JsonObject()
                 .put("packets_sent", figures.packets().sent())
@@ -320,7 +322,7 @@ public final class AdminCommands {
     }
 
     private static JsonObject watches(ServerReport report) {
-        ServerReport.WatchStats watches = report.stats().watches();
+        WatchStats watches = report.stats().watches();
         return new JsonObject()
                 .put("num_connections", watches.watchers())
                 .put("num_paths", watches.paths())

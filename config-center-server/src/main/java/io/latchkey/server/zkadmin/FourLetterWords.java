@@ -1,8 +1,11 @@
 package io.latchkey.server.zkadmin;
 
 import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.PacketStats;
+import io.latchkey.server.monitoring.PortStats;
 import io.latchkey.server.monitoring.ServerMode;
 import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
@@ -175,8 +178,8 @@ public final class FourLetterWords {
     }
 
     private static String server(ServerReport report, boolean withClients) {
-        ServerReport.PortStats stats = report.stats();
-        ServerReport.PacketStats packets = stats.packets();
+        PortStats stats = report.stats();
+        PacketStats packets = stats.packets();
         MinAvgMax latency = packets.latencyMs();
         DataTree tree = report.tree();
         StringBuilder out = new StringBuilder(512);
@@ -247,7 +250,7 @@ public final class FourLetterWords {
         return "datadir_size: " + sizes.data() + "\nlogdir_size: " + sizes.log() + "\n";
     }
 
-    private static String watches(ServerReport.WatchStats watches) {
+    private static String watches(WatchStats watches) {
         return watches.watchers() + " connections watching " + watches.paths() + " paths\nTotal watches:"
                 + watches.ofNodes() + "\n";
     }

@@ -2,8 +2,11 @@ package io.latchkey.server.zkadmin;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.latchkey.server.monitoring.MinAvgMax;
+import io.latchkey.server.monitoring.PacketStats;
+import io.latchkey.server.monitoring.PortStats;
 import io.latchkey.server.monitoring.ServerMode;
 import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.tree.DataTree;
@@ -32,7 +35,7 @@ final class MntrReport {
         ServerMode standing = new ServerMode(report);
         monitor.put("version", FourLetterWords.VERSION);
         monitor.put("server_state", standing.mode());
-        ServerReport.PortStats stats = report.stats();
+        PortStats stats = report.stats();
         monitor.clients(stats);
         monitor.tree(report.tree(), stats.watches());
         monitor.values.putAll(openFiles);
@@ -47,7 +50,7 @@ final class MntrReport {
         values.put(name, value);
     }
 
-    private void clients(ServerReport.PortStats stats) {
+    private void clients(PortStats stats) {
         MinAvgMax latency = stats.packets().latencyMs();
         put("avg_latency", latency.average());
         put("max_latency", latency.max());
@@ -59,7 +62,7 @@ final class MntrReport {
         put("uptime", stats.uptimeMs());
     }
 
-    private void tree(DataTree tree, ServerReport.WatchStats watches) {
+    private void tree(DataTree tree, WatchStats watches) {
         put("znode_count", tree.nodeCount() - HiddenDefaultNodes.count(tree));
         put("watch_count", watches.all());
         put("ephemerals_count", tree.ephemeralCount());
@@ -68,8 +71,8 @@ final class MntrReport {
         put("local_sessions", 0); // All sessions are global.
     }
 
-    private void traffic(ServerReport.PortStats stats) {
-        ServerReport.PacketStats packets = stats.packets();
+    private void traffic(PortStats stats) {
+        PacketStats packets = stats.packets();
         boolean none = packets.responses().count() == 0;
         put("max_client_response_size", none ? -1 : packets.responses().max());
         put("min_client_response_size", none ? -1 : packets.responses().min());
@@ -102,7 +105,7 @@ final class MntrReport {
         spread("fsynctime", new MinAvgMax(syncNanos.count(), sumMs, syncNanos.min() / ms, syncNanos.max() / ms));
     }
 
-    private void ensemble(ServerMode standing, ServerReport.PortStats stats, ServerReport report) {
+    private void ensemble(ServerMode standing, PortStats stats, ServerReport report) {
         if (standing.isStandalone()) {
             return;
         }

@@ -3,8 +3,6 @@ package io.latchkey.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.config.ConfigWrite.Condition;
-import io.latchkey.server.config.ConfigWriteException.Reason;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Id;
@@ -39,14 +37,14 @@ class ConfigWriteTest {
         return new ConfigTree(leader.tree());
     }
 
-    private boolean done(ConfigWrite.Plan plan) {
+    private boolean done(WritePlan plan) {
         Result result = leader.submit(Submission.ofServer(new Request.Multi(plan.requests())));
         return result instanceof Result.Multi multi && multi.ops().stream().noneMatch(Result.Failed.class::isInstance);
     }
 
     /** Plans, lets something happen, then tries to do it. */
     private boolean overtaken(ConfigWrite write, Consumer<Leader> between) {
-        ConfigWrite.Plan plan = write.plan(center());
+        WritePlan plan = write.plan(center());
         between.accept(leader);
         return done(plan);
     }
@@ -58,15 +56,15 @@ class ConfigWriteTest {
 
     @Test
     void plans_that_nothing_overtakes_are_done() {
-        assertThat(done(new KeyWrite(KEY, VALUE, Condition.ABSENT).plan(center())))
+        assertThat(done(new KeyWrite(KEY, VALUE, WriteCondition.ABSENT).plan(center())))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, OTHER, Condition.version(1)).plan(center())))
+        assertThat(done(new KeyWrite(KEY, OTHER, WriteCondition.version(1)).plan(center())))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, VALUE, Condition.PRESENT).plan(center())))
+        assertThat(done(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT).plan(center())))
                 .isTrue();
-        assertThat(done(new ConfigWrite.Rollback(KEY, 2, Condition.version(3)).plan(center())))
+        assertThat(done(new ConfigWrite.Rollback(KEY, 2, WriteCondition.version(3)).plan(center())))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, null, Condition.version(4)).plan(center())))
+        assertThat(done(new KeyWrite(KEY, null, WriteCondition.version(4)).plan(center())))
                 .isTrue();
         assertThat(center().version(KEY)).isEqualTo(5);
         assertThat(done(new ConfigWrite.DeleteNamespace("app").plan(center()))).isTrue();
@@ -76,35 +74,35 @@ class ConfigWriteTest {
     @Test
     void a_write_on_a_version_fails_once_there_is_another() {
         key();
-        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.version(1));
+        ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.version(1));
         assertThat(overtaken(put, l -> l.setData(KEY.path(), "y"))).isFalse();
     }
 
     @Test
     void a_key_made_again_in_the_same_znode_version_is_another() {
         key();
-        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.version(1));
+        ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.version(1));
         assertThat(overtaken(put, l -> {
                     l.delete(KEY.path());
                     l.create(KEY.path());
                 }))
                 .isFalse();
-        assertThat(overtaken(new KeyWrite(KEY, VALUE, Condition.PRESENT), l -> l.delete(KEY.path())))
+        assertThat(overtaken(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT), l -> l.delete(KEY.path())))
                 .isFalse();
     }
 
     @Test
     void a_delete_takes_only_what_it_was_planned_on() {
         key();
-        assertThat(overtaken(new KeyWrite(KEY, null, Condition.version(1)), l -> l.setData(KEY.path(), "y")))
+        assertThat(overtaken(new KeyWrite(KEY, null, WriteCondition.version(1)), l -> l.setData(KEY.path(), "y")))
                 .isFalse();
-        assertThat(overtaken(new KeyWrite(KEY, null, Condition.NONE), l -> l.create(KEY.path() + "/below")))
+        assertThat(overtaken(new KeyWrite(KEY, null, WriteCondition.NONE), l -> l.create(KEY.path() + "/below")))
                 .isFalse();
     }
 
     @Test
     void a_key_that_must_be_new_is_not_made_twice() {
-        ConfigWrite put = new KeyWrite(KEY, VALUE, Condition.ABSENT);
+        ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.ABSENT);
         assertThat(overtaken(put, l -> key())).isFalse();
         leader.delete(KEY.path());
         assertThat(overtaken(put, l -> l.create(KEY.path()))).isFalse();
@@ -114,7 +112,7 @@ class ConfigWriteTest {
     void a_folder_that_got_a_value_is_no_new_key() {
         folder("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
-        ConfigWrite put = new KeyWrite(dir, VALUE, Condition.ABSENT);
+        ConfigWrite put = new KeyWrite(dir, VALUE, WriteCondition.ABSENT);
         assertThat(overtaken(put, l -> l.setData(dir.path(), "x"))).isFalse();
         // and once it has a history
         leader.submit(new Request.SetData(dir.path(), null, -1));
@@ -126,7 +124,7 @@ class ConfigWriteTest {
                     l.create(dir.path());
                 }))
                 .isFalse();
-        assertThat(done(new KeyWrite(dir, VALUE, Condition.PRESENT).plan(center())))
+        assertThat(done(new KeyWrite(dir, VALUE, WriteCondition.PRESENT).plan(center())))
                 .isTrue();
     }
 
@@ -134,7 +132,7 @@ class ConfigWriteTest {
     void proving_that_a_folder_has_no_history_leaves_none_behind() {
         folder("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
-        assertThat(done(new KeyWrite(dir, VALUE, Condition.ABSENT).plan(center())))
+        assertThat(done(new KeyWrite(dir, VALUE, WriteCondition.ABSENT).plan(center())))
                 .isTrue();
         assertThat(center().history(dir)).hasSize(1);
         assertThat(center().version(dir)).isEqualTo(1);
@@ -147,7 +145,8 @@ class ConfigWriteTest {
                 .isFalse();
         assertThatThrownBy(() -> new ConfigWrite.DeleteNamespace("app").plan(center()))
                 .isInstanceOfSatisfying(
-                        ConfigWriteException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NAMESPACE_NOT_EMPTY));
+                        ConfigWriteException.class,
+                        e -> assertThat(e.reason()).isEqualTo(ConfigFailureReason.NAMESPACE_NOT_EMPTY));
     }
 
     @Test
@@ -155,7 +154,7 @@ class ConfigWriteTest {
         List<Acl> acl = List.of(new Acl(Acl.READ, Id.ANYONE));
         leader.submit(Submission.ofServer(new Request.Create("/config/closed", null, acl, CreateMode.PERSISTENT)));
         ConfigKey key = new ConfigKey("closed", "a/b");
-        assertThat(done(new KeyWrite(key, VALUE, Condition.NONE).plan(center())))
+        assertThat(done(new KeyWrite(key, VALUE, WriteCondition.NONE).plan(center())))
                 .isTrue();
         assertThat(leader.tree().node(key.path()).acl()).isEqualTo(acl);
     }

@@ -2,7 +2,6 @@ package io.latchkey.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.KeyScan.KeySearch;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Leader;

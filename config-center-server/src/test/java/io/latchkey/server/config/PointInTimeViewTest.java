@@ -3,7 +3,6 @@ package io.latchkey.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Leader;
@@ -23,7 +22,7 @@ class PointInTimeViewTest {
     private static Map<String, String> now(ConfigTree center) {
         Map<String, String> values = new TreeMap<>();
         for (String name : KeyIndex.all(center, "app")) {
-            ConfigTree.Entry entry = center.get(new ConfigKey("app", name));
+            ConfigKeyEntry entry = center.get(new ConfigKey("app", name));
             assertThat(entry).isNotNull();
             values.put(name, new String(entry.value(), StandardCharsets.UTF_8));
         }
@@ -34,7 +33,7 @@ class PointInTimeViewTest {
         PointInTimeView past = PointInTimeView.of(center, "app", moment);
         Map<String, String> values = new TreeMap<>();
         for (String name : past.keys()) {
-            ConfigTree.Entry entry = past.get(new ConfigKey("app", name));
+            ConfigKeyEntry entry = past.get(new ConfigKey("app", name));
             assertThat(entry).isNotNull();
             values.put(name, new String(entry.value(), StandardCharsets.UTF_8));
         }
@@ -77,7 +76,7 @@ class PointInTimeViewTest {
                     assertThat(then(center, moment)).as("%s", moment).isEqualTo(one.getValue());
                     known++;
                 } catch (ConfigWriteException refusal) {
-                    assertThat(refusal.reason()).isEqualTo(ConfigWriteException.Reason.HISTORY_GONE);
+                    assertThat(refusal.reason()).isEqualTo(ConfigFailureReason.HISTORY_GONE);
                     assertThat(all).as("all is kept: %s", refusal.detail()).isFalse();
                 }
             }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.HistoryKeyEncoder;
-import io.latchkey.server.config.Revision.ChangeType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;

@@ -19,7 +19,7 @@ class SchemaBoundsTest {
     private static final Duration AMPLE = Duration.ofMinutes(1);
 
     private static @Nullable String error(JsonObject schema, Object document, Duration cpuTime) {
-        ValidationIssue.SyntaxFault fault = new SchemaValidator(cpuTime)
+        SyntaxFault fault = new SchemaValidator(cpuTime)
                 .fault(schema, ValueFormat.JSON, Json.encodeToBuffer(document).getBytes());
         return fault == null ? null : fault.toString();
     }

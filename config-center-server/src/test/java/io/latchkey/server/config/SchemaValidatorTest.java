@@ -3,8 +3,6 @@ package io.latchkey.server.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.ValidatedWrite.Yaml11AmbiguityCheck;
-import io.latchkey.server.config.ValidationIssue.SyntaxFault;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

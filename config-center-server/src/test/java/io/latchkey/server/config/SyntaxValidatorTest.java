@@ -9,7 +9,6 @@ import static io.latchkey.server.config.ValueFormat.YAML;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.ValidationIssue.SyntaxFault;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.RevisionRule;
@@ -136,7 +137,7 @@ final class ChangeLog {
     static Map<String, String> values(DataTree tree, String prefix) {
         Map<String, String> values = new TreeMap<>();
         for (String key : KEYS) {
-            ConfigTree.Entry entry = new ConfigTree(tree).get(new ConfigKey(NAMESPACE, key));
+            ConfigKeyEntry entry = new ConfigTree(tree).get(new ConfigKey(NAMESPACE, key));
             if (entry != null && key.startsWith(prefix)) {
                 values.put(key, text(entry.value()));
             }

@@ -2,8 +2,6 @@ package io.latchkey.server.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,7 +35,7 @@ class DeliveryGossipTest {
         first.joined(client, 1);
         tell();
         assertThat(only(second).zxid()).isZero();
-        first.acknowledge(client, 5, 100, List.of(new DeliveryAck.RejectedValue("a", 2, "no number")));
+        first.acknowledge(client, 5, 100, List.of(new RejectedValue("a", 2, "no number")));
         tell();
         assertThat(only(second)).isEqualTo(only(first));
         assertThat(ofFirst.pendingMessages(2, LINK)).as("nothing is told twice").isEmpty();
@@ -51,9 +49,9 @@ class DeliveryGossipTest {
         first.joined(client(7), 1);
         tell();
         ofSecond.onPeerLost(1);
-        assertThat(only(second).presence()).isEqualTo(Presence.LOST);
+        assertThat(only(second).presence()).isEqualTo(SubscriberPresence.LOST);
         second.joined(client(7), 2);
-        assertThat(only(second).presence()).isEqualTo(Presence.CONNECTED);
+        assertThat(only(second).presence()).isEqualTo(SubscriberPresence.CONNECTED);
     }
 
     /** As those of earlier versions are; the link's other listeners must hear of its end. */
@@ -63,7 +61,7 @@ class DeliveryGossipTest {
         ofSecond.onMessage(
                 1,
                 DeliveryGossip.DeliveryGossipCodec.receipt(
-                                client(7).id(), new DeliveryAck(Presence.LOST, 1, 1, 1, List.of()))
+                                client(7).id(), new DeliveryAck(SubscriberPresence.LOST, 1, 1, 1, List.of()))
                         .getBytes());
         assertThat(second.of("shop")).isEmpty();
     }

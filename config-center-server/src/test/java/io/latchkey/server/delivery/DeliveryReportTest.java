@@ -3,12 +3,6 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.DeliveryRemark;
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryAck.RejectedValue;
-import io.latchkey.server.delivery.DeliveryReport.DeliveryState;
-import io.latchkey.server.delivery.DeliveryReport.ExpectedValues;
-import io.latchkey.server.delivery.DeliveryReport.LastChange;
-import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,7 +46,7 @@ class DeliveryReportTest {
     };
 
     private static SubscriberEntry client(
-            int id, String prefix, Presence presence, long zxid, RejectedValue... refused) {
+            int id, String prefix, SubscriberPresence presence, long zxid, RejectedValue... refused) {
         return new SubscriberEntry(
                 who(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(refused)), 0);
     }
@@ -71,19 +65,21 @@ class DeliveryReportTest {
 
     @Test
     void who_lacks_no_change_of_his_keys_is_up_to_date() {
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED))).isEqualTo(DeliveryState.APPLIED);
-        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED - 1))).isEqualTo(DeliveryState.PENDING);
-        assertThat(of(client(3, "web", Presence.CONNECTED, 5))).isEqualTo(DeliveryState.APPLIED);
-        assertThat(of(client(4, "db", Presence.LOST, CHANGED))).isEqualTo(DeliveryState.OFFLINE);
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED))).isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(2, "db", SubscriberPresence.CONNECTED, CHANGED - 1)))
+                .isEqualTo(DeliveryState.PENDING);
+        assertThat(of(client(3, "web", SubscriberPresence.CONNECTED, 5))).isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(4, "db", SubscriberPresence.LOST, CHANGED))).isEqualTo(DeliveryState.OFFLINE);
     }
 
     @Test
     void a_refusal_counts_until_the_key_has_another_version() {
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "no URL"))))
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "no URL"))))
                 .isEqualTo(DeliveryState.REFUSED);
-        assertThat(of(client(2, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 2, "no URL"))))
+        assertThat(of(client(2, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 2, "no URL"))))
                 .isEqualTo(DeliveryState.APPLIED);
-        assertThat(of(client(3, "db", Presence.CONNECTED, CHANGED, new RejectedValue("web/url", 1, "no URL"))))
+        assertThat(of(client(
+                        3, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("web/url", 1, "no URL"))))
                 .as("of a key that nobody asks for")
                 .isEqualTo(DeliveryState.APPLIED);
     }
@@ -91,7 +87,11 @@ class DeliveryReportTest {
     @Test
     void who_needs_a_key_that_is_gone_refuses_its_deletion() {
         SubscriberEntry known = client(
-                1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", RejectedValue.GONE, "is missing"));
+                1,
+                "db",
+                SubscriberPresence.CONNECTED,
+                CHANGED,
+                new RejectedValue("db/url", RejectedValue.GONE, "is missing"));
         assertThat(of(known)).isEqualTo(DeliveryState.REFUSED);
         assertThat(only(known).refused()).containsExactly(new RejectedValue("db/url", 3, "is missing"));
     }
@@ -100,11 +100,17 @@ class DeliveryReportTest {
     void the_worst_of_several_reasons_tells_the_state() {
         RejectedValue overridden = new RejectedValue("db/url", 3, "overridden by the command line");
         RejectedValue restart = new RejectedValue("db/pool", 1, "needs a restart: Pool is a record");
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden))).isEqualTo(DeliveryState.OVERRIDDEN);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, overridden, restart)))
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, overridden)))
+                .isEqualTo(DeliveryState.OVERRIDDEN);
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, overridden, restart)))
                 .isEqualTo(DeliveryState.RESTART);
         assertThat(of(client(
-                        1, "db", Presence.CONNECTED, CHANGED, restart, new RejectedValue("db/max", 1, "no Integer"))))
+                        1,
+                        "db",
+                        SubscriberPresence.CONNECTED,
+                        CHANGED,
+                        restart,
+                        new RejectedValue("db/max", 1, "no Integer"))))
                 .isEqualTo(DeliveryState.REFUSED);
     }
 
@@ -115,24 +121,34 @@ class DeliveryReportTest {
     @Test
     void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
         RejectedValue note = note(DeliveryRemark.UNCONFIRMED, 3);
-        SubscriberEntry known = client(1, "db", Presence.CONNECTED, CHANGED, note);
+        SubscriberEntry known = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note);
         assertThat(of(known)).isEqualTo(DeliveryState.UNCONFIRMED);
         assertThat(only(known).unconfirmed()).containsExactly(new RejectedValue("db/url", 3, "bean 'pool'"));
         assertThat(only(known).refused()).isEmpty();
         assertThat(of(client(
-                        1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, RejectedValue.GONE))))
+                        1,
+                        "db",
+                        SubscriberPresence.CONNECTED,
+                        CHANGED,
+                        note(DeliveryRemark.UNCONFIRMED, RejectedValue.GONE))))
                 .isEqualTo(DeliveryState.UNCONFIRMED);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, 2))))
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, 2))))
                 .isEqualTo(DeliveryState.APPLIED);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, note))).isEqualTo(DeliveryState.GRAY);
-        assertThat(of(client(1, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "unconfirmed: x"))))
+        assertThat(of(client(7, "db", SubscriberPresence.CONNECTED, CHANGED, note)))
+                .isEqualTo(DeliveryState.GRAY);
+        assertThat(of(client(
+                        1,
+                        "db",
+                        SubscriberPresence.CONNECTED,
+                        CHANGED,
+                        new RejectedValue("db/url", 3, "unconfirmed: x"))))
                 .as("a rejection whose reason merely looks like a note")
                 .isEqualTo(DeliveryState.REFUSED);
     }
 
     @Test
     void an_unread_note_leaves_the_change_applied() {
-        SubscriberEntry known = client(1, "db", Presence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
+        SubscriberEntry known = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
         assertThat(of(known)).isEqualTo(DeliveryState.APPLIED);
         assertThat(only(known).unread()).hasSize(1);
     }
@@ -147,27 +163,34 @@ class DeliveryReportTest {
 
     @Test
     void who_has_a_gray_value_does_not_have_the_published_one() {
-        SubscriberEntry known = client(7, "db", Presence.CONNECTED, CHANGED);
+        SubscriberEntry known = client(7, "db", SubscriberPresence.CONNECTED, CHANGED);
         assertThat(of(known)).isEqualTo(DeliveryState.GRAY);
         assertThat(only(known).gray()).containsEntry("db/url", 2);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
+        assertThat(of(client(
+                        7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
                 .as("it can't use the gray value")
                 .isEqualTo(DeliveryState.REFUSED);
-        assertThat(of(client(7, "db", Presence.CONNECTED, CHANGED, new RejectedValue("db/url", -4, "no URL"))))
+        assertThat(of(client(
+                        7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -4, "no URL"))))
                 .as("it could not use that of another gray release")
                 .isEqualTo(DeliveryState.GRAY);
     }
 
     @Test
     void who_may_have_a_gray_value_that_is_over_is_pending() {
-        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 9))).isEqualTo(DeliveryState.PENDING);
-        assertThat(of(client(8, "db", Presence.CONNECTED, CHANGED + 10))).isEqualTo(DeliveryState.APPLIED);
+        assertThat(of(client(8, "db", SubscriberPresence.CONNECTED, CHANGED + 9)))
+                .isEqualTo(DeliveryState.PENDING);
+        assertThat(of(client(8, "db", SubscriberPresence.CONNECTED, CHANGED + 10)))
+                .isEqualTo(DeliveryState.APPLIED);
     }
 
     @Test
     void they_are_sorted_by_name_and_counted() {
         DeliveryReport report = DeliveryReport.of(
-                List.of(client(2, "db", Presence.CONNECTED, 1), client(1, "db", Presence.CONNECTED, CHANGED)), WANTED);
+                List.of(
+                        client(2, "db", SubscriberPresence.CONNECTED, 1),
+                        client(1, "db", SubscriberPresence.CONNECTED, CHANGED)),
+                WANTED);
         assertThat(report.clients())
                 .extracting(each -> each.known().who().instance())
                 .containsExactly("i1", "i2");
@@ -220,7 +243,7 @@ class DeliveryReportTest {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
         ConfigSubscriber who = who(1, "db", "a");
-        table.peerUpdate(2, who, new DeliveryAck(Presence.LOST, now.get(), CHANGED, 0, List.of()));
+        table.peerUpdate(2, who, new DeliveryAck(SubscriberPresence.LOST, now.get(), CHANGED, 0, List.of()));
         now.addAndGet(5);
         table.joined(who, 1);
         table.unregister(who, true);

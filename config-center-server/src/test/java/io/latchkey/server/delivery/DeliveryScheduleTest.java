@@ -3,8 +3,6 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.delivery.DeliveryAck.Presence;
-import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ class DeliveryScheduleTest {
     }
 
     /** A client as it is, whatever servers know of it. @param server 0 if it is nowhere */
-    private record Truth(int server, ConfigSubscriber who, Presence presence, long zxid) {}
+    private record Truth(int server, ConfigSubscriber who, SubscriberPresence presence, long zxid) {}
 
     /** Three servers and what happens to them. */
     private static final class Simulated {
@@ -85,7 +83,7 @@ class DeliveryScheduleTest {
             ConfigSubscriber who =
                     new ConfigSubscriber(client, 1, "shop", "", "app", "i" + client, "10.0.0." + made++, Map.of());
             tables.get(server).joined(who, made);
-            clients.put(client, new Truth(server, who, Presence.CONNECTED, 0));
+            clients.put(client, new Truth(server, who, SubscriberPresence.CONNECTED, 0));
             if (before != null && before.server() != 0 && before.server() != server) {
                 now++;
                 tables.get(before.server()).unregister(before.who(), false);
@@ -93,14 +91,17 @@ class DeliveryScheduleTest {
         }
 
         private void go(int client, Truth is, boolean byItself) {
-            if (is != null && is.presence() == Presence.CONNECTED) {
+            if (is != null && is.presence() == SubscriberPresence.CONNECTED) {
                 tables.get(is.server()).unregister(is.who(), byItself);
-                clients.put(client, new Truth(0, is.who(), byItself ? Presence.LEFT : Presence.LOST, is.zxid()));
+                clients.put(
+                        client,
+                        new Truth(
+                                0, is.who(), byItself ? SubscriberPresence.LEFT : SubscriberPresence.LOST, is.zxid()));
             }
         }
 
         private void acknowledge(int client, Truth is) {
-            if (is != null && is.presence() == Presence.CONNECTED) {
+            if (is != null && is.presence() == SubscriberPresence.CONNECTED) {
                 tables.get(is.server()).acknowledge(is.who(), ++zxid, 1, List.of());
                 clients.put(client, new Truth(is.server(), is.who(), is.presence(), zxid));
             }
@@ -116,7 +117,7 @@ class DeliveryScheduleTest {
             }
             assertThat(tables.get(b).of("shop"))
                     .as("whom server %s believes at server %s, which it can't reach", b, a)
-                    .noneMatch(each -> each.server() == a && each.receipt().presence() == Presence.CONNECTED);
+                    .noneMatch(each -> each.server() == a && each.receipt().presence() == SubscriberPresence.CONNECTED);
         }
 
         private void tell(int from, int to) {
@@ -146,20 +147,20 @@ class DeliveryScheduleTest {
             table.of("shop").forEach(each -> known.put(each.who().client(), each));
             clients.forEach((client, truth) -> {
                 SubscriberEntry told = known.remove((long) client);
-                if (truth.presence() == Presence.CONNECTED) {
+                if (truth.presence() == SubscriberPresence.CONNECTED) {
                     assertThat(told)
                             .as("client %s at server %s", client, server)
                             .isNotNull();
                     assertThat(told.receipt().presence())
                             .as("client %s at server %s", client, server)
-                            .isEqualTo(Presence.CONNECTED);
+                            .isEqualTo(SubscriberPresence.CONNECTED);
                     assertThat(told.receipt().zxid())
                             .as("what client %s has, as server %s says", client, server)
                             .isEqualTo(truth.zxid());
                 } else if (told != null) {
                     assertThat(told.receipt().presence())
                             .as("client %s, which is nowhere, at server %s", client, server)
-                            .isEqualTo(Presence.LOST);
+                            .isEqualTo(SubscriberPresence.LOST);
                 }
             });
             assertThat(known)

@@ -3,7 +3,6 @@ package io.latchkey.server.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.zab.tree.DataTree;
 import java.util.HashMap;

@@ -2,10 +2,6 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.lock.LockInspector.SortOrder;
-import io.latchkey.server.lock.LockQueue.Entry;
-import io.latchkey.server.lock.LockQueue.Mode;
-import io.latchkey.server.lock.LockQueue.QueueType;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -32,8 +28,8 @@ class LockInspectorTest {
         return queue;
     }
 
-    private static List<String> entries(List<Entry> entries) {
-        return entries.stream().map(Entry::name).toList();
+    private static List<String> entries(List<LockQueueEntry> entries) {
+        return entries.stream().map(LockQueueEntry::name).toList();
     }
 
     @Test
@@ -69,11 +65,15 @@ class LockInspectorTest {
         LockQueue queue = queue("/locks/a", 10);
         assertThat(queue.held()).isEqualTo(2);
         assertThat(entries(queue.holders())).containsExactly("r-__READ__0000000001", "s-__READ__0000000002");
-        assertThat(queue.queue()).extracting(Entry::mode).containsExactly(Mode.WRITER, Mode.READER);
-        assertThat(queue("/locks/a", 1).queue()).extracting(Entry::mode).containsExactly(Mode.WRITER);
+        assertThat(queue.queue()).extracting(LockQueueEntry::mode).containsExactly(LockMode.WRITER, LockMode.READER);
+        assertThat(queue("/locks/a", 1).queue())
+                .extracting(LockQueueEntry::mode)
+                .containsExactly(LockMode.WRITER);
         leader.submit(new Request.Delete("/locks/a/r-__READ__0000000001", -1));
         leader.submit(new Request.Delete("/locks/a/s-__READ__0000000002", -1));
-        assertThat(queue("/locks/a", 10).holders()).extracting(Entry::mode).containsExactly(Mode.WRITER);
+        assertThat(queue("/locks/a", 10).holders())
+                .extracting(LockQueueEntry::mode)
+                .containsExactly(LockMode.WRITER);
         assertThat(queue("/locks/a", 10).held()).isEqualTo(1);
     }
 

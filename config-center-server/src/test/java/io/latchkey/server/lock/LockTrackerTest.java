@@ -2,8 +2,6 @@ package io.latchkey.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.lock.LockStats.QueueLength;
-import io.latchkey.server.lock.LockStats.ReleaseCause;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;

@@ -2,8 +2,7 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent;
-import io.latchkey.server.monitoring.ClusterEvents.ClusterEvent.ClusterEventType;
+import io.latchkey.server.monitoring.ClusterEvent.ClusterEventType;
 import io.latchkey.server.monitoring.ClusterEvents.Observation;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;

@@ -2,8 +2,7 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.ClusterHistory.MetricHistory;
-import io.latchkey.server.monitoring.ClusterHistory.MetricHistory.Sample;
+import io.latchkey.server.monitoring.MetricHistory.Sample;
 import io.latchkey.zab.core.Zxid;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,6 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.PresenceGossip.PresenceType;
 import io.latchkey.server.peer.PeerGossip;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

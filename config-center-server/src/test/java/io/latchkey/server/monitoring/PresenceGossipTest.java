@@ -2,9 +2,6 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.PresenceGossip.PresenceType;
-import io.latchkey.server.monitoring.RemotePresenceTable.LocatedPresence;
-import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package io.latchkey.server.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.ServerStatus.Lag;
 import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
@@ -41,9 +40,9 @@ class ServerStatusEncodingTest {
 
     @Test
     void a_leader_tells_who_is_behind_and_for_how_long() {
-        Map<Integer, Lag> behind = new TreeMap<>();
+        Map<Integer, ReplicationLag> behind = new TreeMap<>();
         for (int id = 1; id <= 50; id++) {
-            behind.put(id, new Lag(Long.MAX_VALUE, Long.MAX_VALUE));
+            behind.put(id, new ReplicationLag(Long.MAX_VALUE, Long.MAX_VALUE));
         }
         ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, behind, 0, Map.of());
         byte[] bytes = status.encode();
@@ -57,14 +56,14 @@ class ServerStatusEncodingTest {
         EngineStatus own = new EngineStatus(state, 0, 0, 0, 0, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE);
         ClusterStatus cluster = new ClusterStatus(() -> own);
         assertThat(cluster.lags(own)).isNull();
-        assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
-        Lag lag = new Lag(5_000, 12);
+        assertThat(cluster.lag(own)).isEqualTo(ReplicationLag.NONE);
+        ReplicationLag lag = new ReplicationLag(5_000, 12);
         ServerStatus leader =
                 new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of());
         cluster.onStatus(2, leader.encode());
         assertThat(cluster.lag(own)).isEqualTo(lag);
         cluster.onLinkDown(2);
-        assertThat(cluster.lag(own)).isEqualTo(Lag.NONE);
+        assertThat(cluster.lag(own)).isEqualTo(ReplicationLag.NONE);
     }
 
     @Test

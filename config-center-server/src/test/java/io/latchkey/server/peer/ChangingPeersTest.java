@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,6 @@ package io.latchkey.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.peer.HandshakeMessage.RejectReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,6 @@ package io.latchkey.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;

@@ -34,7 +34,7 @@ class LockEntriesTest {
     private static final class Connection implements LockEntries.Listener {
         final long session;
         final Map<String, LockEntry> known = new HashMap<>();
-        final Map<String, LockEntry.EntryState> told = new HashMap<>();
+        final Map<String, EntryState> told = new HashMap<>();
 
         Connection(long session) {
             this.session = session;
@@ -88,9 +88,9 @@ class LockEntriesTest {
         LockEntry byHand = enter(bob, "_c_b-lock-0000000042", CreateMode.EPHEMERAL);
         LockEntry next = enter(ann, "_c_c-lock-", CreateMode.EPHEMERAL_SEQUENTIAL);
         submit(ann.session, new Request.Delete(holder.path(), -1)); // who is told what is looked at there
-        assertThat(ann.known.get(next.path()).state()).isEqualTo(LockEntry.EntryState.GRANTED);
+        assertThat(ann.known.get(next.path()).state()).isEqualTo(EntryState.GRANTED);
         submit(ann.session, new Request.Delete(next.path(), -1));
-        assertThat(bob.known.get(byHand.path()).state()).isEqualTo(LockEntry.EntryState.GRANTED);
+        assertThat(bob.known.get(byHand.path()).state()).isEqualTo(EntryState.GRANTED);
     }
 
     private void step(Random random, Connection of) {
@@ -121,8 +121,8 @@ class LockEntriesTest {
         if (result instanceof Result.Multi made
                 && made.ops().get(made.ops().size() - 1) instanceof Result.Created created) {
             LockEntry entry = LockEntry.of(created.path(), of.session, leader.tree());
-            assertThat(entry.state()).isNotEqualTo(LockEntry.EntryState.GONE);
-            assertThat(tries && entry.state() != LockEntry.EntryState.GRANTED).isFalse();
+            assertThat(entry.state()).isNotEqualTo(EntryState.GONE);
+            assertThat(tries && entry.state() != EntryState.GRANTED).isFalse();
             // now and then something happens before the answer is written
             DataTree before = leader.tree();
             if (random.nextInt(5) == 0) {
@@ -176,7 +176,7 @@ class LockEntriesTest {
     }
 
     private void settle(Connection c, boolean mayHaveChanged) {
-        Map<String, LockEntry.EntryState> expected = new HashMap<>();
+        Map<String, EntryState> expected = new HashMap<>();
         c.known.replaceAll((path, was) -> {
             LockEntry now = was.refresh(leader.tree());
             if (now.state() != was.state()) {
@@ -187,6 +187,6 @@ class LockEntriesTest {
         assertThat(c.told).isEqualTo(expected);
         assertThat(mayHaveChanged || expected.isEmpty()).isTrue();
         c.told.clear();
-        c.known.values().removeIf(entry -> entry.state() == LockEntry.EntryState.GONE);
+        c.known.values().removeIf(entry -> entry.state() == EntryState.GONE);
     }
 }

@@ -6,12 +6,15 @@ import io.latchkey.compat.common.PollingClients;
 import io.latchkey.compat.nacos.NacosAdapter;
 import io.latchkey.compat.springcloud.SpringCloudConfigAdapter;
 import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.http.support.AdapterFactory;
 import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.CompatAdapterProvider;
 import io.latchkey.server.http.support.CompatConfig;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.PortUnavailableException;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,9 +31,9 @@ public final class CompatAdapters implements CompatAdapter {
     private final MisconfiguredClients misconfigured;
 
     /** The service provider that the server loads. */
-    public static final class ServiceProvider implements Provider {
+    public static final class ServiceProvider implements CompatAdapterProvider {
         @Override
-        public AdapterFactory serve(Set<OtherCenter> served, HttpDependencies dependencies) {
+        public AdapterFactory serve(Set<CompatProtocol> served, HttpDependencies dependencies) {
             if (served.isEmpty()) {
                 return (vertx, loop, nacosPort) -> new MisconfiguredClients(served);
             }

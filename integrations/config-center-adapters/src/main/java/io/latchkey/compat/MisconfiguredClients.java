@@ -2,7 +2,7 @@ package io.latchkey.compat;
 
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.http.support.CompatAdapter;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
@@ -22,9 +22,9 @@ final class MisconfiguredClients implements CompatAdapter {
     private static final String OF_SPRING = "vnd.spring-cloud.config-server";
 
     private final RateLimitedLogger found = new RateLimitedLogger(MisconfiguredClients.class);
-    private final Set<OtherCenter> served;
+    private final Set<CompatProtocol> served;
 
-    MisconfiguredClients(Set<OtherCenter> served) {
+    MisconfiguredClients(Set<CompatProtocol> served) {
         this.served = served;
     }
 
@@ -37,11 +37,11 @@ final class MisconfiguredClients implements CompatAdapter {
     public @Nullable ProblemException explainNotFound(HttpServerRequest request) {
         String path = String.valueOf(request.path());
         String accept = String.valueOf(request.getHeader("Accept"));
-        OtherCenter center = OF_APOLLO.matcher(path).matches()
-                ? OtherCenter.APOLLO
+        CompatProtocol center = OF_APOLLO.matcher(path).matches()
+                ? CompatProtocol.APOLLO
                 : OF_NACOS.matcher(path).matches()
-                        ? OtherCenter.NACOS
-                        : accept.contains(OF_SPRING) ? OtherCenter.SPRING_CLOUD_CONFIG : null;
+                        ? CompatProtocol.NACOS
+                        : accept.contains(OF_SPRING) ? CompatProtocol.SPRING_CLOUD_CONFIG : null;
         if (center == null) {
             return null;
         }

@@ -18,15 +18,15 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.authn.SaslDigest;
+import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.LinkedIdentities;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import io.latchkey.server.security.authz.PasswordHash;
 import io.latchkey.server.security.authz.Permission;
+import io.latchkey.server.security.authz.ProviderAccount;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.security.authz.User;
@@ -291,7 +291,7 @@ public record AccessRoutes(HttpLoopContext loop) {
                                     : "'" + who + "' is neither a user nor the ID of a valid access token");
                 }
             }
-            Decision decision = policy.decide(requested, verb, target);
+            AccessDecision decision = policy.decide(requested, verb, target);
             return ApiResponse.ok(new JsonObject()
                     .put("who", requested.toString())
                     .put("verb", verb.externalName())

@@ -17,19 +17,12 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.membership.MemberSpec;
-import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.RemotePresenceTable.LocatedPresence;
-import io.latchkey.server.monitoring.RemotePresenceTable.PresenceEntry;
-import io.latchkey.server.monitoring.ServerStatus;
-import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.monitoring.LocatedPresence;
+import io.latchkey.server.monitoring.PresenceEntry;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.zk.ClientConnection;
-import io.latchkey.zab.core.Member;
-import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.EngineStatus;
-import io.latchkey.zab.runtime.EngineStatus.LearnerStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -44,7 +37,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,93 +224,6 @@ public record ClusterRoutes(HttpLoopContext loop) {
         } catch (NumberFormatException e) {
             throw ProblemException.badRequest(
                     "invalid session ID '" + text + "': must be 0x followed by hexadecimal digits");
-        }
-    }
-
-    /**
-     * The cluster's servers as seen by one of them. The leader knows what each has acknowledged; the others know only
-     * what each reports about itself.
-     */
-    static final class ServerList {
-        private static final String UP = "up";
-        private static final String SYNCHRONIZING = "synchronizing";
-        private static final String DOWN = "down";
-        private static final String NO_MEMBER = "NONE";
-
-        private final QuorumConfig config;
-        private final Map<Integer, JsonObject> servers = new TreeMap<>();
-
-        private ServerList(QuorumConfig config) {
-            this.config = config;
-        }
-
-        /** Lists all members, and non-members that follow the leader and may be about to join. */
-        static JsonArray of(EngineStatus status, QuorumConfig config, ClusterStatus cluster) {
-            Map<Integer, ServerStatus> statuses = cluster.all();
-            ServerList list = new ServerList(config);
-            ServerState state = status.state();
-            config.ids().forEach(id -> list.put(id, "UNKNOWN", DOWN, null));
-            statuses.forEach((id, said) -> list.put(
-                    id,
-                    said.role().name(),
-                    said.serving() ? UP : SYNCHRONIZING,
-                    said.diskHangs() ? null : said.committedZxid()));
-            for (LearnerStatus learner : status.learners()) {
-                if (!learner.linked() && config.member(learner.serverId()) == null) {
-                    continue; // This server has left the cluster.
-                }
-                String how = !learner.linked() ? DOWN : learner.upToDate() ? UP : SYNCHRONIZING;
-                list.put(learner.serverId(), "FOLLOWING", how, learner.ackedZxid());
-            }
-            list.put(
-                    state.serverId(),
-                    state.role().name(),
-                    state.serving() ? UP : SYNCHRONIZING,
-                    status.disk().hangs() ? null : status.lastZxid());
-            statuses.forEach((id, said) -> list.addDiskStatus(id, said.readOnly(), said.diskHangs()));
-            list.addDiskStatus(
-                    state.serverId(), status.disk().low(), status.disk().hangs());
-            Map<Integer, Lag> lags = cluster.lags(status);
-            if (lags != null) {
-                list.servers.forEach((id, server) -> addLag(server, lags.getOrDefault(id, Lag.NONE)));
-            }
-            JsonArray array = new JsonArray();
-            list.servers.values().forEach(array::add);
-            return array;
-        }
-
-        static JsonObject addLag(JsonObject server, Lag lag) {
-            return server.put("behindSeconds", lag.ms() / 1_000).put("behindTransactions", lag.transactions());
-        }
-
-        private void addDiskStatus(int id, boolean readOnly, boolean hangs) {
-            JsonObject server = servers.get(id);
-            if (server != null) {
-                server.put("readOnly", readOnly).put("diskHangs", hangs);
-            }
-        }
-
-        private void put(int id, String role, String state, @Nullable Long ackedZxid) {
-            Member member = config.member(id);
-            JsonObject json = new JsonObject()
-                    .put("serverId", id)
-                    .put("kind", member == null ? NO_MEMBER : member.kind().name())
-                    .put("role", role)
-                    .put("state", state)
-                    .put("ackedZxid", ackedZxid == null ? null : ApiJson.zxid(ackedZxid));
-            if (member != null) {
-                json.put("weight", member.weight());
-                if (!member.address().isEmpty()) {
-                    MemberSpec entry = MemberSpec.of(member);
-                    json.put("address", entry.peers().toString());
-                    json.put(
-                            "clients",
-                            entry.address().clients().isEmpty()
-                                    ? null
-                                    : entry.address().clients());
-                }
-            }
-            servers.put(id, json);
         }
     }
 }

@@ -8,9 +8,9 @@ import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.Deadlock;
 import io.latchkey.server.monitoring.ClusterView;
-import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.monitoring.ReplicationLag;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.tls.ServerTls;
@@ -92,7 +92,7 @@ public record HealthRoutes(HttpLoopContext loop) {
 
     /** Reports lagging servers. A stalled process keeps its links open for a while. */
     private static List<String> laggingServers(HttpLoopContext loop, EngineStatus status) {
-        Map<Integer, Lag> lags = loop.cluster().status().lags(status);
+        Map<Integer, ReplicationLag> lags = loop.cluster().status().lags(status);
         return lags == null
                 ? List.of()
                 : lags.entrySet().stream()

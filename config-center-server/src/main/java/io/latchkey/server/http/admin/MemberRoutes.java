@@ -78,7 +78,7 @@ public record MemberRoutes(HttpLoopContext loop) {
                 .put("changing", config.isJoint())
                 .put(
                         "members",
-                        ClusterRoutes.ServerList.of(
+                        ServerList.of(
                                 loop.engine().status(), config, loop.cluster().status()));
         return new ApiResponse(
                 200, Map.of("ETag", EntityTag.of(loop.cluster().membership().version(tree))), json);

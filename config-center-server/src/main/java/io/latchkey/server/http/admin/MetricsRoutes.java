@@ -16,7 +16,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.EngineMeterBinder;
 import io.latchkey.server.monitoring.MetricsReport;
-import io.latchkey.server.monitoring.ServerStatus.Lag;
+import io.latchkey.server.monitoring.ReplicationLag;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.tls.ServerTls;
@@ -108,7 +108,7 @@ public final class MetricsRoutes {
             text.gauge(
                     "latchkey_disk_free_bytes", "Free space on the journal's file system, in bytes.", disk.freeBytes());
         }
-        Lag own = cluster.status().lag(status);
+        ReplicationLag own = cluster.status().lag(status);
         text.gauge(
                         "latchkey_behind_seconds",
                         "Time by which this server lags behind the committed log, or 0 if it has no leader.",

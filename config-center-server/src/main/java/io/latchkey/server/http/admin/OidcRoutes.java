@@ -12,12 +12,13 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.authz.LoginSession;
 import io.latchkey.server.security.authz.OidcUser;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.server.security.authz.ProviderAccount;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.server.security.oidc.OidcConfig;
 import io.latchkey.server.security.oidc.OidcProvider;
+import io.latchkey.server.security.oidc.OidcSignInException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Cookie;
@@ -64,9 +65,8 @@ public final class OidcRoutes {
     private static final Logger log = LoggerFactory.getLogger(OidcRoutes.class);
     private static final int NAME_MAX = 100;
 
-    private static final Set<OidcProvider.SignInException.FailureType> FOR_ADMINISTRATORS = Set.of(
-            OidcProvider.SignInException.FailureType.SET_UP_WRONGLY,
-            OidcProvider.SignInException.FailureType.UNREACHABLE);
+    private static final Set<OidcSignInException.FailureType> FOR_ADMINISTRATORS =
+            Set.of(OidcSignInException.FailureType.SET_UP_WRONGLY, OidcSignInException.FailureType.UNREACHABLE);
 
     private final RateLimitedLogger quietLog = new RateLimitedLogger(log, System::nanoTime);
     private final HttpLoopContext loop;
@@ -107,7 +107,7 @@ public final class OidcRoutes {
     private void respond(ApiRequest request, Supplier<Future<ApiResponse>> work) {
         Future<ApiResponse> reply = Future.succeededFuture().compose(begun -> work.get());
         request.respond(reply.recover(reason -> {
-            OidcProvider.SignInException refused = reason instanceof OidcProvider.SignInException known ? known : null;
+            OidcSignInException refused = reason instanceof OidcSignInException known ? known : null;
             ProblemException problem = refused == null
                     ? ProblemException.of(reason, true)
                     : ProblemException.unauthenticated(String.valueOf(refused.getMessage()));
@@ -152,7 +152,7 @@ public final class OidcRoutes {
 
     /** Blocks. */
     private OidcProvider.AuthenticatedUser authenticate(ApiRequest request, OidcProvider provider)
-            throws OidcProvider.SignInException {
+            throws OidcSignInException {
         Cookie cookie = request.context().request().getCookie(COOKIE);
         String begun = cookie == null ? "" : cookie.getValue();
         String state = Objects.requireNonNullElse(request.query("state"), "");
@@ -168,8 +168,7 @@ public final class OidcRoutes {
      * Immediately revokes the access of a user who has left the mapped groups. Fails with the original sign-in error.
      */
     private Future<OidcProvider.AuthenticatedUser> deprovision(ApiRequest request, Throwable refused) {
-        OidcProvider.AuthenticatedUser left =
-                refused instanceof OidcProvider.SignInException reason ? reason.person() : null;
+        OidcProvider.AuthenticatedUser left = refused instanceof OidcSignInException reason ? reason.person() : null;
         if (left == null) {
             return Future.failedFuture(refused);
         }
@@ -268,7 +267,7 @@ public final class OidcRoutes {
                 String setUpWrongly,
                 String refused,
                 String notReady) {
-            String what(OidcProvider.SignInException.@Nullable FailureType kind, ProblemException problem) {
+            String what(OidcSignInException.@Nullable FailureType kind, ProblemException problem) {
                 if (kind == null) {
                     return problem.isRetryable() ? notReady : refused;
                 }
@@ -292,9 +291,7 @@ public final class OidcRoutes {
 
         /** @param kind the failure type, or null if the failure is unrelated to the provider */
         static ApiResponse reply(
-                HttpServerRequest request,
-                OidcProvider.SignInException.@Nullable FailureType kind,
-                ProblemException problem) {
+                HttpServerRequest request, OidcSignInException.@Nullable FailureType kind, ProblemException problem) {
             PageText words = prefersChinese(request.getHeader("Accept-Language")) ? CHINESE : ENGLISH;
             String page = """
                     <!doctype html>

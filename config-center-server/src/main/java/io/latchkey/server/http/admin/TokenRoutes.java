@@ -15,7 +15,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
-import io.latchkey.server.security.account.TokenUsageTracker.UnusedTokenFinder;
+import io.latchkey.server.security.account.UnusedTokenFinder;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriter;
@@ -14,8 +15,8 @@ import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceMetadataWrite;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.PointInTime;
 import io.latchkey.server.config.PointInTimeView;
-import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.http.support.ApiJson;
@@ -269,7 +270,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         PointInTime moment = PointInTimeRoutes.pointInTime(loop, request);
         loop.read(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
-            ConfigTree.Entry entry = moment == null
+            ConfigKeyEntry entry = moment == null
                     ? center.get(key)
                     : PointInTimeView.of(center, key.namespace(), moment).get(key);
             if (entry == null) {

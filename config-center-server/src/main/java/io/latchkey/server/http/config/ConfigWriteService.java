@@ -1,11 +1,11 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.config.CheckLevel;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.FormatSettings;
-import io.latchkey.server.config.FormatSettings.CheckLevel;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.TraceContext;

@@ -10,15 +10,13 @@ import io.latchkey.server.config.Revision;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.DeliveryReport;
-import io.latchkey.server.delivery.DeliveryReport.DeliveryState;
-import io.latchkey.server.delivery.DeliveryReport.ExpectedValues;
-import io.latchkey.server.delivery.DeliveryReport.GrayValues;
-import io.latchkey.server.delivery.DeliveryReport.LastChange;
+import io.latchkey.server.delivery.DeliveryState;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.delivery.DeliveryTable.SubscriberEntry;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.LastChange;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -28,9 +26,7 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.security.authz.Resource;
-import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -39,9 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints that report whether a change has reached the applications. */
 public final class DeliveryRoutes {
@@ -212,57 +206,6 @@ public final class DeliveryRoutes {
                 .put("clients", clients(loop, caller, namespace, report));
     }
 
-    /** The values expected at each client. */
-    record DeliveryQuery(
-            Function<ConfigSubscriber, @Nullable LastChange> last,
-            Function<String, @Nullable KeyChange> wanted,
-            GrayValues grayValues,
-            long grayZxid,
-            Map<Integer, ServerStatus> servers)
-            implements ExpectedValues {
-        /**
-         * @param last returns the last change that affects a client, or null if it subscribes to none of the keys
-         * @param wanted returns a key's expected value, or null if the report does not cover it
-         */
-        static DeliveryQuery of(
-                HttpLoopContext loop,
-                DataTree tree,
-                String namespace,
-                Function<ConfigSubscriber, @Nullable LastChange> last,
-                Function<String, @Nullable KeyChange> wanted) {
-            return new DeliveryQuery(
-                    last,
-                    wanted,
-                    new GrayValues(GrayReleaseStore.read(tree, namespace), wanted),
-                    GrayReleaseStore.changedAt(tree, namespace),
-                    loop.cluster().status().all());
-        }
-
-        @Override
-        public @Nullable LastChange lastFor(ConfigSubscriber who) {
-            return last.apply(who);
-        }
-
-        @Override
-        public @Nullable Integer version(String key) {
-            KeyChange change = wanted.apply(key);
-            return change == null ? null : change.revision().version();
-        }
-
-        @Override
-        public Map<String, Integer> gray(ConfigSubscriber who) {
-            return grayValues.of(who);
-        }
-
-        /** Earlier releases report only their clients' acknowledgments of published changes. */
-        @Override
-        public long grayZxid(SubscriberEntry known) {
-            ServerStatus server = servers.get(known.server());
-            boolean tells = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
-            return tells && known.who().isPush() ? grayZxid : 0;
-        }
-    }
-
     static JsonObject counts(JsonObject json, DeliveryReport report) {
         for (DeliveryState state : DeliveryState.values()) {
             json.put(name(state), report.count(state));
@@ -300,8 +243,7 @@ public final class DeliveryRoutes {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static JsonArray refused(
-            AuthenticatedCaller caller, String namespace, List<DeliveryAck.RejectedValue> all) {
+    private static JsonArray refused(AuthenticatedCaller caller, String namespace, List<RejectedValue> all) {
         return ApiJson.array(
                 all.stream().filter(each -> caller.canReadKey(namespace, each.key())),
                 each -> new JsonObject()

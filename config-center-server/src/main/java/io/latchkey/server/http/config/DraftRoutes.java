@@ -5,13 +5,14 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.Draft;
 import io.latchkey.server.config.DraftStore;
+import io.latchkey.server.config.DraftVersion;
 import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.DraftWrite.DraftVersion;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -115,7 +116,7 @@ public record DraftRoutes(HttpLoopContext loop) {
             if (draft == null) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
-            ConfigTree.Entry live = center.get(key);
+            ConfigKeyEntry live = center.get(key);
             JsonObject json = summary(request, center, draft)
                     .put("before", ApiJson.value(live == null ? null : live.value()))
                     .put("after", ApiJson.value(draft.value()));
@@ -179,7 +180,7 @@ public record DraftRoutes(HttpLoopContext loop) {
 
     /** Returns the expected draft version from the headers. */
     private static int expectedVersion(ApiRequest request) {
-        Condition condition = request.condition();
+        WriteCondition condition = request.condition();
         return switch (condition.kind()) {
             case NONE, PRESENT -> ANY;
             case ABSENT -> 0;

@@ -4,8 +4,8 @@ import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
+import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
-import io.latchkey.server.delivery.ChangeSubscription.ChangeSubscriber;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;

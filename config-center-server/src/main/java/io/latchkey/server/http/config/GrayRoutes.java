@@ -4,20 +4,20 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.delivery.DeliveryReport;
-import io.latchkey.server.delivery.DeliveryReport.LastChange;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.GrayWrite;
-import io.latchkey.server.http.config.DeliveryRoutes.DeliveryQuery;
+import io.latchkey.server.delivery.LastChange;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -39,7 +39,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints for gray releases, which deliver changes to selected instances first. */
 public record GrayRoutes(HttpLoopContext loop) {
@@ -112,7 +111,7 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the published value and its author. */
-    private static JsonObject published(ConfigTree.@Nullable Entry live) {
+    private static JsonObject published(ConfigKeyEntry live) {
         return live == null
                 ? ApiJson.value(null).put("version", 0)
                 : ApiJson.value(live.value())
@@ -203,7 +202,7 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the version on which a value is based, or 0 if there was none. */
-    private static int baseVersion(Condition condition) {
+    private static int baseVersion(WriteCondition condition) {
         return switch (condition.kind()) {
             case ABSENT -> 0;
             case VERSION -> condition.versions().iterator().next();

@@ -1,9 +1,10 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.PointInTime;
 import io.latchkey.server.config.PointInTimeView;
-import io.latchkey.server.config.PointInTimeView.PointInTime;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -77,7 +78,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
                 if (!wanted || !request.caller().canReadKey(namespace, name)) {
                     continue;
                 }
-                ConfigTree.Entry entry = source.entry().apply(key);
+                ConfigKeyEntry entry = source.entry().apply(key);
                 if (entry == null) {
                     continue;
                 }
@@ -107,7 +108,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
      * @param unknown the keys that the history no longer covers
      */
     private record ValueSource(
-            Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigTree.@Nullable Entry> entry) {}
+            Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigKeyEntry> entry) {}
 
     private ValueSource currentValues(DataTree tree, String namespace) {
         ConfigTree center = new ConfigTree(tree);

@@ -3,11 +3,11 @@ package io.latchkey.server.http.config;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.PointInTimeView.PointInTime;
+import io.latchkey.server.config.PointInTime;
 import io.latchkey.server.config.Preflight;
 import io.latchkey.server.config.ReleaseWrite;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.config.WriteSimulator.Simulation;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -142,7 +142,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
                 throw ProblemException.badRequest(
                         "key '" + name + "' must have a length in bytes, or null for a deletion");
             }
-            edits.add(new KeyWrite(key, value, Condition.NONE));
+            edits.add(new KeyWrite(key, value, WriteCondition.NONE));
         }
         return edits;
     }

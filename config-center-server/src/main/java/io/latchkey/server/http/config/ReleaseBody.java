@@ -2,11 +2,11 @@ package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.ConfigWrite.Condition;
+import io.latchkey.server.config.DraftVersion;
 import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.DraftWrite.DraftVersion;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.ReleaseWrite;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ProblemException;
@@ -148,8 +148,8 @@ final class ReleaseBody {
                 key,
                 value,
                 !json.containsKey("ifVersion")
-                        ? Condition.NONE
-                        : version == 0 ? Condition.ABSENT : Condition.version(version));
+                        ? WriteCondition.NONE
+                        : version == 0 ? WriteCondition.ABSENT : WriteCondition.version(version));
     }
 
     static ConfigKey key(String namespace, String name) {

@@ -2,7 +2,7 @@ package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyScan;
-import io.latchkey.server.config.KeyScan.KeySearch;
+import io.latchkey.server.config.KeySearch;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;

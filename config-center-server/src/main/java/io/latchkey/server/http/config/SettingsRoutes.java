@@ -2,11 +2,11 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.config.CheckLevel;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.DraftWrite;
 import io.latchkey.server.config.FormatSettings;
-import io.latchkey.server.config.FormatSettings.CheckLevel;
 import io.latchkey.server.config.FormatSettingsWrite;
 import io.latchkey.server.config.JsonSchemaLinter;
 import io.latchkey.server.config.NamespaceSettings;

@@ -12,9 +12,9 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.ResponseQueue;
-import io.latchkey.server.lock.DeadlockRegistry;
+import io.latchkey.server.lock.DeadlockSnapshot;
+import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Resource;
@@ -40,8 +40,7 @@ public final class LockEventRoutes {
 
     private @Nullable Long timer;
 
-    private record StreamState(
-            AuthenticatedCaller caller, DeadlockRegistry.DeadlockSnapshot state, long changes, int looks) {}
+    private record StreamState(AuthenticatedCaller caller, DeadlockSnapshot state, long changes, int looks) {}
 
     /** @param streams opens the streams */
     public LockEventRoutes(HttpLoopContext loop, EventRoutes streams) {
@@ -55,7 +54,7 @@ public final class LockEventRoutes {
 
     private void events(ApiRequest request) {
         ResponseQueue response = streams.open(request);
-        DeadlockRegistry.DeadlockSnapshot state = loop.locks().deadlocks();
+        DeadlockSnapshot state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
         response.write(frame(request.caller(), state));
         response.write(frame(changes));
@@ -69,7 +68,7 @@ public final class LockEventRoutes {
     }
 
     private void poll() {
-        DeadlockRegistry.DeadlockSnapshot state = loop.locks().deadlocks();
+        DeadlockSnapshot state = loop.locks().deadlocks();
         long changes = loop.locks().changes();
         closeUnauthorized();
         int looksPerBeat = (int) Math.max(1, loop.config().limits().heartbeatMs() / POLL_INTERVAL_MS);
@@ -99,7 +98,7 @@ public final class LockEventRoutes {
         for (Map.Entry<ResponseQueue, StreamState> one : List.copyOf(streamStates.entrySet())) {
             Authentication authentication = one.getValue().caller().authentication();
             String whyInvalid = authentication.invalidReason(loop.view().tree(), policy);
-            Decision decision = policy.decide(authentication.who(), Action.READ, Resource.lock(""));
+            AccessDecision decision = policy.decide(authentication.who(), Action.READ, Resource.lock(""));
             if (whyInvalid != null || !decision.allowed()) {
                 ProblemException problem = whyInvalid != null
                         ? ProblemException.unauthenticated(whyInvalid)
@@ -115,7 +114,7 @@ public final class LockEventRoutes {
         return Buffer.buffer("event: locks\ndata: {\"changes\":" + changes + "}\n\n");
     }
 
-    private Buffer frame(AuthenticatedCaller caller, DeadlockRegistry.DeadlockSnapshot state) {
+    private Buffer frame(AuthenticatedCaller caller, DeadlockSnapshot state) {
         AuthenticatedCaller now = caller.with(loop.policy(loop.view().tree()));
         JsonObject data = LockViewRoutes.deadlocks(state.visibleTo(now::canRead));
         return Buffer.buffer("event: deadlocks\ndata: ")

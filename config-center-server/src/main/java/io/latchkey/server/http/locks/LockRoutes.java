@@ -2,33 +2,23 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.protocol.Sha256;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.http.locks.LeaseRoutes.LeaseSessions;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
-import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
-import io.latchkey.server.lock.LockInspector;
-import io.latchkey.server.security.authz.Action;
-import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that acquire and release locks, or campaign and resign in elections, on behalf of a lease. */
@@ -144,92 +134,5 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
             }
         }
         return false;
-    }
-
-    /**
-     * The parameters of a lock request.
-     *
-     * @param name the lock name
-     * @param queueEntry the entry to create in the lock's queue
-     * @param retried whether an earlier request of the same attempt may have created the entry
-     * @param waitMs how long to wait, or 0 not to wait
-     */
-    static record LockParameters(String name, Request.NewEntry queueEntry, boolean retried, int waitMs) {
-        private static final int OWNER_BYTES_MAX = 200;
-        private static final Set<String> FIELDS = Set.of("lease", "attempt", "waitMs", "shared", "owner");
-        private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,100}");
-        private static final long VERSION_OURS = 8L << 12;
-        private static final long VARIANT = 1L << 63;
-
-        /** @throws ProblemException if the body does not say what is wanted */
-        static LockParameters of(QueueKind kind, String name, JsonObject body, int waitMsMax) {
-            String attempt = body.containsKey("attempt") ? BodyFields.text(body, "attempt") : null;
-            if (attempt != null && !ATTEMPT.matcher(attempt).matches()) {
-                throw ProblemException.badRequest(
-                        "\"attempt\" must have 1 to 100 printable ASCII characters without spaces");
-            }
-            byte[] owner = BodyFields.text(body, "owner", "").getBytes(StandardCharsets.UTF_8);
-            if (owner.length > OWNER_BYTES_MAX) {
-                throw ProblemException.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
-            }
-            String prefix = "_c_" + uuid(attempt) + "-" + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
-            Request.NewEntry queueEntry =
-                    new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
-            return new LockParameters(
-                    name, queueEntry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0));
-        }
-
-        /**
-         * Returns a version 8 UUID, as the lock client uses. It signals that the entry's owner does not observe
-         * revocation requests.
-         */
-        private static UUID uuid(@Nullable String attempt) {
-            UUID random = UUID.randomUUID();
-            long high = random.getMostSignificantBits();
-            long low = random.getLeastSignificantBits();
-            if (attempt != null) {
-                ByteBuffer digest = ByteBuffer.wrap(Sha256.of(attempt));
-                high = digest.getLong();
-                low = digest.getLong();
-            }
-            return new UUID((high & ~0xf000L) | VERSION_OURS, (low & ~(3L << 62)) | VARIANT);
-        }
-    }
-
-    /** The purpose of a queue. An election is a lock whose holder is the leader. */
-    public enum QueueKind {
-        LOCK("/api/v1/locks/acquire", "/api/v1/locks/release", ApiRequest.LOCK, LockInspector.LOCKS),
-        ELECTION(
-                "/api/v1/elections/campaign", "/api/v1/elections/resign", ApiRequest.ELECTION, LockInspector.ELECTIONS);
-
-        /** The path of the operation that joins the queue. */
-        final String acquirePath;
-
-        final String releasePath;
-        /** The name of the path or query parameter that identifies the queue. */
-        final String parameter;
-
-        private final String root;
-
-        QueueKind(String acquirePath, String releasePath, String parameter, String root) {
-            this.acquirePath = acquirePath;
-            this.releasePath = releasePath;
-            this.parameter = parameter;
-            this.root = root;
-        }
-
-        /** Returns the parent znode of the queue's entries. */
-        String path(String name) {
-            return root + name;
-        }
-
-        RequiredPermission need() {
-            return new RequiredPermission(
-                    RequiredPermission.Coverage.ALL,
-                    Action.LOCK,
-                    request -> this == LOCK
-                            ? Resource.lock(request.queue(parameter))
-                            : Resource.election(request.queue(parameter)));
-        }
     }
 }

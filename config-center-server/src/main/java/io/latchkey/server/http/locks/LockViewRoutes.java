@@ -11,12 +11,13 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.lock.DeadlockRegistry;
-import io.latchkey.server.lock.DeadlockRegistry.Deadlock;
+import io.latchkey.server.lock.Deadlock;
+import io.latchkey.server.lock.DeadlockSnapshot;
 import io.latchkey.server.lock.KazooConflictDetector;
 import io.latchkey.server.lock.LockInspector;
-import io.latchkey.server.lock.LockInspector.SortOrder;
 import io.latchkey.server.lock.LockQueue;
+import io.latchkey.server.lock.LockQueueEntry;
+import io.latchkey.server.lock.SortOrder;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -102,7 +103,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
 
     private JsonObject respond(List<LockQueue> queues, int total, boolean complete) {
         JsonArray array = ApiJson.array(queues, queue -> lock(queue));
-        DeadlockRegistry.DeadlockSnapshot deadlocks = loop.locks().deadlocks();
+        DeadlockSnapshot deadlocks = loop.locks().deadlocks();
         return new JsonObject()
                 .put("total", total)
                 .put("complete", complete)
@@ -127,16 +128,16 @@ public record LockViewRoutes(HttpLoopContext loop) {
 
     private static boolean isMixed(LockQueue queue) {
         return KazooConflictDetector.isMixed(Stream.concat(queue.holders().stream(), queue.queue().stream())
-                .map(LockQueue.Entry::name)
+                .map(LockQueueEntry::name)
                 .toList());
     }
 
-    private JsonObject holder(LockQueue queue, LockQueue.Entry holder) {
+    private JsonObject holder(LockQueue queue, LockQueueEntry holder) {
         String path = ZPath.child(queue.path(), holder.name());
         return entry(holder).put("heldSinceMs", loop.locks().grantedMs(path, holder.token(), holder.sinceMs()));
     }
 
-    static JsonObject entry(LockQueue.Entry entry) {
+    static JsonObject entry(LockQueueEntry entry) {
         return new JsonObject()
                 .put("entry", entry.name())
                 .put("mode", entry.mode().name())
@@ -146,7 +147,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 .put("owner", entry.owner());
     }
 
-    static JsonObject deadlocks(DeadlockRegistry.DeadlockSnapshot state) {
+    static JsonObject deadlocks(DeadlockSnapshot state) {
         JsonArray array = ApiJson.array(state.now(), deadlock -> deadlock(deadlock));
         return new JsonObject().put("total", state.total()).put("deadlocks", array);
     }

@@ -2,7 +2,6 @@ package io.latchkey.server.http.locks;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.http.locks.LeaseRoutes.LeaseSessions;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -12,6 +11,7 @@ import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
+import io.latchkey.server.lock.LockQueueEntry;
 import io.latchkey.server.replica.NotServingException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
@@ -52,7 +52,7 @@ public final class PendingLockRequest {
 
     private final HttpLoopContext loop;
     private final LeaseSessions sessions;
-    private final LockRoutes.LockParameters wanted;
+    private final LockParameters wanted;
     private final ApiRequest request;
     private final Vertx vertx;
     private final Promise<Void> disconnected = Promise.promise();
@@ -61,7 +61,7 @@ public final class PendingLockRequest {
     /** A queue entry at the version known to this request. */
     private record QueueEntry(String path, int version) {}
 
-    PendingLockRequest(HttpLoopContext loop, LockRoutes.LockParameters wanted, ApiRequest request) {
+    PendingLockRequest(HttpLoopContext loop, LockParameters wanted, ApiRequest request) {
         this.loop = loop;
         this.sessions = new LeaseSessions(loop);
         this.wanted = wanted;
@@ -308,7 +308,7 @@ public final class PendingLockRequest {
     private ProblemException held(DataTree tree) {
         loop.reads().beforeExpose(tree.zxid());
         LockQueue queue = LockInspector.at(tree, wanted.queueEntry().queue(), 1);
-        LockQueue.Entry holder = queue == null || queue.holders().isEmpty()
+        LockQueueEntry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);
         String who = holder == null

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.SyntaxValidator;
 import io.latchkey.server.config.TraceContext;
@@ -82,7 +82,7 @@ public final class ApiJson {
                 .mergeIn(revision(revision));
     }
 
-    public static JsonObject entry(ConfigTree.Entry entry) {
+    public static JsonObject entry(ConfigKeyEntry entry) {
         JsonObject json = change(entry.key(), entry.newest()).put("bytes", entry.value().length);
         return putBytes(json, "value", entry.value());
     }

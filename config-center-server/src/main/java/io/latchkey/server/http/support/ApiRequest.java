@@ -4,12 +4,12 @@ import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.peer.EnsembleConfig;
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
+import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
@@ -81,7 +81,7 @@ public final class ApiRequest {
 
     /** @throws ProblemException if the sender may not do that */
     public void require(Action verb, Resource target) {
-        Decision decision = caller().decide(verb, target);
+        AccessDecision decision = caller().decide(verb, target);
         if (!decision.allowed()) {
             throw ProblemException.notAllowed(decision.reason());
         }
@@ -215,7 +215,7 @@ public final class ApiRequest {
     }
 
     /** Returns the write precondition from the headers. */
-    public Condition condition() {
+    public WriteCondition condition() {
         String match = listHeader("If-Match");
         String noneMatch = listHeader("If-None-Match");
         if (match != null && noneMatch != null) {
@@ -226,12 +226,12 @@ public final class ApiRequest {
                 throw ProblemException.badRequest(
                         "If-None-Match must be * on a write, which creates the key only if it does not exist");
             }
-            return Condition.ABSENT;
+            return WriteCondition.ABSENT;
         }
         if (match == null) {
-            return Condition.NONE;
+            return WriteCondition.NONE;
         }
-        return match.trim().equals("*") ? Condition.PRESENT : Condition.anyOf(EntityTag.versions(match));
+        return match.trim().equals("*") ? WriteCondition.PRESENT : WriteCondition.anyOf(EntityTag.versions(match));
     }
 
     @Nullable

@@ -1,8 +1,8 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
@@ -47,7 +47,7 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
         return who().kind();
     }
 
-    Decision decide(Action verb, Resource target) {
+    AccessDecision decide(Action verb, Resource target) {
         return policy.decide(who(), verb, target);
     }
 

@@ -2,8 +2,8 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.PeerAddress;
+import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
@@ -140,7 +140,7 @@ public final class AuthorizationHandler {
         }
         AuthenticatedCaller caller = put(context, endpoint, authentication);
         Resource target = need.target().apply(new ApiRequest(context, endpoint));
-        Decision decision = caller.decide(need.verb(), target);
+        AccessDecision decision = caller.decide(need.verb(), target);
         boolean some =
                 need.kind() == RequiredPermission.Coverage.SOME && policy.allowsAnyUnder(who, need.verb(), target);
         boolean allowed = decision.allowed() || some;

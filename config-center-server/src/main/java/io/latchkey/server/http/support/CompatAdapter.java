@@ -1,9 +1,6 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.common.SharedPort;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.List;
@@ -37,29 +34,10 @@ public interface CompatAdapter {
         return Future.succeededFuture();
     }
 
-    /** Thrown when the server cannot listen on a port that an adapter needs. */
-    final class PortUnavailableException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        public PortUnavailableException(Throwable cause) {
-            super(cause.getMessage(), cause);
-        }
-    }
-
-    /** Creates an adapter for each event loop of one HTTP server. */
-    interface AdapterFactory {
-        /** @param nacosPort the port for Nacos clients of version 2 or later */
-        CompatAdapter create(Vertx vertx, HttpLoopContext loop, SharedPort nacosPort);
-    }
-
-    /** The {@link ServiceLoader} interface. A build may omit the implementation. */
-    interface Provider {
-        AdapterFactory serve(Set<OtherCenter> served, HttpDependencies dependencies);
-    }
-
     /** Loads the adapters. The module is required only if {@code served} is not empty. */
-    static AdapterFactory of(Set<OtherCenter> served, HttpDependencies dependencies) throws IOException {
-        Optional<Provider> provider = ServiceLoader.load(Provider.class, CompatAdapter.class.getClassLoader())
+    static AdapterFactory of(Set<CompatProtocol> served, HttpDependencies dependencies) throws IOException {
+        Optional<CompatAdapterProvider> provider = ServiceLoader.load(
+                        CompatAdapterProvider.class, CompatAdapter.class.getClassLoader())
                 .findFirst();
         if (provider.isPresent()) {
             return provider.get().serve(served, dependencies);

@@ -2,7 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;

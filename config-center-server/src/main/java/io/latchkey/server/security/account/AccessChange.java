@@ -8,7 +8,7 @@ import io.latchkey.server.security.authz.LinkedIdentities;
 import io.latchkey.server.security.authz.LoginSession;
 import io.latchkey.server.security.authz.OidcAccounts;
 import io.latchkey.server.security.authz.OidcUser;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.server.security.authz.ProviderAccount;
 import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
@@ -395,14 +395,14 @@ public final class AccessChange {
 
     /** Records the day on which each token was used, if it is later than the stored day. */
     void recordTokenUsage(Map<String, Long> days) {
-        TokenUsageTracker.UsageData before = TokenUsageTracker.UsageData.readFrom(tree);
+        UsageData before = UsageData.readFrom(tree);
         long today = days.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        TokenUsageTracker.UsageData now = before.with(days, policy, today);
-        String path = AccessStore.ROOT + "/" + TokenUsageTracker.UsageData.NAME;
+        UsageData now = before.with(days, policy, today);
+        String path = AccessStore.ROOT + "/" + UsageData.NAME;
         if (now.equals(before)) {
             return;
         } else if (tree.node(path) == null) {
-            requests.add(AccessStore.ROOT, TokenUsageTracker.UsageData.NAME, now.encode());
+            requests.add(AccessStore.ROOT, UsageData.NAME, now.encode());
         } else {
             requests.change(path, now.encode());
         }

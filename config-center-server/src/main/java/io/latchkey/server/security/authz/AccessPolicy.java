@@ -1,8 +1,5 @@
 package io.latchkey.server.security.authz;
 
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
-import io.latchkey.server.security.authz.ReadScope.ActionScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -198,18 +195,19 @@ public final class AccessPolicy {
     }
 
     /** Makes an authorization decision. All such decisions go through this method. */
-    public Decision decide(Identity who, Action verb, Resource target) {
+    public AccessDecision decide(Identity who, Action verb, Resource target) {
         if (who.kind() == Identity.IdentityType.ANYBODY && isOpen()) {
-            return new Decision(true, "authentication is disabled because no users exist");
+            return new AccessDecision(true, "authentication is disabled because no users exist");
         }
         for (Role role : rolesOf(who)) {
             for (Permission rule : role.rules()) {
                 if (rule.covers(verb, target)) {
-                    return new Decision(true, "role " + role.name() + " allows: " + rule);
+                    return new AccessDecision(true, "role " + role.name() + " allows: " + rule);
                 }
             }
         }
-        return new Decision(false, "no rule of " + firstLocalUser(who) + " allows: " + new Permission(verb, target));
+        return new AccessDecision(
+                false, "no rule of " + firstLocalUser(who) + " allows: " + new Permission(verb, target));
     }
 
     /** @param who an {@link Identity} as named in audit records */
@@ -378,11 +376,4 @@ public final class AccessPolicy {
                                         .toList()))
                 .toList();
     }
-
-    /**
-     * An authorization decision.
-     *
-     * @param reason a human-readable reason: the granting rule and role, or the missing permission
-     */
-    public record Decision(boolean allowed, String reason) {}
 }

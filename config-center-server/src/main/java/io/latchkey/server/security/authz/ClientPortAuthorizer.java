@@ -1,8 +1,6 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.security.authz.ReadScope.ActionScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -232,37 +230,5 @@ public final class ClientPortAuthorizer implements WriteRule {
         return isFolder(create)
                 && Resource.path(create.path()).kind() == Resource.ResourceType.CONFIG
                 && policy.visibilityFromWriteAccess(identity(caller), create.path()) == Visibility.WAY;
-    }
-
-    /**
-     * Determines what one client on the client port may see. The scope is recomputed only when the policy changes or
-     * the client authenticates. Confined to one thread.
-     */
-    public static final class ReadScopeCache {
-        private @Nullable AccessPolicy policy;
-        private @Nullable Caller caller;
-        private ReadScope scope = ReadScope.ALL;
-
-        /** @param now the policy at the time of the read */
-        @SuppressWarnings(
-                "ReferenceEquality") // Each authentication creates a new caller, and comparing the IDs would be slower.
-        public ReadScope scope(AccessPolicy now, Caller asking) {
-            if (now != policy || asking != caller) {
-                scope = asking.trusted() ? ReadScope.ALL : now.clientReadScope(ClientPortAuthorizer.identity(asking));
-                policy = now;
-                caller = asking;
-            }
-            return scope;
-        }
-
-        /**
-         * Returns the visibility of a znode that follows from write permission. An HTTP client that may write a key can
-         * learn as much through conditional writes.
-         */
-        public static Visibility visibilityFromWriteAccess(AccessPolicy now, Caller asking, String path) {
-            return asking.trusted()
-                    ? Visibility.ALL
-                    : now.visibilityFromWriteAccess(ClientPortAuthorizer.identity(asking), path);
-        }
     }
 }

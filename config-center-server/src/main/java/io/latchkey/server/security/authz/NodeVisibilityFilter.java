@@ -1,7 +1,6 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.latchkey.server.security.authz;
 
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;

@@ -32,12 +32,4 @@ public record OidcUser(ProviderAccount account, List<String> names, long seenDay
         all.addAll(now.names);
         return new OidcUser(account, all.stream().limit(NAMES_MAX).toList(), Math.max(seenDay, now.seenDay));
     }
-
-    /**
-     * An account at the identity provider. A name can be reassigned, but a subject cannot.
-     *
-     * @param issuer the provider's URL
-     * @param subject the provider's stable identifier for the person
-     */
-    public record ProviderAccount(String issuer, String subject) {}
 }

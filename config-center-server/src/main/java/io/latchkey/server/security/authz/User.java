@@ -1,7 +1,6 @@
 package io.latchkey.server.security.authz;
 
 import io.latchkey.server.security.authn.SaslDigest;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -42,25 +42,25 @@ final class JwtVerifier {
     private final JWKSource<SecurityContext> keys;
 
     /** Keys are fetched on demand, and again when a token is signed with an unknown key. */
-    JwtVerifier(OidcDiscoveryMetadata provider, OidcHttpClient http) throws OidcProvider.SignInException {
+    JwtVerifier(OidcDiscoveryMetadata provider, OidcHttpClient http) throws OidcSignInException {
         issuers = provider.issuers();
         try {
             keys = JWKSourceBuilder.create(URI.create(provider.keys()).toURL(), http)
                     .retrying(true)
                     .build();
         } catch (MalformedURLException | IllegalArgumentException e) {
-            throw OidcProvider.SignInException.misconfigured("invalid jwks_uri '" + provider.keys() + "'");
+            throw OidcSignInException.misconfigured("invalid jwks_uri '" + provider.keys() + "'");
         }
     }
 
     /** Returns the claims of an ID token, which must have been issued for this client and this sign-in. */
-    Map<String, Object> verifyIdToken(String token, String clientId, String nonce) throws OidcProvider.SignInException {
+    Map<String, Object> verifyIdToken(String token, String clientId, String nonce) throws OidcSignInException {
         JWTClaimsSet exact = new JWTClaimsSet.Builder().claim("nonce", nonce).build();
         try {
             return claims(
                     token, IDENTITY, new DefaultJWTClaimsVerifier<>(clientId, exact, Set.of("sub", "exp", "iat")));
         } catch (ParseException | BadJOSEException | JOSEException e) {
-            throw OidcProvider.SignInException.misconfigured(
+            throw OidcSignInException.misconfigured(
                     "the identity provider's token failed validation: " + e.getMessage());
         }
     }

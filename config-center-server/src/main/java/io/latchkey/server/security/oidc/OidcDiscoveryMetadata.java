@@ -33,16 +33,15 @@ record OidcDiscoveryMetadata(
      * Parses the metadata.
      *
      * @param tenants the tenants to accept from a multi-tenant provider
-     * @throws OidcProvider.SignInException if the metadata is incomplete or belongs to another provider
+     * @throws OidcSignInException if the metadata is incomplete or belongs to another provider
      */
-    static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants)
-            throws OidcProvider.SignInException {
+    static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants) throws OidcSignInException {
         TrustedIssuers issuers = TrustedIssuers.of(text(said, "issuer"), address, tenants);
         String authorization = text(said, "authorization_endpoint");
         String token = text(said, "token_endpoint");
         String keys = text(said, "jwks_uri");
         if (authorization == null || token == null || keys == null) {
-            throw OidcProvider.SignInException.misconfigured("the OpenID Connect metadata of " + address
+            throw OidcSignInException.misconfigured("the OpenID Connect metadata of " + address
                     + " (http.oidcIssuer) lacks authorization_endpoint, token_endpoint or jwks_uri");
         }
         return new OidcDiscoveryMetadata(

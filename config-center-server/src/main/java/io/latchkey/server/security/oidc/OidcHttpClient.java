@@ -3,8 +3,6 @@ package io.latchkey.server.security.oidc;
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jose.util.ResourceRetriever;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -29,34 +27,6 @@ final class OidcHttpClient implements ResourceRetriever {
 
     private final HttpClient http;
 
-    /** @param status the HTTP status code */
-    record ProviderResponse(int status, String body) {
-        boolean isOk() {
-            return status == 200;
-        }
-
-        JsonObject json() throws OidcProvider.SignInException {
-            try {
-                return new JsonObject(body);
-            } catch (DecodeException e) {
-                throw OidcProvider.SignInException.misconfigured("the identity provider's response is not valid JSON");
-            }
-        }
-
-        /** Returns the error and its description on one line, or the status. */
-        String error() {
-            try {
-                JsonObject json = new JsonObject(body);
-                if (json.getValue("error") instanceof String error) {
-                    return formatError(error, json.getString("error_description"));
-                }
-            } catch (DecodeException | ClassCastException e) {
-                return "status " + status; // An HTML page.
-            }
-            return "status " + status;
-        }
-    }
-
     /** @param tls the trust configuration, or null for the JVM truststore */
     OidcHttpClient(@Nullable SSLContext tls) {
         HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
@@ -70,25 +40,25 @@ final class OidcHttpClient implements ResourceRetriever {
         return line.length() > ERROR_LENGTH_MAX ? line.substring(0, ERROR_LENGTH_MAX) + "..." : line;
     }
 
-    static HttpRequest.Builder requestTo(String address) throws OidcProvider.SignInException {
+    static HttpRequest.Builder requestTo(String address) throws OidcSignInException {
         try {
             return HttpRequest.newBuilder(URI.create(address));
         } catch (IllegalArgumentException e) {
-            throw OidcProvider.SignInException.misconfigured("invalid identity provider URL '" + address + "'");
+            throw OidcSignInException.misconfigured("invalid identity provider URL '" + address + "'");
         }
     }
 
-    ProviderResponse fetch(HttpRequest.Builder request) throws OidcProvider.SignInException {
+    ProviderResponse fetch(HttpRequest.Builder request) throws OidcSignInException {
         URI address = request.build().uri();
         try {
             return send(request);
         } catch (SSLException e) {
-            throw OidcProvider.SignInException.unreachable(
+            throw OidcSignInException.unreachable(
                     "TLS handshake with " + address.getHost() + " failed: " + TlsHandshakeDiagnostics.why(e)
                             + "; set http.oidcAuthority to the CA that signed its certificate",
                     e);
         } catch (IOException e) {
-            throw OidcProvider.SignInException.unreachable(address.getHost() + " is not responding: " + reason(e), e);
+            throw OidcSignInException.unreachable(address.getHost() + " is not responding: " + reason(e), e);
         }
     }
 

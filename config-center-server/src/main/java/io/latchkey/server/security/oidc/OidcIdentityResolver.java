@@ -35,7 +35,7 @@ record OidcIdentityResolver(
      * @param accessToken the token for requesting more claims, or null
      */
     OidcProvider.AuthenticatedUser find(Map<String, Object> identity, @Nullable String accessToken)
-            throws OidcProvider.SignInException {
+            throws OidcSignInException {
         String subject = String.valueOf(identity.get("sub"));
         Claims claims = new Claims(List.of(identity));
         String place = GroupOverage.groupsUrl(claims, people.groupsClaim());
@@ -52,7 +52,7 @@ record OidcIdentityResolver(
         }
         String name = name(claims);
         if (name == null) {
-            throw OidcProvider.SignInException.misconfigured("the identity provider did not return the claim '"
+            throw OidcSignInException.misconfigured("the identity provider did not return the claim '"
                     + people.nameClaim() + "' (http.oidcNameClaim); available claims: " + claims.names());
         }
         // Use the configured URL, which is stable for existing users. With multiple tenants, each has its own users.
@@ -88,26 +88,25 @@ record OidcIdentityResolver(
         return List.copyOf(names);
     }
 
-    private OidcProvider.SignInException noRole(
-            OidcProvider.AuthenticatedUser person, List<String> groups, Claims claims) {
+    private OidcSignInException noRole(OidcProvider.AuthenticatedUser person, List<String> groups, Claims claims) {
         String reason = person.name() + " is not in any group that is mapped to a role (http.oidcRoles): ";
         return claims.find(people.groupsClaim()) == null
-                ? OidcProvider.SignInException.noRole(
+                ? OidcSignInException.noRole(
                         reason + "the identity provider did not return the claim '" + people.groupsClaim()
                                 + "' (http.oidcGroupsClaim); available claims: " + claims.names(),
                         null)
-                : OidcProvider.SignInException.noRole(
+                : OidcSignInException.noRole(
                         reason + "the identity provider returned "
                                 + (groups.size() > 20 ? groups.size() + " groups" : groups),
                         person);
     }
 
     /** Returns the UserInfo claims, or an empty map if there are none or they describe another subject. */
-    private Map<String, Object> userInfo(String accessToken, String subject) throws OidcProvider.SignInException {
+    private Map<String, Object> userInfo(String accessToken, String subject) throws OidcSignInException {
         if (provider.userInfo() == null) {
             return Map.of();
         }
-        OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(provider.userInfo())
+        ProviderResponse response = http.fetch(OidcHttpClient.requestTo(provider.userInfo())
                 .header("Authorization", "Bearer " + accessToken)
                 .header("Accept", "application/json"));
         if (!response.isOk()) {
@@ -150,16 +149,15 @@ record OidcIdentityResolver(
             return null;
         }
 
-        /** @throws OidcProvider.SignInException if the groups cannot be fetched; the message suggests a fix */
+        /** @throws OidcSignInException if the groups cannot be fetched; the message suggests a fix */
         static Map<String, Object> fetchGroups(
-                OidcHttpClient http, String place, String accessToken, String groupsClaim)
-                throws OidcProvider.SignInException {
-            OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place)
+                OidcHttpClient http, String place, String accessToken, String groupsClaim) throws OidcSignInException {
+            ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place)
                     .header("Authorization", "Bearer " + accessToken)
                     .header("Content-Type", "application/json")
                     .POST(BodyPublishers.ofString("{\"securityEnabledOnly\":false}")));
             if (!response.isOk()) {
-                throw OidcProvider.SignInException.misconfigured(
+                throw OidcSignInException.misconfigured(
                         "your groups do not fit into the ID token, and the identity provider did not list them ("
                                 + response.error()
                                 + "); emit only the groups assigned to this application, or grant the application User.Read and set"

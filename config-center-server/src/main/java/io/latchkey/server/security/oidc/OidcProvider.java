@@ -60,72 +60,11 @@ public final class OidcProvider {
     public record AuthenticatedUser(
             String issuer, String subject, String name, List<String> names, List<String> roles) {}
 
-    /** Thrown when a sign-in is rejected. The message gives the reason. */
-    public static final class SignInException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        private final FailureType kind;
-        private final transient @Nullable AuthenticatedUser person;
-
-        /** Classifies a failure by who can resolve it. */
-        public enum FailureType {
-            /** The user must restart the sign-in. */
-            BEGIN_AGAIN,
-            /** The user must resolve it at the provider. */
-            DECLINED,
-            /** An administrator of the provider must add the user to a group. */
-            NO_ROLE,
-            /** The provider does not respond. */
-            UNREACHABLE,
-            /** An administrator must fix a configuration mismatch between the provider and the servers. */
-            SET_UP_WRONGLY
-        }
-
-        private SignInException(FailureType kind, String message, @Nullable Throwable cause) {
-            this(kind, message, cause, null);
-        }
-
-        private SignInException(
-                FailureType kind, String message, @Nullable Throwable cause, @Nullable AuthenticatedUser person) {
-            super(message, cause);
-            this.kind = kind;
-            this.person = person;
-        }
-
-        static SignInException beginAgain(String message) {
-            return new SignInException(FailureType.BEGIN_AGAIN, message + "; sign in again", null);
-        }
-
-        /** @param person the user who no longer has a role, or null if the provider's response is inconclusive */
-        static SignInException noRole(String message, @Nullable AuthenticatedUser person) {
-            return new SignInException(FailureType.NO_ROLE, message, null, person);
-        }
-
-        static SignInException misconfigured(String message) {
-            return new SignInException(FailureType.SET_UP_WRONGLY, message, null);
-        }
-
-        static SignInException unreachable(String message, @Nullable Throwable cause) {
-            String others = "; passwords and access tokens still work";
-            return new SignInException(
-                    FailureType.UNREACHABLE, "cannot reach the identity provider: " + message + others, cause);
-        }
-
-        public FailureType kind() {
-            return kind;
-        }
-
-        /** Returns the user who has lost all roles, or null if that is not the reason. */
-        public @Nullable AuthenticatedUser person() {
-            return person;
-        }
-    }
-
     public OidcProvider(OidcConfig config) {
         this.config = config;
     }
 
-    public AuthorizationRedirect begin(long nowMs) throws SignInException {
+    public AuthorizationRedirect begin(long nowMs) throws OidcSignInException {
         SignInState state = SignInState.create(random, nowMs + SIGN_IN_MS);
         OidcDiscoveryMetadata provider = metadata(nowMs).description();
         String scopes = config.scopes() == null ? provider.defaultScopes() : config.scopes();
@@ -146,13 +85,13 @@ public final class OidcProvider {
      *
      * @param cookie the cookie created by {@link #begin}
      */
-    public AuthenticatedUser complete(String cookie, String state, String code, long nowMs) throws SignInException {
+    public AuthenticatedUser complete(String cookie, String state, String code, long nowMs) throws OidcSignInException {
         SignInState begun = verifyState(cookie, state, nowMs);
         CachedMetadata provider = metadata(nowMs);
         JsonObject response = exchange.tokens(provider.http(), provider.description(), code, begun.verifier());
         String token = response.getValue("id_token") instanceof String text ? text : "";
         if (token.isEmpty()) {
-            throw SignInException.misconfigured(
+            throw OidcSignInException.misconfigured(
                     "the identity provider returned no id_token; http.oidcScopes must contain openid");
         }
         Map<String, Object> identity = provider.tokens().verifyIdToken(token, config.clientId(), begun.nonce());
@@ -166,16 +105,16 @@ public final class OidcProvider {
                 .find(identity, access);
     }
 
-    private SignInState verifyState(String cookie, String state, long nowMs) throws SignInException {
+    private SignInState verifyState(String cookie, String state, long nowMs) throws OidcSignInException {
         SignInState begun = SignInState.open(cookie, config.clientSecret(), nowMs);
         if (begun == null || !begun.state().equals(state)) {
-            throw SignInException.beginAgain("this sign-in has expired or was started in another browser");
+            throw OidcSignInException.beginAgain("this sign-in has expired or was started in another browser");
         }
         return begun;
     }
 
     /** Returns the provider's metadata. Stale metadata stays in use while the provider is unreachable. */
-    private CachedMetadata metadata(long nowMs) throws SignInException {
+    private CachedMetadata metadata(long nowMs) throws OidcSignInException {
         CachedMetadata before = metadata;
         if (before != null && nowMs < before.untilMs()) {
             return before;
@@ -189,7 +128,7 @@ public final class OidcProvider {
             CachedMetadata now = new CachedMetadata(http, description, tokens, nowMs + METADATA_TTL_MS);
             metadata = now;
             return now;
-        } catch (SignInException refused) {
+        } catch (OidcSignInException refused) {
             if (before == null) {
                 throw refused;
             }
@@ -197,23 +136,23 @@ public final class OidcProvider {
         }
     }
 
-    private @Nullable SSLContext trusted() throws SignInException {
+    private @Nullable SSLContext trusted() throws OidcSignInException {
         try {
             return config.authority() == null ? null : ClientTls.contextTrusting(config.authority());
         } catch (IOException e) {
-            throw SignInException.misconfigured("http.oidcAuthority: " + e.getMessage());
+            throw OidcSignInException.misconfigured("http.oidcAuthority: " + e.getMessage());
         }
     }
 
-    private OidcDiscoveryMetadata describe(OidcHttpClient http) throws SignInException {
+    private OidcDiscoveryMetadata describe(OidcHttpClient http) throws OidcSignInException {
         String place = config.issuer().replaceAll("/$", "") + "/.well-known/openid-configuration";
-        OidcHttpClient.ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place));
+        ProviderResponse response = http.fetch(OidcHttpClient.requestTo(place));
         if (response.status() >= 500) {
-            throw SignInException.unreachable(place + " returned status " + response.status(), null);
+            throw OidcSignInException.unreachable(place + " returned status " + response.status(), null);
         }
         if (!response.isOk()) {
-            throw SignInException.misconfigured("no OpenID Connect metadata found at " + place + " (" + response.error()
-                    + "); http.oidcIssuer must match the provider's issuer URL exactly");
+            throw OidcSignInException.misconfigured("no OpenID Connect metadata found at " + place + " ("
+                    + response.error() + "); http.oidcIssuer must match the provider's issuer URL exactly");
         }
         return OidcDiscoveryMetadata.of(
                 response.json(), config.issuer(), config.userMapping().tenants());
@@ -225,21 +164,21 @@ public final class OidcProvider {
      * @param error the OAuth error code
      * @param description the error description, or null
      */
-    public SignInException declined(
+    public OidcSignInException declined(
             String cookie, String state, String error, @Nullable String description, long nowMs) {
         try {
             verifyState(cookie, state, nowMs); // Validate the state, or an attacker could inject text into our page.
-        } catch (SignInException refused) {
+        } catch (OidcSignInException refused) {
             return refused;
         }
         String words = "the identity provider returned an error: " + OidcHttpClient.formatError(error, description);
         return switch (error) {
             case "access_denied", "login_required", "interaction_required", "consent_required" ->
-                new SignInException(SignInException.FailureType.DECLINED, words, null);
+                new OidcSignInException(OidcSignInException.FailureType.DECLINED, words, null);
             case "temporarily_unavailable", "server_error" ->
-                new SignInException(SignInException.FailureType.UNREACHABLE, words, null);
-            case "invalid_scope" -> SignInException.misconfigured(words + "; check http.oidcScopes");
-            default -> SignInException.misconfigured(words);
+                new OidcSignInException(OidcSignInException.FailureType.UNREACHABLE, words, null);
+            case "invalid_scope" -> OidcSignInException.misconfigured(words + "; check http.oidcScopes");
+            default -> OidcSignInException.misconfigured(words);
         };
     }
 
@@ -264,9 +203,9 @@ public final class OidcProvider {
             }
         }
 
-        /** @throws OidcProvider.SignInException if the provider rejects the code or the client credentials */
+        /** @throws OidcSignInException if the provider rejects the code or the client credentials */
         JsonObject tokens(OidcHttpClient http, OidcDiscoveryMetadata provider, String code, String verifier)
-                throws OidcProvider.SignInException {
+                throws OidcSignInException {
             Map<String, String> form = new TreeMap<>(Map.of(
                     "grant_type",
                     "authorization_code",
@@ -278,21 +217,20 @@ public final class OidcProvider {
                     verifier));
             String error = "it supports neither client_secret_basic nor client_secret_post";
             for (Proof proof : clientAuthMethods(provider)) {
-                OidcHttpClient.ProviderResponse response = http.fetch(request(provider.token(), form, proof));
+                ProviderResponse response = http.fetch(request(provider.token(), form, proof));
                 if (response.isOk()) {
                     metadata = proof;
                     return response.json();
                 }
                 error = response.error();
                 if (error.startsWith("invalid_grant")) {
-                    throw OidcProvider.SignInException.beginAgain(
-                            "the authorization code is no longer valid (" + error + ")");
+                    throw OidcSignInException.beginAgain("the authorization code is no longer valid (" + error + ")");
                 }
                 if (response.status() != 401 && !error.startsWith("invalid_client")) {
                     break;
                 }
             }
-            throw OidcProvider.SignInException.misconfigured("the identity provider rejected this client: " + error
+            throw OidcSignInException.misconfigured("the identity provider rejected this client: " + error
                     + ". Check that http.oidcClientId, http.oidcClientSecretFile and http.url match the registration");
         }
 
@@ -313,7 +251,7 @@ public final class OidcProvider {
         }
 
         private HttpRequest.Builder request(String address, Map<String, String> form, Proof proof)
-                throws OidcProvider.SignInException {
+                throws OidcSignInException {
             Map<String, String> all = new TreeMap<>(form);
             HttpRequest.Builder request = OidcHttpClient.requestTo(address)
                     .header("Content-Type", "application/x-www-form-urlencoded")

@@ -44,10 +44,9 @@ record TrustedIssuers(Set<String> names, boolean multiTenant) {
      * @param said the issuer in the metadata, or null if absent
      * @param address the URL of the metadata
      * @param tenants the tenants to accept from a multi-tenant provider
-     * @throws OidcProvider.SignInException if any tenant would be accepted; the message names the setting to change
+     * @throws OidcSignInException if any tenant would be accepted; the message names the setting to change
      */
-    static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants)
-            throws OidcProvider.SignInException {
+    static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants) throws OidcSignInException {
         if (said == null) {
             return new TrustedIssuers(Set.of(address), false);
         }
@@ -57,8 +56,8 @@ record TrustedIssuers(Set<String> names, boolean multiTenant) {
                 : same(said, address);
         boolean strange = !itself && !(isMicrosoft(said) && isMicrosoft(address));
         if (strange && multiTenant) {
-            throw OidcProvider.SignInException.misconfigured("the identity provider at " + address
-                    + " reports the issuer " + said + "; set http.oidcIssuer to " + said);
+            throw OidcSignInException.misconfigured("the identity provider at " + address + " reports the issuer "
+                    + said + "; set http.oidcIssuer to " + said);
         } else if (strange) {
             log.warn(
                     "the identity provider at {} (http.oidcIssuer) reports the issuer {}, which is used to validate its"
@@ -67,7 +66,7 @@ record TrustedIssuers(Set<String> names, boolean multiTenant) {
                     said);
         }
         if (multiTenant && tenants.isEmpty()) {
-            throw OidcProvider.SignInException.misconfigured(address
+            throw OidcSignInException.misconfigured(address
                     + " is a multi-tenant issuer that accepts users of any organization; set http.oidcIssuer to your"
                     + " tenant, such as https://login.microsoftonline.com/TENANT-ID/v2.0, or list the allowed tenant IDs"
                     + " in http.oidcTenants");

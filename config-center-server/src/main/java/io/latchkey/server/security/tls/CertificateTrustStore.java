@@ -2,7 +2,6 @@ package io.latchkey.server.security.tls;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

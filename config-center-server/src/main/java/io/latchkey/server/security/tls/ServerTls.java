@@ -11,7 +11,6 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -252,19 +251,5 @@ public final class ServerTls {
             options.setTrustOptions(TrustOptions.wrap(trust));
         }
         return options;
-    }
-
-    /**
-     * The revocation settings of a port.
-     *
-     * @param lists a file or directory of CRLs issued by the port's CAs
-     * @param strict whether to reject a certificate whose CA has no current CRL; otherwise an outdated CRL applies, and
-     *     a missing one rejects nothing
-     */
-    public record RevocationCheck(Path lists, boolean strict) {
-        @Override
-        public String toString() {
-            return lists.toString();
-        }
     }
 }

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
-import io.latchkey.server.security.account.TokenUsageTracker.UnusedTokenFinder;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.OidcUser;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
+import io.latchkey.server.security.authz.ProviderAccount;
 import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.User;
@@ -66,7 +65,7 @@ class UnusedTokensTest {
         assertThat(state("idle", DAY + 100)).isEqualTo(new UnusedTokenFinder.TokenUsage(null, 100, false));
         assertThat(state("used", DAY + 100))
                 .isEqualTo(new UnusedTokenFinder.TokenUsage(TimeUnit.DAYS.toMillis(DAY + 50), 50, false));
-        assertThat(TokenUsageTracker.UsageData.readFrom(leader.tree()).days()).containsOnlyKeys("used");
+        assertThat(UsageData.readFrom(leader.tree()).days()).containsOnlyKeys("used");
         long before = leader.tree().zxid();
         change(change -> change.recordTokenUsage(Map.of("used", DAY + 50)));
         assertThat(leader.tree().zxid()).as("written once a day").isEqualTo(before);

@@ -3,8 +3,6 @@ package io.latchkey.server.security.authz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.security.authz.AccessPolicy.Decision;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +19,7 @@ class AccessPolicyTest {
                 Map.of("ann", new User("ann", "hash", null, List.of("some"), false)), Map.of("some", role), Map.of());
     }
 
-    private static Decision decide(AccessPolicy rights, String verb, String target) {
+    private static AccessDecision decide(AccessPolicy rights, String verb, String target) {
         Action wanted = Action.parse(verb);
         return rights.decide(Identity.user("ann"), wanted, Resource.parse(wanted, target));
     }

@@ -2,7 +2,6 @@ package io.latchkey.server.security.authz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,8 +2,6 @@ package io.latchkey.server.security.authz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authz.ReadScope.ActionScope;
-import io.latchkey.server.security.authz.ReadScope.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,6 @@ import io.latchkey.server.audit.AuditWriteRule;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.account.CredentialReaper;
-import io.latchkey.server.security.authz.OidcUser.ProviderAccount;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Leader;
 import io.latchkey.zab.tree.Request;

@@ -2,7 +2,6 @@ package io.latchkey.server.security.authz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authz.ReadScope.Visibility;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Leader;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.latchkey.server.security.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.security.oidc.OidcProvider.SignInException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -54,16 +53,16 @@ class OidcProviderVariantsTest {
                 null));
     }
 
-    private OidcProvider.AuthenticatedUser signIn(String groupsClaim) throws SignInException {
+    private OidcProvider.AuthenticatedUser signIn(String groupsClaim) throws OidcSignInException {
         return signIn(provider(groupsClaim, null));
     }
 
-    private OidcProvider.AuthenticatedUser signIn(OidcProvider provider) throws SignInException {
+    private OidcProvider.AuthenticatedUser signIn(OidcProvider provider) throws OidcSignInException {
         OidcProvider.AuthorizationRedirect begun = provider.begin(NOW_MS);
         return provider.complete(begun.cookie(), there.visit(begun.address()).get("state"), "code", NOW_MS);
     }
 
-    private String asked(@Nullable String scopes) throws SignInException {
+    private String asked(@Nullable String scopes) throws OidcSignInException {
         return there.visit(provider("groups", scopes).begin(NOW_MS).address()).get("scope");
     }
 
@@ -227,10 +226,10 @@ class OidcProviderVariantsTest {
         assertThat(provider.declined(begun.cookie(), state, "invalid_scope", "Invalid scopes: a", NOW_MS))
                 .hasMessage(
                         "the identity provider returned an error: invalid_scope: Invalid scopes: a; check http.oidcScopes")
-                .returns(SignInException.FailureType.SET_UP_WRONGLY, SignInException::kind);
+                .returns(OidcSignInException.FailureType.SET_UP_WRONGLY, OidcSignInException::kind);
         assertThat(provider.declined(begun.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
                 .hasMessageNotContaining("number")
-                .returns(SignInException.FailureType.BEGIN_AGAIN, SignInException::kind);
+                .returns(OidcSignInException.FailureType.BEGIN_AGAIN, OidcSignInException::kind);
         there.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
-import io.latchkey.server.security.tls.ServerTls.RevocationCheck;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServer;

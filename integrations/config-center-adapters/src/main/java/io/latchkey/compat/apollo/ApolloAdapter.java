@@ -2,7 +2,6 @@ package io.latchkey.compat.apollo;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
-import io.latchkey.compat.apollo.ApolloNameResolver.CandidateNamespace;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;

@@ -2,7 +2,6 @@ package io.latchkey.compat.common;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;

@@ -5,7 +5,7 @@ import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.replica.LocalTreeView.LoopObserver;
+import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;

@@ -1,6 +1,5 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import java.util.Collection;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;

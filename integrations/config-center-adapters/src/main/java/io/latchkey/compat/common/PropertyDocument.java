@@ -1,6 +1,5 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.compat.common.PropertyFileParser.MalformedFileException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -375,13 +375,4 @@ final class PropertyFileParser {
             }
         }
     }
-
-    /** Thrown if a file-valued key cannot be parsed. The message gives the reason, for the log. */
-    static final class MalformedFileException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        MalformedFileException(String reason) {
-            super(reason, null, false, false);
-        }
-    }
 }

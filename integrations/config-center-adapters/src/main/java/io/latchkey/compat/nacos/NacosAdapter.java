@@ -242,7 +242,7 @@ public final class NacosAdapter implements CompatAdapter {
     // Change notifications.
 
     private void listen(ApiRequest request) {
-        List<NacosKey.ListenedKey> listened = NacosKey.parseListeningConfigs(parameter(request, "Listening-Configs"));
+        List<ListenedKey> listened = NacosKey.parseListeningConfigs(parameter(request, "Listening-Configs"));
         listened.forEach(each -> each.key().toConfigKey());
         Set<String> names =
                 listened.stream().map(each -> each.key().namespace()).collect(Collectors.toSet());
@@ -272,7 +272,7 @@ public final class NacosAdapter implements CompatAdapter {
     }
 
     /** Returns the keys for which the client has a different value, in the response format. */
-    private String changed(DataTree tree, ClientDescriptor requester, List<NacosKey.ListenedKey> listened) {
+    private String changed(DataTree tree, ClientDescriptor requester, List<ListenedKey> listened) {
         return configs.changed(tree, requester, listened).stream()
                 .map(NacosKey::toListenerResponse)
                 .collect(Collectors.joining());

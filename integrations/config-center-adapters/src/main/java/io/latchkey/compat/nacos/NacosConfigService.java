@@ -3,10 +3,11 @@ package io.latchkey.compat.nacos;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.ConfigWrite.Condition;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.ConfigWriter;
 import io.latchkey.server.config.FormatDeclaringWrite;
@@ -14,6 +15,7 @@ import io.latchkey.server.config.FormatSettings;
 import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.ValidatedWrite;
 import io.latchkey.server.config.ValueFormat;
+import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -90,10 +92,10 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     }
 
     /** Returns the keys for which the client has a different value. */
-    List<NacosKey> changed(DataTree tree, ClientDescriptor requester, Collection<NacosKey.ListenedKey> listened) {
+    List<NacosKey> changed(DataTree tree, ClientDescriptor requester, Collection<ListenedKey> listened) {
         Map<String, @Nullable ClientNamespaceView> namespaces = new HashMap<>();
         List<NacosKey> changed = new ArrayList<>();
-        for (NacosKey.ListenedKey each : listened) {
+        for (ListenedKey each : listened) {
             String name = each.key().namespace();
             if (!namespaces.containsKey(name)) {
                 namespaces.put(name, contents.namespace(tree, name, requester));
@@ -126,13 +128,13 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         ConfigKey key = wanted.key();
         require(caller, Action.WRITE, key);
         String known = wanted.casMd5();
-        Condition condition = Condition.NONE;
+        WriteCondition condition = WriteCondition.NONE;
         if (!known.isEmpty()) {
-            ConfigTree.Entry live = new ConfigTree(tree).get(key);
+            ConfigKeyEntry live = new ConfigTree(tree).get(key);
             if (live == null || !contents.md5(live.value()).equals(known)) {
                 return Future.succeededFuture(false);
             }
-            condition = Condition.version(live.newest().version());
+            condition = WriteCondition.version(live.newest().version());
         }
         ValueFormat type = ValueFormat.fromName(wanted.type());
         return write(
@@ -154,7 +156,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         }
         require(caller, Action.WRITE, key);
         return new ConfigTree(tree).has(key)
-                ? write(caller, new KeyWrite(key, null, Condition.NONE))
+                ? write(caller, new KeyWrite(key, null, WriteCondition.NONE))
                 : Future.succeededFuture(true);
     }
 
@@ -163,7 +165,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         return loop.withTimeout(new ConfigWriter(loop.view()).perform(write, note, caller.caller()))
                 .map(done -> true)
                 .recover(failure -> failure instanceof ConfigWriteException rejection
-                                && rejection.reason() == ConfigWriteException.Reason.CONDITION_FAILED
+                                && rejection.reason() == ConfigFailureReason.CONDITION_FAILED
                         ? Future.succeededFuture(false)
                         : Future.failedFuture(failure));
     }

@@ -2,7 +2,6 @@ package io.latchkey.compat.nacos;
 
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ConfigContentService;
-import io.latchkey.compat.nacos.NacosKey.ListenedKey;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.http.support.AuthenticatedCaller;

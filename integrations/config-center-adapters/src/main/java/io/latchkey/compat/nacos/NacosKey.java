@@ -20,9 +20,6 @@ record NacosKey(String dataId, String group, @Nullable String tenant) {
     private static final String FIELD = "\u0002";
     private static final String ENTRY = "\u0001";
 
-    /** A key that a client listens to, with the MD5 of its current value, or empty if it has none. */
-    record ListenedKey(NacosKey key, String md5) {}
-
     String namespace() {
         return tenant == null || tenant.isBlank() ? DEFAULT_TENANT : tenant;
     }

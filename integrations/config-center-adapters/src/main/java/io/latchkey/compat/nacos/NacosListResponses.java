@@ -3,7 +3,9 @@ package io.latchkey.compat.nacos;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.Revision;
@@ -148,7 +150,7 @@ record NacosListResponses(ConfigContentService contents) {
 
     /** Returns the details of one configuration. */
     JsonObject detail(DataTree tree, ClientDescriptor requester, NacosKey key, byte[] value) {
-        ConfigTree.Entry live = new ConfigTree(tree).get(key.toConfigKey());
+        ConfigKeyEntry live = new ConfigTree(tree).get(key.toConfigKey());
         List<Revision> history = new ConfigTree(tree).history(key.toConfigKey());
         long changed = live == null ? 0 : live.newest().timeMs();
         return configuration(tree, key, value)
@@ -228,7 +230,7 @@ record NacosListResponses(ConfigContentService contents) {
 
     private JsonObject change(DataTree tree, NacosKey key, Revision change, @Nullable String content) {
         String time = TIME.format(Instant.ofEpochMilli(change.timeMs()));
-        String kind = change.kind() == Revision.ChangeType.DELETE ? "D" : before(tree, key, change) == null ? "I" : "U";
+        String kind = change.kind() == ChangeType.DELETE ? "D" : before(tree, key, change) == null ? "I" : "U";
         return key.json()
                 .put("id", Integer.toString(change.version()))
                 .put("lastId", -1)

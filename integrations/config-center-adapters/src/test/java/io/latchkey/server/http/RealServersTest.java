@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.compat.nacos.GrpcConnection;
-import io.latchkey.server.http.support.CompatConfig.OtherCenter;
+import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -174,7 +174,7 @@ class RealServersTest {
         return new JsonObject(all);
     }
 
-    private static HttpTestServer serve(OtherCenter center) {
+    private static HttpTestServer serve(CompatProtocol center) {
         return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, center.externalName()));
     }
 
@@ -213,7 +213,7 @@ class RealServersTest {
 
     @Test
     void as_spring_cloud_config() throws Exception {
-        try (HttpTestServer ours = serve(OtherCenter.SPRING_CLOUD_CONFIG)) {
+        try (HttpTestServer ours = serve(CompatProtocol.SPRING_CLOUD_CONFIG)) {
             JsonObject files = new JsonObject(Files.readString(KEPT.resolve("spring.json"))).getJsonObject("files");
             String folder = System.getProperty("real.spring.files");
             for (String name : files.fieldNames()) {
@@ -231,7 +231,7 @@ class RealServersTest {
 
     @Test
     void as_nacos() throws Exception {
-        try (HttpTestServer ours = serve(OtherCenter.NACOS)) {
+        try (HttpTestServer ours = serve(CompatProtocol.NACOS)) {
             compare("nacos", ours, "");
         }
     }

@@ -7,7 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Serial;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -111,16 +110,6 @@ final class JuteFileReader {
         position += read;
         if (read < wanted) {
             throw new EOFException("unexpected end of file at offset " + position);
-        }
-    }
-
-    /** Thrown if a file is not in ZooKeeper's format. */
-    static final class CorruptFileException extends IOException {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        CorruptFileException(String what) {
-            super(what);
         }
     }
 }

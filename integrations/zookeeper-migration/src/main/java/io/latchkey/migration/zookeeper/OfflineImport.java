@@ -1,6 +1,5 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.JuteFileReader.CorruptFileException;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.server.common.WallClock;

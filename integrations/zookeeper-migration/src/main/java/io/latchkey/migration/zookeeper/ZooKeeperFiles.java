@@ -1,6 +1,5 @@
 package io.latchkey.migration.zookeeper;
 
-import io.latchkey.migration.zookeeper.JuteFileReader.CorruptFileException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

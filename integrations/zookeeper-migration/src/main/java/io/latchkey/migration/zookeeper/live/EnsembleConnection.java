@@ -11,15 +11,9 @@ import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.session.NetworkLoop;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The copying thread's connection to one of the two clusters. Requests run in order and wait indefinitely for a
@@ -152,37 +146,6 @@ final class EnsembleConnection implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             loop.shutdown(LOOP_STOP_MILLIS);
-        }
-    }
-
-    /**
-     * The copying thread's task queue. Any thread may add tasks. It never holds more responses than there are requests
-     * in flight. Events are unbounded, but each costs less here than on the server.
-     */
-    static final class TaskQueue {
-        private static final long POLL_MS = 200;
-
-        private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
-        private final List<Runnable> checks = new ArrayList<>();
-
-        /** Adds a quick check to run periodically while the copying thread waits. */
-        void addPeriodicCheck(Runnable check) {
-            checks.add(check);
-        }
-
-        void add(Runnable task) {
-            queue.add(task);
-        }
-
-        /** Runs tasks until the condition holds, checking it after each task and periodically while idle. */
-        void runUntil(BooleanSupplier done) throws InterruptedException {
-            while (!done.getAsBoolean()) {
-                checks.forEach(Runnable::run);
-                @Nullable Runnable task = queue.poll(POLL_MS, TimeUnit.MILLISECONDS);
-                if (task != null) {
-                    task.run();
-                }
-            }
         }
     }
 }

@@ -9,8 +9,6 @@ import io.latchkey.client.internal.session.TreeCopyRequest;
 import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
 import io.latchkey.client.internal.session.TreeCopyRequest.WholeStat;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.migration.zookeeper.live.EnsembleConnection.TaskQueue;
-import io.latchkey.migration.zookeeper.live.TreeReplicator.SpecialNodes;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,0 +1,79 @@
+package io.latchkey.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.Table;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "list",
+        description =
+                "List access tokens.%nAdministrators see all tokens; other users see the tokens that they created."
+                        + " With filters, lists the tokens that match any of them.",
+        footer = {
+            "  latchkey tokens list",
+            "  latchkey tokens list --without-end --unused 90d --maker-gone",
+            "  latchkey tokens list -o json"
+        })
+final class ListTokensCommand extends AdminCommand {
+    @Option(names = "--without-end", description = "Show tokens that never expire.")
+    private boolean withoutEnd;
+
+    @Option(
+            names = "--unused",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Show tokens that have not been used for this long, such as 90d.")
+    private @Nullable Duration unused;
+
+    @Option(
+            names = "--maker-gone",
+            description =
+                    "Show tokens whose creator was deleted or disabled, or has not signed in with the identity provider"
+                            + " for 90 days.")
+    private boolean makerGone;
+
+    @Override
+    protected CommandResult execute() throws InterruptedException {
+        JsonNode answer = queryNode(TOKENS + query());
+        Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED")
+                .with("CREATED BY", ListTokensCommand::creator)
+                .with("EXPIRES", ListTokensCommand::expiry)
+                .with("LAST USED", ListTokensCommand::day);
+        return new CommandResult(answer, table.rows(answer.path("tokens")));
+    }
+
+    private static String creator(JsonNode token) {
+        return token.path("madeBy").asText() + (token.path("makerGone").asBoolean() ? " (gone)" : "");
+    }
+
+    private String query() {
+        if (unused != null && unused.toDays() < 1) {
+            throw usageError("--unused must be at least 1d, because servers record only the day of the last use");
+        }
+        String wishes = (withoutEnd ? "&neverExpires=true" : "")
+                + (makerGone ? "&makerGone=true" : "")
+                + (unused == null ? "" : "&unusedDays=" + unused.toDays());
+        return wishes.replaceFirst("&", "?");
+    }
+
+    /** Servers track days in UTC. */
+    private static String day(JsonNode token) {
+        long lastUsedMs = token.path("lastUsedMs").asLong();
+        return lastUsedMs == 0
+                ? ""
+                : LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(lastUsedMs)).toString();
+    }
+
+    static String expiry(JsonNode token) {
+        String time = Table.time(token.path("expiresMs"));
+        return time.isEmpty() ? "never" : time;
+    }
+}

@@ -1,0 +1,70 @@
+package io.latchkey.cli.migration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items of a namespace. Since version 2, Apollo's portal writes them as a JSON list, even in a file named
+ * {@code application.properties} or {@code rules.yml}.
+ */
+public final class ApolloItems {
+    /** The single item of a document namespace. */
+    static final String CONTENT = "content";
+
+    private static final String PROPERTIES = ".properties";
+    private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(ya?ml|json|xml|txt)");
+
+    private ApolloItems() {}
+
+    /** Returns whether a namespace with this name is one document. */
+    static boolean isDocument(String name) {
+        return DOCUMENT.matcher(name).matches();
+    }
+
+    /** Returns null if the file is not a list of items. */
+    public static @Nullable Map<String, String> read(String file, byte[] content) {
+        int first = 0;
+        while (first < content.length && content[first] <= ' ' && content[first] >= 0) {
+            first++;
+        }
+        if (first == content.length || content[first] != '[') {
+            return null;
+        }
+        try {
+            JsonNode list = ApiClient.JSON.readTree(new String(content, StandardCharsets.UTF_8));
+            return isItems(file, list) ? items(list) : null;
+        } catch (JsonProcessingException e) {
+            return null;
+        }
+    }
+
+    /** A JSON document may itself be such a list, so keys alone do not identify a list of items. */
+    private static boolean isItems(String file, JsonNode list) {
+        boolean hasKeys = true;
+        boolean isOfApollo = file.endsWith(PROPERTIES);
+        for (JsonNode item : list) {
+            hasKeys &= item.has("key");
+            isOfApollo |= item.has("namespaceId")
+                    || (list.size() == 1 && item.path("key").asText().equals(CONTENT) && !file.endsWith(".json"));
+        }
+        return hasKeys && isOfApollo;
+    }
+
+    /** Items without a key are comments and blank lines. */
+    private static Map<String, String> items(JsonNode list) {
+        Map<String, String> items = new LinkedHashMap<>();
+        for (JsonNode item : list) {
+            String key = item.path("key").asText("");
+            if (!key.isEmpty()) {
+                items.put(key, item.path("value").asText(""));
+            }
+        }
+        return items;
+    }
+}

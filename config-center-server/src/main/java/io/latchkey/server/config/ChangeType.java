@@ -1,0 +1,8 @@
+package io.latchkey.server.config;
+
+/** The type of change. */
+public enum ChangeType {
+    PUT,
+    DELETE,
+    ROLLBACK
+}

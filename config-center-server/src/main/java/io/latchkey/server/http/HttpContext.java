@@ -1,0 +1,32 @@
+package io.latchkey.server.http;
+
+import io.latchkey.server.common.SharedPort;
+import io.latchkey.server.config.KeyChangeIndex;
+import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.http.support.AdapterFactory;
+import io.latchkey.server.http.support.HttpConfig;
+import io.latchkey.server.http.support.HttpDependencies;
+import io.vertx.core.buffer.Buffer;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The state shared by the event loops of one HTTP server.
+ *
+ * @param openApi the API description as served
+ * @param exposedZxid the highest zxid exposed to any client
+ * @param adapters the adapters for clients of other configuration centers
+ * @param port the HTTP port
+ * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
+ */
+record HttpContext(
+        HttpConfig config,
+        HttpDependencies dependencies,
+        AdminUi ui,
+        Buffer openApi,
+        KeyIndex keys,
+        KeyChangeIndex history,
+
+        AtomicLong exposedZxid,
+        AdapterFactory adapters,
+        SharedPort port,
+        SharedPort nacosPort) {}

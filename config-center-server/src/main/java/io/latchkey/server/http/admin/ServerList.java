@@ -1,0 +1,103 @@
+package io.latchkey.server.http.admin;
+
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.membership.MemberSpec;
+import io.latchkey.server.monitoring.ClusterStatus;
+import io.latchkey.server.monitoring.ReplicationLag;
+import io.latchkey.server.monitoring.ServerStatus;
+import io.latchkey.zab.core.Member;
+import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.EngineStatus.LearnerStatus;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster's servers as seen by one of them. The leader knows what each has acknowledged; the others know only
+ * what each reports about itself.
+ */
+final class ServerList {
+    private static final String UP = "up";
+    private static final String SYNCHRONIZING = "synchronizing";
+    private static final String DOWN = "down";
+    private static final String NO_MEMBER = "NONE";
+
+    private final QuorumConfig config;
+    private final Map<Integer, JsonObject> servers = new TreeMap<>();
+
+    private ServerList(QuorumConfig config) {
+        this.config = config;
+    }
+
+    /** Lists all members, and non-members that follow the leader and may be about to join. */
+    static JsonArray of(EngineStatus status, QuorumConfig config, ClusterStatus cluster) {
+        Map<Integer, ServerStatus> statuses = cluster.all();
+        ServerList list = new ServerList(config);
+        ServerState state = status.state();
+        config.ids().forEach(id -> list.put(id, "UNKNOWN", DOWN, null));
+        statuses.forEach((id, said) -> list.put(
+                id,
+                said.role().name(),
+                said.serving() ? UP : SYNCHRONIZING,
+                said.diskHangs() ? null : said.committedZxid()));
+        for (LearnerStatus learner : status.learners()) {
+            if (!learner.linked() && config.member(learner.serverId()) == null) {
+                continue; // This server has left the cluster.
+            }
+            String how = !learner.linked() ? DOWN : learner.upToDate() ? UP : SYNCHRONIZING;
+            list.put(learner.serverId(), "FOLLOWING", how, learner.ackedZxid());
+        }
+        list.put(
+                state.serverId(),
+                state.role().name(),
+                state.serving() ? UP : SYNCHRONIZING,
+                status.disk().hangs() ? null : status.lastZxid());
+        statuses.forEach((id, said) -> list.addDiskStatus(id, said.readOnly(), said.diskHangs()));
+        list.addDiskStatus(state.serverId(), status.disk().low(), status.disk().hangs());
+        Map<Integer, ReplicationLag> lags = cluster.lags(status);
+        if (lags != null) {
+            list.servers.forEach((id, server) -> addLag(server, lags.getOrDefault(id, ReplicationLag.NONE)));
+        }
+        JsonArray array = new JsonArray();
+        list.servers.values().forEach(array::add);
+        return array;
+    }
+
+    static JsonObject addLag(JsonObject server, ReplicationLag lag) {
+        return server.put("behindSeconds", lag.ms() / 1_000).put("behindTransactions", lag.transactions());
+    }
+
+    private void addDiskStatus(int id, boolean readOnly, boolean hangs) {
+        JsonObject server = servers.get(id);
+        if (server != null) {
+            server.put("readOnly", readOnly).put("diskHangs", hangs);
+        }
+    }
+
+    private void put(int id, String role, String state, @Nullable Long ackedZxid) {
+        Member member = config.member(id);
+        JsonObject json = new JsonObject()
+                .put("serverId", id)
+                .put("kind", member == null ? NO_MEMBER : member.kind().name())
+                .put("role", role)
+                .put("state", state)
+                .put("ackedZxid", ackedZxid == null ? null : ApiJson.zxid(ackedZxid));
+        if (member != null) {
+            json.put("weight", member.weight());
+            if (!member.address().isEmpty()) {
+                MemberSpec entry = MemberSpec.of(member);
+                json.put("address", entry.peers().toString());
+                json.put(
+                        "clients",
+                        entry.address().clients().isEmpty()
+                                ? null
+                                : entry.address().clients());
+            }
+        }
+        servers.put(id, json);
+    }
+}

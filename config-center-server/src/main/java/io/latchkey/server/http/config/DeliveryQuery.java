@@ -1,0 +1,66 @@
+package io.latchkey.server.http.config;
+
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.ExpectedValues;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.GrayValues;
+import io.latchkey.server.delivery.LastChange;
+import io.latchkey.server.delivery.SubscriberEntry;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.monitoring.ServerStatus;
+import io.latchkey.zab.tree.DataTree;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The values expected at each client. */
+record DeliveryQuery(
+        Function<ConfigSubscriber, @Nullable LastChange> last,
+        Function<String, @Nullable KeyChange> wanted,
+        GrayValues grayValues,
+        long grayZxid,
+        Map<Integer, ServerStatus> servers)
+        implements ExpectedValues {
+    /**
+     * @param last returns the last change that affects a client, or null if it subscribes to none of the keys
+     * @param wanted returns a key's expected value, or null if the report does not cover it
+     */
+    static DeliveryQuery of(
+            HttpLoopContext loop,
+            DataTree tree,
+            String namespace,
+            Function<ConfigSubscriber, @Nullable LastChange> last,
+            Function<String, @Nullable KeyChange> wanted) {
+        return new DeliveryQuery(
+                last,
+                wanted,
+                new GrayValues(GrayReleaseStore.read(tree, namespace), wanted),
+                GrayReleaseStore.changedAt(tree, namespace),
+                loop.cluster().status().all());
+    }
+
+    @Override
+    public @Nullable LastChange lastFor(ConfigSubscriber who) {
+        return last.apply(who);
+    }
+
+    @Override
+    public @Nullable Integer version(String key) {
+        KeyChange change = wanted.apply(key);
+        return change == null ? null : change.revision().version();
+    }
+
+    @Override
+    public Map<String, Integer> gray(ConfigSubscriber who) {
+        return grayValues.of(who);
+    }
+
+    /** Earlier releases report only their clients' acknowledgments of published changes. */
+    @Override
+    public long grayZxid(SubscriberEntry known) {
+        ServerStatus server = servers.get(known.server());
+        boolean tells = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
+        return tells && known.who().isPush() ? grayZxid : 0;
+    }
+}

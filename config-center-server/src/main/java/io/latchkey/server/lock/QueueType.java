@@ -1,0 +1,9 @@
+package io.latchkey.server.lock;
+
+/** The purpose of a queue. */
+public enum QueueType {
+    LOCK,
+    ELECTION,
+    /** A queue elsewhere in the tree, such as that of a Curator recipe under an application's path. */
+    OTHER
+}
