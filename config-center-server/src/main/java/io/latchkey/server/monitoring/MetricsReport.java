@@ -114,13 +114,27 @@ public final class MetricsReport {
         return builder.build();
     }
 
+    /** The library omits a metric without samples, but tools discover the available metrics from these lines. */
+    private static void declare(ByteArrayOutputStream out, MetricSnapshot snapshot) {
+        boolean counter = snapshot instanceof CounterSnapshot;
+        String name = snapshot.getMetadata().getName() + (counter ? "_total" : "");
+        String lines = "# HELP " + name + " " + snapshot.getMetadata().getHelp() + "\n# TYPE " + name
+                + (counter ? " counter\n" : " gauge\n");
+        out.writeBytes(lines.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Returns the metrics in the Prometheus text format. */
     public String text() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
         // One at a time, because the library rejects a set that has both a gauge x and a counter x_total.
         for (Supplier<MetricSnapshot> metric : metrics) {
-            writer.write(out, MetricSnapshots.of(metric.get()));
+            MetricSnapshot snapshot = metric.get();
+            if (snapshot.getDataPoints().isEmpty()) {
+                declare(out, snapshot);
+            } else {
+                writer.write(out, MetricSnapshots.of(snapshot));
+            }
         }
         // The library writes 1 as 1.0, but scripts compare these values as integers.
         return VALUE.matcher(out.toString(StandardCharsets.UTF_8))

@@ -54,8 +54,8 @@ class NacosClientFailoverTest {
                     }
                 });
                 assertThat(client.next())
-                        .as("makes the client subscribe again on the next server")
-                        .isEqualTo("ConfigChangeNotifyRequest");
+                        .as("a change notification, so that the client subscribes again on the next server")
+                        .isEqualTo("a");
                 assertThat(client.next()).isEqualTo("ConnectResetRequest");
                 assertThat(answered(client)).isFalse();
                 client.close();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -43,7 +42,7 @@ class LaunchersTest {
 
     private static List<String> assigned(String launcher, String assignment) throws IOException {
         List<String> names = Pattern.compile(assignment)
-                .matcher(Files.readString(Path.of(launcher)))
+                .matcher(Files.readString(Repository.DISTRIBUTION.resolve(launcher)))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
