@@ -16,7 +16,7 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
-  <!-- bin/release puts the address of the repository here -->
+  <!-- bin/release substitutes the repository URL. -->
   <url>https://latchkey.invalid</url>
   <developers>
     <developer>
@@ -59,7 +59,7 @@
     <project.build.outputTimestamp>2026-12-22T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
-    <!-- Newer than what this Vert.x names; the next one, 5.2.4, names it too, but its vertx-web was not published. -->
+    <!-- Newer than this Vert.x release requires. Vert.x 5.2.4 uses it, but its vertx-web was not published. -->
     <netty.version>4.2.22.Final</netty.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -89,25 +89,25 @@
     <jacoco.version>0.8.15</jacoco.version>
 
     <jacoco.args/>
-    <!-- The list of what is in the packages takes some seconds: quick builds have none. -->
+    <!-- Quick builds skip the SBOM, which takes several seconds. -->
     <cyclonedx.skip>true</cyclonedx.skip>
     <shade.skip>false</shade.skip>
 
     <!-- Run by options of bin/test. Its default tier also excludes the tag e2e. -->
     <test.groups.excluded>disk,long</test.groups.excluded>
     <test.output.file>true</test.output.file>
-    <!-- Processes that share the test classes of a module; each loads and compiles the same code again. -->
+    <!-- JVMs per module. Each additional one loads and compiles the same code again. -->
     <test.forks>1</test.forks>
-    <!-- Of modules that have the client's tests on their class path, one process runs so many classes at a time. -->
+    <!-- Concurrent test classes per JVM, in modules that have the client's test jar on their class path. -->
     <test.classes.at.once>8</test.classes.at.once>
-    <!-- Tests of processes: eight need half as much again of the processors, since the servers of all of them are up for longer. -->
+    <!-- Concurrent process tests. Eight would use 50% more CPU time, because every server would run for longer. -->
     <test.its.at.once>3</test.its.at.once>
-    <!-- Servers close a connection that was not used for 60 seconds. Tests do so before, or a request may meet the closing. -->
+    <!-- Tests close idle connections before the server's 60-second timeout, so that no request races with the close. -->
     <test.http.unused.seconds>10</test.http.unused.seconds>
-    <!-- What the optimizing compiler costs, no test lasts long enough to earn. What was compiled just now needs no verifying. -->
+    <!-- Tests are too short to benefit from the C2 compiler, and freshly compiled classes need no verification. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.compiler>
 
-    <!-- What Chronicle Queue needs of the JVM; the server's jar says the same in its manifest. -->
+    <!-- The JVM options that Chronicle Queue requires. The executable jar sets them in its manifest. -->
     <chronicle.jvm.args>--add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.jvm.args>
     <test.jvm.args>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true -Xmx1500m ${chronicle.jvm.args}</test.jvm.args>
   </properties>
@@ -191,7 +191,7 @@
         <artifactId>chronicle-queue</artifactId>
         <version>${chronicle-queue.version}</version>
         <exclusions>
-          <!-- telemetry: would post to the network from users' machines -->
+          <!-- Sends telemetry. -->
           <exclusion>
             <groupId>net.openhft</groupId>
             <artifactId>chronicle-analytics</artifactId>
@@ -373,7 +373,7 @@
             </systemPropertyVariables>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <properties>
-              <!-- far longer than any test takes: one that hangs is named -->
+              <!-- Far longer than any test takes; it identifies a test that hangs. -->
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = 10 m
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.classes.at.once}
@@ -388,7 +388,7 @@
           <configuration>
             <argLine>@{jacoco.args} ${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <!-- begins with the browser's, which take longest, so that none of them is left alone at the end -->
+            <!-- Start with the browser tests, which take longest. -->
             <runOrder>reversealphabetical</runOrder>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -398,7 +398,7 @@
               <jdk.httpclient.keepalive.timeout>${test.http.unused.seconds}</jdk.httpclient.keepalive.timeout>
             </systemPropertyVariables>
             <properties>
-              <!-- far longer than any test takes: one that hangs is named -->
+              <!-- Far longer than any test takes; it identifies a test that hangs. -->
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = 10 m
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.its.at.once}
@@ -524,7 +524,7 @@
 
   <profiles>
     <profile>
-      <!-- What Maven Central wants beside each jar; bin/release asks for it. -->
+      <!-- The source and Javadoc jars that Maven Central requires. Activated by bin/release. -->
       <id>release</id>
       <build>
         <plugins>
@@ -554,7 +554,7 @@
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <notimestamp>true</notimestamp>
-                  <!-- of the modules to each other: they lead to folders of this build -->
+                  <!-- Links between modules would point to local build directories. -->
                   <detectOfflineLinks>false</detectOfflineLinks>
                 </configuration>
               </execution>
@@ -564,14 +564,14 @@
       </build>
     </profile>
     <profile>
-      <!-- An image for containers; it takes a registry to get the base from, or -Dimage.base. -->
+      <!-- The container image. Requires a registry for the base image, or -Dimage.base. -->
       <id>image</id>
       <modules>
         <module>distribution/image</module>
       </modules>
     </profile>
     <profile>
-      <!-- The rules of the house at compile time; -Dquick leaves them out while one works. -->
+      <!-- Formatting and static analysis at compile time. -Dquick skips them. -->
       <id>strict</id>
       <activation>
         <property>

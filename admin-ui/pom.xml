@@ -18,7 +18,7 @@
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <!-- types, for those who write the code and not for browsers -->
+          <!-- Type declarations are not served to browsers. -->
           <exclude>**/*.d.ts</exclude>
         </excludes>
       </resource>

@@ -40,7 +40,7 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
-    <!-- sockets by Linux's epoll itself; elsewhere, and where it can't be loaded, Java's own serve -->
+    <!-- The native epoll transport. The JDK's transport is the fallback. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
@@ -53,7 +53,7 @@
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
     </dependency>
-    <!-- sockets, and small writes to the journal, by io_uring, where Linux allows it -->
+    <!-- io_uring for sockets and small journal writes, where Linux permits it. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-io_uring</artifactId>
@@ -79,12 +79,12 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- values in TOML -->
+      <!-- Validates TOML values. -->
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>
     </dependency>
     <dependency>
-      <!-- schemas of values -->
+      <!-- JSON Schema validation. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-json-schema</artifactId>
     </dependency>
@@ -94,7 +94,7 @@
       <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
-      <!-- tokens that a provider has signed -->
+      <!-- Verifies OpenID Connect ID tokens. -->
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
@@ -105,7 +105,7 @@
       <version>${micrometer.version}</version>
       <exclusions>
         <exclusion>
-          <!-- percentiles, which nothing here has -->
+          <!-- Needed only for percentiles, which are not used. -->
           <groupId>org.hdrhistogram</groupId>
           <artifactId>HdrHistogram</artifactId>
         </exclusion>
@@ -150,7 +150,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- what locks must withstand, told of Apache ZooKeeper and of this server -->
+      <!-- The client's test suites, which also run against this server. -->
       <groupId>io.latchkey</groupId>
       <artifactId>lock-client</artifactId>
       <version>${project.version}</version>
@@ -168,7 +168,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- certificates for tests of TLS, without a process for each -->
+      <!-- Generates test certificates in process. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
@@ -196,7 +196,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- holds openapi.yaml against the schema of OpenAPI 3.1; not published for each version of Vert.x -->
+      <!-- Validates openapi.yaml against OpenAPI 3.1. Not published for every Vert.x version. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
       <version>${vertx-openapi.version}</version>
@@ -231,10 +231,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- begins with the Java client's, which wait for sessions to end while the simulator's use the processors -->
+          <!-- Start with the Java client's tests, which mostly wait for session timeouts while the simulator uses the CPU. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <!-- ZooKeeper reads it once in a process: super:secret, for the tests that compare us with it -->
+            <!-- The digest of super:secret for the conformance tests. ZooKeeper reads it once per process. -->
             <zookeeper.DigestAuthenticationProvider.superDigest>super:lK75jTNcA+U9vtVEw5vB51mj/w4=</zookeeper.DigestAuthenticationProvider.superDigest>
           </systemPropertyVariables>
         </configuration>
@@ -244,7 +244,7 @@
 
   <profiles>
     <profile>
-      <!-- For the tests that are long: clients made of openapi.yaml by the generators that most people use. -->
+      <!-- For the long tests: clients generated from openapi.yaml by the most widely used generators. -->
       <id>generated-clients</id>
       <activation>
         <property>

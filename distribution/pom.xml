@@ -73,10 +73,10 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <!-- native code for TLS and QUIC, which nothing here uses: a third of the jar -->
+                  <!-- Unused native TLS and QUIC code, a third of the jar's size. -->
                   <exclude>io.netty:netty-tcnative-*</exclude>
                   <exclude>io.netty:netty-codec-native-quic</exclude>
-                  <!-- metrics in Protocol Buffers: more than all the rest of that library -->
+                  <!-- The unused Protocol Buffers format, which is most of that library's size. -->
                   <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
                 </excludes>
               </artifactSet>
@@ -89,7 +89,7 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
-                    <!-- src/main/program has them all together -->
+                    <!-- Replaced by the combined files in src/main/program. -->
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>**/module-info.class</exclude>
@@ -97,7 +97,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- LZ4 is used in Java alone -->
+                  <!-- Only the pure Java implementation of LZ4 is used. -->
                   <artifact>at.yawk.lz4:*</artifact>
                   <excludes>
                     <exclude>net/jpountz/util/darwin/**</exclude>
@@ -108,7 +108,7 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <!-- in the program alone: who embeds the plain jar may need Vert.x to map classes to JSON -->
+                <!-- Only in the executable jar, because applications that embed the server may need Vert.x's JSON data binding. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/services/io.vertx.core.spi.JsonFactory</resource>
                   <file>${project.basedir}/src/main/program/io.vertx.core.spi.JsonFactory</file>
@@ -143,7 +143,7 @@
                     <Implementation-Title>Latchkey</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- what Chronicle Queue needs of the JVM, so that nobody has to type it -->
+                    <!-- The JVM options that Chronicle Queue requires. -->
                     <Add-Opens>java.base/java.lang.reflect java.base/sun.nio.ch</Add-Opens>
                     <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
@@ -171,7 +171,7 @@
               <finalName>latchkey-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
-              <!-- the same bytes, whoever builds it -->
+              <!-- For reproducible builds. -->
               <overrideUid>0</overrideUid>
               <overrideUserName>root</overrideUserName>
               <overrideGid>0</overrideGid>

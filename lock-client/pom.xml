@@ -23,20 +23,20 @@
       <artifactId>protocol</artifactId>
     </dependency>
     <dependency>
-      <!-- for applications that hand over theirs -->
+      <!-- Optional: for applications that supply their own Vert.x event loop. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- for applications that have it; the version is that of the oldest Spring Boot that has to do -->
+      <!-- Optional. The version is that of the oldest supported Spring Boot. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>1.15.12</version>
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- for applications that read YAML or JSON; the version is that of the oldest Spring Boot that has to do -->
+      <!-- Optional, for YAML and JSON values. The version is that of the oldest supported Spring Boot. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <version>2.4</version>
@@ -109,7 +109,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- for who deploys it: no build that only tests waits for it -->
+        <!-- Bound to deployment, so that test builds do not wait for it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <executions>
@@ -128,7 +128,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- the server's tests run them against the server -->
+        <!-- The server module reuses these tests. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -39,7 +39,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- what bin/latchkey-sample puts on the class path -->
+        <!-- The class path for bin/latchkey-sample. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -14,7 +14,7 @@
   <description>ZAB consensus, the replicated tree, its journal and snapshots</description>
 
   <properties>
-    <!-- Everything else waits for these tests. -->
+    <!-- All other modules wait for these tests. -->
     <test.forks>2</test.forks>
   </properties>
 

@@ -12,7 +12,7 @@
 
   <artifactId>certificates</artifactId>
   <name>Latchkey certificates</name>
-  <description>Reads certificates and keys in all forms that people have, for server, client and command line</description>
+  <description>Certificate and private key parsing for the server, client and CLI</description>
 
   <build>
     <resources>

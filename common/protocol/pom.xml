@@ -12,7 +12,7 @@
 
   <artifactId>protocol</artifactId>
   <name>Latchkey protocol</name>
-  <description>What clients and servers both know: names, numbers and fields of the client protocol</description>
+  <description>Constants and encodings of the client protocol, shared by clients and servers</description>
 
   <build>
     <resources>

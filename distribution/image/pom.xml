@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>latchkey-image</artifactId>
-  <description>The program as an image for containers, made without Docker; -Pimage adds it to a build</description>
+  <description>The container image, built without Docker when -Pimage is set</description>
 
   <properties>
     <!-- needs Java 17 or newer, sh and coreutils -->
@@ -23,7 +23,7 @@
 
   <dependencies>
     <dependency>
-      <!-- so that it is built before -->
+      <!-- Only to order the build. -->
       <groupId>io.latchkey</groupId>
       <artifactId>distribution</artifactId>
       <version>${project.version}</version>
@@ -36,7 +36,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- the program has all that it needs -->
+      <!-- The executable jar already contains the dependencies. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
@@ -112,13 +112,13 @@
                 <mode>755</mode>
               </permission>
               <permission>
-                <!-- a volume gets this from it, and the server's user may write there -->
+                <!-- A new volume inherits this ownership, so that the server's user can write to it. -->
                 <file>/var/lib/latchkey</file>
                 <mode>777</mode>
               </permission>
             </permissions>
           </extraDirectories>
-          <!-- as distribution/Dockerfile has it -->
+          <!-- The same as in distribution/Dockerfile. -->
           <container>
             <appRoot>/opt/latchkey</appRoot>
             <creationTime>${project.build.outputTimestamp}</creationTime>

@@ -4,13 +4,13 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- It has no parent: who imports it would get the versions of all libraries that this build uses. -->
+  <!-- No parent, because importing it would also import the versions of all libraries in this build. -->
   <groupId>io.latchkey</groupId>
   <artifactId>latchkey-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>latchkey-bom</name>
-  <description>The versions of Latchkey's artifacts that belong together, to be imported</description>
+  <description>Bill of materials for Latchkey's artifacts</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -32,13 +32,13 @@
   <build>
     <plugins>
       <plugin>
-        <!-- without a parent it would be Maven's own choice, which is an old one -->
+        <!-- Maven's default version is outdated. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
         <version>3.1.4</version>
       </plugin>
       <plugin>
-        <!-- formats nothing here; without it 'mvn spotless:apply' would not know its plugin in the whole project -->
+        <!-- Declared so that 'mvn spotless:apply' can resolve the plugin prefix in every module. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>

@@ -15,7 +15,7 @@
   <description>Live configuration as a source of MicroProfile Config, for Quarkus, Helidon and others</description>
 
   <properties>
-    <!-- none, as applications have none -->
+    <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
   </properties>
 
@@ -29,7 +29,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- Applications bring MicroProfile Config, and what implements it; many have SmallRye's. -->
+      <!-- Applications provide MicroProfile Config and its implementation, often SmallRye. -->
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
       <version>3.18.1</version>

@@ -12,20 +12,20 @@
 
   <artifactId>latchkey-spring-boot-starter</artifactId>
   <name>Latchkey Spring Boot starter</name>
-  <description>Configuration that follows changes, locks and clients as beans, for applications on Spring Boot 3.5 and 4</description>
+  <description>Spring Boot 3.5 and 4 starter for live configuration, locks and leader election</description>
 
   <properties>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.1.2</spring-boot-4.version>
     <spring-integration-6.version>6.5.10</spring-integration-6.version>
     <spring-integration-7.version>7.1.2</spring-integration-7.version>
-    <!-- that of Spring Boot 3 -->
+    <!-- The version in Spring Boot 3. -->
     <micrometer-3.version>1.15.12</micrometer-3.version>
     <shedlock.version>7.7.0</shedlock.version>
     <spring-cloud.version>4.3.0</spring-cloud.version>
     <!-- for Spring Boot 4 -->
     <spring-cloud-5.version>5.0.0</spring-cloud-5.version>
-    <!-- that of Spring Boot 3 -->
+    <!-- The version in Spring Boot 3. -->
     <hikari.version>6.3.3</hikari.version>
     <!-- Spring and Reactor as in Spring Boot 3; Kotlin is used only by tests -->
     <spring-6.version>6.2.19</spring-6.version>
@@ -33,7 +33,7 @@
     <kotlin.version>2.3.0</kotlin.version>
     <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
     <jasypt.version>3.0.5</jasypt.version>
-    <!-- none, as applications have none -->
+    <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
   </properties>
 
@@ -46,7 +46,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Applications bring Spring Boot in the version that they have. -->
+    <!-- Applications provide their own version of Spring Boot. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
@@ -74,7 +74,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- for applications that have it: its LockRegistry -->
+      <!-- Optional: implements its LockRegistry. -->
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
       <version>${spring-integration-6.version}</version>
@@ -95,35 +95,35 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- for applications that have it: its LockProvider -->
+      <!-- Optional: implements its LockProvider. -->
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- for applications that have it: meters -->
+      <!-- Optional: client metrics. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer-3.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- for applications that have it: its scope "refresh" -->
+      <!-- Optional: supports its refresh scope. -->
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-context</artifactId>
       <version>${spring-cloud.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- for applications that have it: new credentials for its pools -->
+      <!-- Optional: rotates the credentials of its pools. -->
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
       <version>${hikari.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- for the compiler, which looks at annotations of the types of health -->
+      <!-- The compiler reads the annotations on the health types. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
       <scope>provided</scope>
@@ -331,7 +331,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- which puts sources of its own around all others -->
+            <!-- Wraps all other property sources. -->
             <id>jasypt</id>
             <goals>
               <goal>test</goal>
@@ -357,7 +357,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- the same application and the same jar on the other version -->
+            <!-- Runs the same tests and jar on the other Spring Boot version. -->
             <id>spring-boot-4</id>
             <goals>
               <goal>test</goal>

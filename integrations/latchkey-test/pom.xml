@@ -12,10 +12,10 @@
 
   <artifactId>latchkey-test</artifactId>
   <name>Latchkey test support</name>
-  <description>The server within a test: in memory, with faults on request, and an extension for JUnit</description>
+  <description>An embedded in-memory server with fault injection, and a JUnit extension</description>
 
   <properties>
-    <!-- none: nobody who uses this module is to need any, so its own tests have none either -->
+    <!-- Empty, to verify that users of this module need no JVM options. -->
     <test.jvm.args/>
     <nacos-1.version>1.4.7</nacos-1.version>
     <nacos-2.version>2.5.1</nacos-2.version>
@@ -30,7 +30,7 @@
       <groupId>io.latchkey</groupId>
       <artifactId>config-center-server</artifactId>
       <exclusions>
-        <!-- what only disks, files and the command line need -->
+        <!-- Needed only for disk storage, configuration files and the CLI. -->
         <exclusion>
           <groupId>net.openhft</groupId>
           <artifactId>*</artifactId>
@@ -43,7 +43,7 @@
           <groupId>org.snakeyaml</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <!-- users have a logger of their own -->
+        <!-- Users choose their own logging backend. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
@@ -54,7 +54,7 @@
       <groupId>io.latchkey</groupId>
       <artifactId>other-centers</artifactId>
       <exclusions>
-        <!-- what only disks, files and the command line need -->
+        <!-- Needed only for disk storage, configuration files and the CLI. -->
         <exclusion>
           <groupId>net.openhft</groupId>
           <artifactId>*</artifactId>
@@ -67,7 +67,7 @@
           <groupId>org.snakeyaml</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <!-- users have a logger of their own -->
+        <!-- Users choose their own logging backend. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
@@ -93,7 +93,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- users bring it, from 5.10 on -->
+      <!-- Users provide JUnit 5.10 or later. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
@@ -124,7 +124,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- as this and the next are used without our library -->
+      <!-- This and the next dependency are tested without lock-client. -->
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-x-discovery</artifactId>
       <version>${curator.version}</version>
@@ -137,7 +137,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- files in YAML, for clients of other configuration centers -->
+      <!-- The adapters parse YAML files with it. -->
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
       <scope>test</scope>
@@ -167,7 +167,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Spring Cloud wants it, and does not bring it -->
+      <!-- Spring Cloud requires it but does not declare it. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
       <version>6.2.19</version>
@@ -182,7 +182,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the same application with older clients, which don't fit on one class path -->
+            <!-- Runs the same tests with older clients, which cannot share a class path. -->
             <id>nacos-1</id>
             <goals>
               <goal>test</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>api-baseline</artifactId>
   <name>Latchkey API baseline</name>
-  <description>What releases have offered, for the tests of other modules to compare with</description>
+  <description>The released APIs, which the tests of other modules check for compatibility</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

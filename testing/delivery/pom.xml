@@ -16,7 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- none, as applications have none -->
+    <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
   </properties>

@@ -12,7 +12,7 @@
 
   <artifactId>simulator</artifactId>
   <name>Latchkey simulator</name>
-  <description>Engine and Java client together on virtual time, under faults; it has tests only</description>
+  <description>Deterministic simulation of the engine and the Java client under injected faults</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -79,7 +79,7 @@
   </files>
   <dependencySets>
     <dependencySet>
-      <!-- what it holds of others -->
+      <!-- Licenses of bundled third-party code. -->
       <outputDirectory>licenses/jackson-core</outputDirectory>
       <includes>
         <include>com.fasterxml.jackson.core:jackson-core</include>

@@ -18,7 +18,7 @@ call() {
   patience=$1 method=$2 address=$3 body=${4:-}
   for _ in 1 2 3 4 5 6; do
     for server in $servers; do
-      # by standard input, since all users of this machine see arguments
+      # on standard input, because arguments are visible to all local users
       out=$({
         [ -z "${LATCHKEY_TOKEN:-}" ] || printf 'header = "Authorization: Bearer %s"\n' "$LATCHKEY_TOKEN"
         printf 'data-binary = "%s"\n' "$(printf '%s' "$body" | sed 's/[\\"]/\\&/g')"

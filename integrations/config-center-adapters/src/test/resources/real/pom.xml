@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The server of Spring Cloud Config, which bin/test asks -->
+<!-- The Spring Cloud Config server that bin/test compares responses with -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.latchkey</groupId>

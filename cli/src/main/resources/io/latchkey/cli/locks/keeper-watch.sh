@@ -5,7 +5,7 @@ trap '' INT TERM HUP QUIT
 read -r pid && [ "$pid" != over ] || exit
 read -r _ && exit
 
-# The number of each process and of its parent: by the kernel's own list, since ps may not be installed; macOS has ps alone.
+# Prints each PID and its parent's. Reads /proc where it exists, because ps may not be installed.
 processes() {
   [ -r /proc/self/stat ] || { ps -A -o pid= -o ppid=; return; }
   for stat in /proc/[0-9]*/stat; do
@@ -16,7 +16,7 @@ processes() {
   done
 }
 
-# $1 and all processes below it
+# $1 and its descendants
 tree() {
   echo "$1"
   echo "$list" | while read -r one parent; do
