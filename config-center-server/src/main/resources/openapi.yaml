@@ -1134,7 +1134,7 @@ paths:
       operationId: getTimeline
       summary: List cluster activity, newest first
       description: >-
-        Includes releases and forced lock releases while their records are retained, and server events since
+        Includes releases, gray release events and forced lock releases while their records are retained, and server events since
         `serversSinceMs`. Only events that the caller can read are returned.
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -2733,6 +2733,11 @@ components:
         addresses:
           type: array
           items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
+        instances:
+          type: array
+          maxItems: 1000
+          description: Instance names, as in the delivery status. Requires feature level 4
+          items: {type: string}
         percent: {type: integer, minimum: 1, maximum: 100, default: 100, description: Percentage of instances. Raising it keeps the instances that are already selected}
     FirstAudience:
       type: object
@@ -2746,8 +2751,47 @@ components:
         addresses:
           type: array
           items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
+        instances:
+          type: array
+          maxItems: 1000
+          description: Instance names, as in the delivery status. Requires feature level 4
+          items: {type: string}
         percent: {type: integer, minimum: 1, maximum: 100, default: 100}
         priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
+    GraySummary:
+      type: object
+      description: A gray release without its values
+      required: [namespace, number, audience, priority, changed, keys, author, comment, timeMs]
+      properties:
+        namespace: {type: string}
+        number: {type: integer, description: The gray release number}
+        audience: {$ref: "#/components/schemas/Audience"}
+        priority: {type: integer}
+        changed: {type: integer, description: Number of keys that the caller can read}
+        keys: {type: array, items: {type: string}, description: The first 20 keys}
+        author: {type: string}
+        comment: {type: string}
+        timeMs: {$ref: "#/components/schemas/Moment"}
+
+    GrayEvent:
+      description: One step of a gray release. `author`, `comment` and `timeMs` describe the step
+      allOf:
+        - $ref: "#/components/schemas/GraySummary"
+        - type: object
+          required: [action, zxid]
+          properties:
+            action: {$ref: "#/components/schemas/GrayAction"}
+            zxid: {$ref: "#/components/schemas/Zxid"}
+            previousAudience: {$ref: "#/components/schemas/Audience", description: The rules before a change}
+            release: {type: integer, description: The release that a promotion created. Absent if the values were already published}
+
+    GrayAction: {type: string, enum: [started, changed, aborted, promoted]}
+
+    RemainingGray:
+      type: array
+      description: After an undo or a restore, the gray releases that remain active. Absent if there are none
+      items: {$ref: "#/components/schemas/GraySummary"}
+
     GrayPreview:
       allOf:
         - $ref: "#/components/schemas/Audience"
@@ -2959,6 +3003,8 @@ components:
             value: {type: string}
             encoding: {$ref: "#/components/schemas/Encoding"}
             bytes: {type: integer}
+            activeGray: {type: array, items: {$ref: "#/components/schemas/GraySummary"}, description: "When one key is read with `at`; see Values"}
+            activeGrayComplete: {type: boolean}
     StoredRevision:
       allOf:
         - $ref: "#/components/schemas/Change"
@@ -2977,6 +3023,11 @@ components:
           items: {$ref: "#/components/schemas/Entry"}
         next: {type: string, description: The `after` value for the next page. Absent on the last page}
         unknown: {type: array, items: {type: string}, description: Keys whose past value is no longer retained}
+        activeGray:
+          type: array
+          description: With `at`, the gray releases of the namespace that were active then, with their rules at that time. Absent if there were none
+          items: {$ref: "#/components/schemas/GraySummary"}
+        activeGrayComplete: {type: boolean, description: "With `at`, false if the gray release history does not cover that point, so `activeGray` may be incomplete"}
     WantedChange:
       type: object
       additionalProperties: false
@@ -3124,6 +3175,7 @@ components:
       type: object
       required: [namespace, changed]
       properties:
+        activeGray: {$ref: "#/components/schemas/RemainingGray"}
         namespace: {type: string}
         changed: {type: integer, const: 0}
         reviewNeeded: {type: boolean, description: "In a dry run: the release would be rejected because the namespace requires review"}
@@ -3162,6 +3214,7 @@ components:
               description: The first 20 changes
               items: {$ref: "#/components/schemas/ReleasedKey"}
             more: {type: boolean, description: "With `split`: repeat the request to publish the remaining keys"}
+            activeGray: {$ref: "#/components/schemas/RemainingGray"}
             warnings: {$ref: "#/components/schemas/Findings"}
     ReleasedValue:
       type: object
@@ -3194,6 +3247,12 @@ components:
         releases:
           type: array
           items: {$ref: "#/components/schemas/Release"}
+        grayEvents:
+          type: array
+          description: >-
+            The gray release events in the period of this page, newest first and at most 1,000. Merge them with the
+            releases by `zxid`; a promotion has the zxid of its release
+          items: {$ref: "#/components/schemas/GrayEvent"}
         next: {type: integer, description: The `before` value for the next page. Absent on the last page}
     History:
       type: object
@@ -3263,14 +3322,20 @@ components:
               timeMs: {$ref: "#/components/schemas/Moment"}
               kind:
                 type: string
-                enum: [release, lock, leader, down, up, joined, left, started]
-                description: "`lock` is a forced release. The last six values are server events"
+                enum: [release, gray, lock, leader, down, up, joined, left, started]
+                description: "`gray` has the fields of a GrayEvent. `lock` is a forced release. The last six values are server events"
               server: {type: integer}
               seenBy: {type: array, items: {type: integer}, description: The servers that observed the event}
               namespace: {type: string}
-              number: {type: integer, description: The release number}
+              number: {type: integer, description: The number of the release or gray release}
               changed: {type: integer, description: Number of changed keys}
-              keys: {type: array, items: {type: string}, description: The first three keys}
+              keys: {type: array, items: {type: string}, description: "The first three keys of a release, or the first 20 of a gray release"}
+              action: {$ref: "#/components/schemas/GrayAction"}
+              audience: {$ref: "#/components/schemas/Audience"}
+              previousAudience: {$ref: "#/components/schemas/Audience"}
+              priority: {type: integer}
+              release: {type: integer, description: The release that a promotion created}
+              zxid: {$ref: "#/components/schemas/Zxid"}
               path: {type: string}
               name: {type: string, description: The lock name}
               session: {$ref: "#/components/schemas/SessionId"}

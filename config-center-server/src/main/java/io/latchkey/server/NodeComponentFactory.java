@@ -10,6 +10,7 @@ import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.RevisionRule;
 import io.latchkey.server.config.UncheckedValueRule;
 import io.latchkey.server.config.UndoRetention;
+import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
@@ -153,6 +154,7 @@ final class NodeComponentFactory {
                 new UncheckedValueRule(),
                 new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED),
+                new GrayHistoryRule(tree -> features.supports(Feature.GRAY_HISTORY, members.of(tree))),
                 new AuditWriteRule(AuditTrail.NEWEST_RETAINED, settings.get(Settings.HTTP_AUDIT_KEEP)));
     }
 

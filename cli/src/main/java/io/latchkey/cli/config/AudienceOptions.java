@@ -25,6 +25,12 @@ final class AudienceOptions {
     private List<String> addresses = List.of();
 
     @Option(
+            names = "--instance",
+            paramLabel = "NAME",
+            description = "Select the instance with this name, as shown by 'latchkey delivery'. Repeatable.")
+    private List<String> instances = List.of();
+
+    @Option(
             names = "--percent",
             paramLabel = "N",
             description = "Select this percentage of instances. Raising it keeps the instances already selected.")
@@ -32,18 +38,21 @@ final class AudienceOptions {
 
     /** Returns whether any audience option was given. */
     boolean areGiven() {
-        return !labels.isEmpty() || !addresses.isEmpty() || percent != ALL;
+        return !labels.isEmpty() || !addresses.isEmpty() || !instances.isEmpty() || percent != ALL;
     }
 
     ObjectNode addTo(ObjectNode body) {
         if (!areGiven()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "select instances with --label, --address, or --percent below 100; to publish to all instances, use"
+                    "select instances with --instance, --label, --address, or --percent below 100; to publish to all instances, use"
                             + " 'latchkey put' or 'latchkey gray promote'");
         }
         body.set("labels", ApiClient.JSON.valueToTree(labels));
         body.set("addresses", ApiClient.JSON.valueToTree(addresses));
+        if (!instances.isEmpty()) { // older servers reject the field
+            body.set("instances", ApiClient.JSON.valueToTree(instances));
+        }
         return body.put("percent", percent);
     }
 }

@@ -220,6 +220,11 @@ public final class DraftsCommand extends CommandGroup {
             body.set("drafts", ApiClient.JSON.valueToTree(keys.isEmpty() ? true : keys));
             JsonNode answer = BulkKeyRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
             ForceOption.printWarnings(answer, this::printNote);
+            if (answer.has("gray")) {
+                String gray = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/"
+                        + answer.path("gray").asText();
+                GrayCommand.warnAboutAudience(client().get(gray + "?consistency=linearizable"), this::printNote);
+            }
             return new CommandResult(answer, BulkKeyRequest.outcome(answer));
         }
     }

@@ -9,8 +9,13 @@ import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,12 +40,41 @@ import picocli.CommandLine.Parameters;
             "  latchkey gray abort orders 1           revert to the published value"
         })
 public final class GrayCommand extends CommandGroup {
+    /** Warns if a gray release reaches no connected instance, or lists a name that matches none. */
+    static void warnAboutAudience(JsonNode release, Consumer<String> warn) {
+        Set<String> connected = release.path("clients")
+                .valueStream()
+                .filter(client -> !client.path("state").asText().equals("offline"))
+                .map(client -> client.path("instance").asText())
+                .collect(Collectors.toSet());
+        List<String> unmatched = release.path("instances")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(name -> !connected.contains(name))
+                .toList();
+        if (connected.isEmpty()) {
+            warn.accept("WARNING: no connected instance matches this gray release; see 'latchkey delivery' for their"
+                    + " names, labels and addresses");
+        } else if (!unmatched.isEmpty()) {
+            warn.accept("WARNING: these instances are not connected or do not match: " + String.join(", ", unmatched));
+        }
+    }
+
+    /** Describes an entry of {@code activeGray} in a response. */
+    static String describe(JsonNode gray) {
+        int more = gray.path("changed").asInt() - gray.path("keys").size();
+        return Table.printable("gray release " + gray.path("number").asText() + " (" + Table.joined(gray.path("keys"))
+                + (more > 0 ? " and " + more + " more" : "") + " for " + ListGrayCommand.audience(gray.path("audience"))
+                + ")");
+    }
+
     @Command(
             name = "start",
             description = "Publish a value, or a deletion, to selected instances only.",
             footer = {
                 "  latchkey gray start orders/pool.max 40 --percent 10 --dry-run  list the matching instances",
                 "  latchkey gray start orders/pool.max 40 --label zone=a -m 'larger pool'",
+                "  latchkey gray start orders/pool.max 40 --instance orders-7",
                 "  latchkey gray start orders/app.yaml -f app.yaml --address 10.1.0.7"
             })
     static final class StartGray extends ApiCommand {
@@ -86,6 +120,7 @@ public final class GrayCommand extends CommandGroup {
                 answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
                 return new CommandResult(answer, lines);
             }
+            warnAboutAudience(answer, this::printNote);
             String number = answer.path("number").asText();
             return new CommandResult(
                     answer,
@@ -101,6 +136,18 @@ public final class GrayCommand extends CommandGroup {
             description = "Change which instances receive a gray release.",
             footer = "  latchkey gray widen orders 1 --percent 50")
     static final class WidenGray extends ApiCommand {
+        @Option(
+                names = "--author",
+                paramLabel = "NAME",
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
+        private String author = "";
+
+        @Option(
+                names = {"-m", "--comment"},
+                paramLabel = "TEXT",
+                description = "Comment to record in the history.")
+        private String comment = "";
+
         @Mixin
         private final AudienceOptions audience = new AudienceOptions();
 
@@ -113,7 +160,9 @@ public final class GrayCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number;
-            JsonNode answer = client().sendJson("PUT", path, audience.addTo(ApiClient.object()));
+            Map<String, String> headers = ChangeOptions.headers(ReleaseOptions.body(author, comment, false));
+            JsonNode answer = client().sendJson("PUT", path, headers, audience.addTo(ApiClient.object()));
+            warnAboutAudience(answer, this::printNote);
             return new CommandResult(
                     answer,
                     namespace + " gray release " + number + ": "

@@ -54,6 +54,7 @@ final class ListGrayCommand extends ApiCommand {
         Stream<String> parts = Stream.of(
                 DeliveryCommand.labels(release, " "),
                 Table.joined(release.path("addresses")).replace(",", ""),
+                Table.joined(release.path("instances")).replace(", ", " "),
                 release.path("percent").asInt(100) < 100
                         ? release.path("percent").asText() + "%"
                         : "");

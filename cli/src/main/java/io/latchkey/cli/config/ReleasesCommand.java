@@ -1,18 +1,23 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "releases",
-        description = "List the releases of a namespace, newest first.",
+        description = "List the releases and gray release events of a namespace, newest first.",
         footer = {
             "  latchkey releases orders            with author, comment and keys",
             "  latchkey releases orders --limit 5",
@@ -41,7 +46,28 @@ public final class ReleasesCommand extends KeyCommand {
         JsonNode answer = client().get(path);
         Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
                 .with("KEYS", ReleasesCommand::keys);
-        return new CommandResult(answer, table.rows(answer.path("releases")));
+        return new CommandResult(answer, table.rows(withGrayEvents(answer)));
+    }
+
+    /** Merges gray release events into the releases. They have no release number. */
+    private static JsonNode withGrayEvents(JsonNode page) {
+        Stream<JsonNode> events = page.path("grayEvents").valueStream().map(event -> {
+            ObjectNode row = event.deepCopy();
+            event.path("keys")
+                    .forEach(key -> row.withArrayProperty("changes").addObject().set("key", key));
+            return row.put("number", "-")
+                    .put(
+                            "kind",
+                            "GRAY " + event.path("number").asText() + " "
+                                    + event.path("action").asText().toUpperCase(Locale.ROOT));
+        });
+        return ApiClient.JSON
+                .createArrayNode()
+                .addAll(Stream.concat(page.path("releases").valueStream(), events)
+                        .sorted(Comparator.comparingLong(
+                                        (JsonNode row) -> row.path("zxid").asLong())
+                                .reversed())
+                        .toList());
     }
 
     private static String keys(JsonNode release) {

@@ -133,6 +133,11 @@ public final class RollbackCommand extends ApiCommand {
                     body.put("force", force),
                     responses);
         }
+        for (JsonNode gray : responses.path(responses.size() - 1).path("activeGray")) {
+            printNote("WARNING: " + GrayCommand.describe(gray) + " remains active; to end it: latchkey gray abort "
+                    + KeyName.shellQuote(name.namespace()) + " "
+                    + gray.path("number").asText());
+        }
         return new CommandResult(responses.size() == 1 ? responses.get(0) : responses, List.of());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedCluster;
+import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
@@ -118,6 +119,25 @@ class DeliveryCommandTest {
             assertThat(typo.exitCode()).as(typo.err()).isZero();
             assertThat(typo.err()).contains("WARNING: pool.mxa: nothing has read it");
             shop.client().close();
+        }
+    }
+
+    @Test
+    void gray_releases_select_by_name_and_appear_in_the_history() throws Exception {
+        try (EmbeddedServer server = new EmbeddedServer(dir)) {
+            server.done("put", "orders/pool.max", "20");
+            CliRun gray = server.run("gray", "start", "orders/pool.max", "50", "--instance", "orders-7");
+            assertThat(gray.exitCode()).as(gray.err()).isZero();
+            assertThat(gray.err()).contains("WARNING: no connected instance matches");
+            server.done("put", "orders/pool.max", "30");
+            server.done("gray", "widen", "orders", "1", "--instance", "orders-8", "-m", "another canary");
+
+            assertThat(server.done("releases", "orders"))
+                    .containsSubsequence("GRAY 1 CHANGED", "another canary", "CHANGE", "GRAY 1 STARTED", "CHANGE");
+            assertThat(server.run("get", "orders/pool.max", "--at", "2").err())
+                    .contains("gray release 1 (pool.max for orders-7) was active");
+            assertThat(server.run("rollback", "orders", "--to-release", "1").err())
+                    .contains("gray release 1 (pool.max for orders-8) remains active");
         }
     }
 

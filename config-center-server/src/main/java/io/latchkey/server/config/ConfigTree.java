@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** A read-only view of the configuration in one tree. Thread-safe. */
 public record ConfigTree(DataTree tree) {
     /** World-readable, and writable only by the server. */
-    static final List<Acl> WORLD_READS = List.of(new Acl(Acl.READ, Id.ANYONE));
+    public static final List<Acl> WORLD_READS = List.of(new Acl(Acl.READ, Id.ANYONE));
 
     /** Returns the sorted namespace names. */
     public List<String> namespaces() {

@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
@@ -34,6 +35,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
             for (int number = releases.oldest(); number < releases.newest() && !batch.isFull(); number++) {
                 batch.delete(ReleaseStore.path(namespace) + "/" + number, Request.ANY_VERSION);
             }
+            purgeGrayHistory(tree, batch);
         }
         return new WritePlan(List.copyOf(batch.requests));
     }
@@ -77,6 +79,17 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
         if (forgotten > new ConfigTree(tree).prunedUpTo(namespace)) {
             batch.requests.add(new Request.SetData(
                     queuePath, Long.toString(forgotten).getBytes(StandardCharsets.UTF_8), queue.version()));
+        }
+    }
+
+    private void purgeGrayHistory(DataTree tree, Batch batch) {
+        String path = ReservedPath.GRAY_HISTORY + "/" + namespace;
+        ZNode log = tree.node(path);
+        if (log == null) {
+            return;
+        }
+        for (long id = log.createCount() - log.childCount() + 1; id < log.createCount() && !batch.isFull(); id++) {
+            batch.delete(path + "/" + id, Request.ANY_VERSION);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayDeque;
@@ -37,6 +38,9 @@ public record NamespaceMemory(long current, long oldVersions, long deleted, long
         }
         String releases = ReleaseStore.path(namespace);
         oldVersions += childBytes(tree, releases) - bytes(tree, releases + "/" + ReleaseStore.newest(tree, namespace));
+        String events = ReservedPath.GRAY_HISTORY + "/" + namespace;
+        ZNode log = tree.node(events);
+        oldVersions += log == null ? 0 : childBytes(tree, events) - bytes(tree, events + "/" + log.createCount());
         long drafts = childBytes(tree, DraftStore.ROOT + "/" + namespace);
         long gray = childBytes(tree, NamespaceMetadataWrite.GRAY + "/" + namespace);
         long total = tree.namespaceUse(namespace).memoryBytes();

@@ -78,7 +78,7 @@ public record NamespaceQuota(long bytesMax) {
         }
         // The namespace's own znode holds its settings or a counter, which must stay writable.
         boolean content = (path.startsWith(DraftStore.ROOT)
-                        || path.startsWith(NamespaceMetadataWrite.GRAY)
+                        || path.startsWith(NamespaceMetadataWrite.GRAY + "/")
                         || path.startsWith(NamespaceSettings.ROOT))
                 && ZPath.depth(path) > 3;
         return content ? DataTree.namespaceOf(path) : null;

@@ -134,6 +134,11 @@ public final class PointInTimeView {
         return known;
     }
 
+    /** Returns whether the transaction with this zxid and timestamp had been committed at that point. */
+    public boolean includes(long txnZxid, long txnTimeMs) {
+        return txnZxid <= zxid && txnTimeMs <= timeMs;
+    }
+
     private static final int ABSENT = -1;
     /** Marks a key whose current value has no revision and already existed at that time. */
     private static final int NOW = -2;

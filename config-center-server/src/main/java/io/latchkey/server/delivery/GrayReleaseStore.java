@@ -32,6 +32,11 @@ public final class GrayReleaseStore {
 
     private static final String BELOW = ROOT + "/";
     private static final int FORMAT = 1;
+
+    /** Older servers skip this format. They would otherwise ignore the names and serve the values to all instances. */
+    private static final int FORMAT_WITH_INSTANCES = 2;
+
+    private static final String PROMOTED = "promoted";
     /** Orders releases by precedence, highest first. */
     private static final Comparator<GrayRelease> ORDER = Comparator.comparingInt(GrayRelease::priority)
             .thenComparingInt(GrayRelease::number)
@@ -119,10 +124,11 @@ public final class GrayReleaseStore {
         return List.copyOf(all);
     }
 
-    private static @Nullable GrayRelease release(ZNode node, String namespace, String name) {
+    static @Nullable GrayRelease release(ZNode node, String namespace, String name) {
         byte[] data = node.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
-        if (json.getInteger("v", 0) != FORMAT) {
+        int format = json.getInteger("v", 0);
+        if (format != FORMAT && format != FORMAT_WITH_INSTANCES) {
             return null;
         }
         List<GrayRelease.Item> items = ConfigTree.children(node)
@@ -155,13 +161,26 @@ public final class GrayReleaseStore {
     /** Omits the number and times, which the znode supplies, and the values, which are in its children. */
     static byte[] encode(GrayRelease release) {
         JsonObject json = release.audience()
-                .json()
-                .put("v", FORMAT)
+                .storedJson()
+                .put("v", release.audience().instances().isEmpty() ? FORMAT : FORMAT_WITH_INSTANCES)
                 .put("priority", release.priority())
                 .put("author", release.author())
                 .put("comment", release.comment())
                 .put("approved", release.approved());
         return release.reviewers().addTo(json).toBuffer().getBytes();
+    }
+
+    /** The record that a promotion writes just before it deletes the znode, so that it differs from an abort. */
+    static byte[] encodePromoted(GrayRelease release) {
+        return new JsonObject(Buffer.buffer(encode(release)))
+                .put(PROMOTED, true)
+                .toBuffer()
+                .getBytes();
+    }
+
+    static boolean isPromoted(ZNode node) {
+        byte[] data = node.data();
+        return data != null && new JsonObject(Buffer.buffer(data)).getBoolean(PROMOTED, false);
     }
 
     static byte[] encode(GrayRelease.Item item) {

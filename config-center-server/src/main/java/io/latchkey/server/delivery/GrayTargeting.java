@@ -8,8 +8,10 @@ import io.vertx.core.json.JsonObject;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +19,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param labels the labels and values that the client must have
  * @param addresses addresses or networks such as {@code 10.1.0.0/16}, one of which must match; empty for any
+ * @param instances the names of the selected instances; empty for any
  * @param percent the percentage of instances, from 1 to 100; raising it keeps those already selected
  */
-public record GrayTargeting(Map<String, String> labels, List<String> addresses, int percent) {
+public record GrayTargeting(Map<String, String> labels, List<String> addresses, Set<String> instances, int percent) {
     public static final int ALL = 100;
 
+    public static final String INSTANCES = "instances";
+
+    /** Keeps the record, which every server caches and the history repeats, small. */
+    private static final int INSTANCES_MAX = 1_000;
+
+    private static final int INSTANCE_CHARACTERS_MAX = 64_000;
     private static final int BITS_V4 = 32;
     private static final int BITS_V6 = 128;
 
     public GrayTargeting {
         labels = Map.copyOf(labels);
         addresses = List.copyOf(addresses);
+        instances = Set.copyOf(instances);
+    }
+
+    /** Creates rules that do not select by instance name. */
+    public GrayTargeting(Map<String, String> labels, List<String> addresses, int percent) {
+        this(labels, addresses, Set.of(), percent);
     }
 
     /** Parses the stored form. An absent criterion matches every client. */
@@ -37,7 +52,9 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
                 .forEach(label -> labels.put(label.getKey(), "" + label.getValue()));
         List<String> addresses = new ArrayList<>();
         json.getJsonArray("addresses", new JsonArray()).forEach(address -> addresses.add("" + address));
-        return new GrayTargeting(labels, addresses, json.getInteger("percent", ALL));
+        Set<String> instances = new HashSet<>();
+        json.getJsonArray(INSTANCES, new JsonArray()).forEach(instance -> instances.add("" + instance));
+        return new GrayTargeting(labels, addresses, instances, json.getInteger("percent", ALL));
     }
 
     /** Returns the form used both for storage and for display. */
@@ -47,7 +64,17 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
         return new JsonObject()
                 .put("labels", named)
                 .put("addresses", new JsonArray(new ArrayList<>(addresses)))
+                .put(INSTANCES, new JsonArray(instances.stream().sorted().toList()))
                 .put("percent", percent);
+    }
+
+    /** Like {@link #json}, but rules without instance names are stored exactly as earlier releases store them. */
+    public JsonObject storedJson() {
+        JsonObject json = json();
+        if (instances.isEmpty()) {
+            json.remove(INSTANCES);
+        }
+        return json;
     }
 
     /** Returns why the criteria are invalid, or null if they are valid. */
@@ -60,8 +87,18 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
                 return "'" + address + "' must be an IP address or a CIDR block such as 10.1.0.0/16";
             }
         }
-        return labels.isEmpty() && addresses.isEmpty() && percent == ALL
-                ? "a gray release must target a subset of instances; set a percentage below 100, labels or addresses."
+        if (instances.stream().anyMatch(String::isBlank)) {
+            return "instance names must not be empty";
+        }
+        int characters = instances.stream().mapToInt(String::length).sum();
+        if (instances.size() > INSTANCES_MAX || characters > INSTANCE_CHARACTERS_MAX) {
+            return "a gray release must not list more than " + INSTANCES_MAX + " instances or "
+                    + INSTANCE_CHARACTERS_MAX
+                    + " characters of names, but lists " + instances.size() + " with " + characters
+                    + " characters; use labels or a percentage instead";
+        }
+        return labels.isEmpty() && addresses.isEmpty() && instances.isEmpty() && percent == ALL
+                ? "a gray release must target a subset of instances; set a percentage below 100, labels, addresses or instances."
                         + " To reach all instances, publish the value instead"
                 : null;
     }
@@ -71,6 +108,7 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
         return labels.entrySet().stream()
                         .allMatch(label -> label.getValue().equals(who.labels().get(label.getKey())))
                 && (addresses.isEmpty() || addresses.stream().anyMatch(address -> isIn(who.address(), address)))
+                && (instances.isEmpty() || instances.contains(who.instance()))
                 && (percent == ALL || bucket(who, release) < percent);
     }
 

@@ -275,6 +275,8 @@ public sealed interface GrayWrite extends ConfigWrite {
                 }
             }
             List<Request> ops = new ArrayList<>(KeyWrite.requests(center, edits));
+            String path = GrayReleaseStore.path(namespace, number);
+            ops.add(new Request.SetData(path, GrayReleaseStore.encodePromoted(release), Request.ANY_VERSION));
             removal(center, namespace, release, ops);
             return new WritePlan(ops, isReviewed(center, namespace) ? ReleaseMetadata.APPROVED : null, Map.of());
         }

@@ -10,10 +10,14 @@ public enum Feature {
     /** Older servers ignore reviews, or accept one approval where two are required. */
     REVIEWS(2, "reviewing drafts"),
     /** Older leaders evict deleted keys that an undo still needs. */
-    UNDO_RETENTION(3, "retaining deleted keys for undo");
+    UNDO_RETENTION(3, "retaining deleted keys for undo"),
+    /** Older servers do not serve such a gray release, and would publish such a draft to all instances. */
+    INSTANCE_TARGETING(4, "selecting instances by name"),
+    /** Older servers neither restrict access to the records by namespace nor account for their memory. */
+    GRAY_HISTORY(4, "recording the history of gray releases");
 
     /** The level that this release supports. */
-    public static final int SUPPORTED_LEVEL = UNDO_RETENTION.level;
+    public static final int SUPPORTED_LEVEL = GRAY_HISTORY.level;
 
     public final int level;
     final String description;

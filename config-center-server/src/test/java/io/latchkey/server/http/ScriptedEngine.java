@@ -4,6 +4,7 @@ import io.latchkey.server.config.HistoryLimits;
 import io.latchkey.server.config.ReleaseRule;
 import io.latchkey.server.config.ReleaseStore;
 import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
@@ -52,7 +53,10 @@ final class ScriptedEngine implements ZabServer {
     ScriptedEngine(HistoryLimits history, WriteRule... more) {
         preparer = new Preparer(Stream.concat(
                         Stream.of(more),
-                        Stream.of(new RevisionRule(history), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
+                        Stream.of(
+                                new RevisionRule(history),
+                                new ReleaseRule(ReleaseStore.DEFAULT_RETAINED),
+                                new GrayHistoryRule(tree -> true)))
                 .toList());
     }
 

@@ -2,6 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +29,8 @@ class TimelineTest {
     }
 
     @Test
-    void releases_of_all_namespaces_are_told_newest_first() {
+    void releases_of_all_namespaces_are_told_newest_first() throws Exception {
+        Waiting.until("the election is recorded", () -> events(100).encode().contains("\"kind\":\"leader\""));
         server.publish("shop", "banner", "hello");
         server.publish("orders", "pool.max", "10");
         server.publish("orders", "pool.max", "20");

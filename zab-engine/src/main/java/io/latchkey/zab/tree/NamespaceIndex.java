@@ -17,7 +17,7 @@ final class NamespaceIndex {
 
     /** The directories in which the server stores data for a namespace, under the name of the namespace. */
     private static final List<String> DIRECTORIES = Stream.of(
-                    "history", "releases", "deleted", "drafts", "gray", "namespaces", "removed")
+                    "history", "releases", "deleted", "drafts", "gray", "gray-history", "namespaces", "removed")
             .map(name -> SYSTEM + name + "/")
             .toList();
 

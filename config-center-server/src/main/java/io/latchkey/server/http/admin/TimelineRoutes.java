@@ -8,6 +8,8 @@ import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.Release;
 import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.delivery.GrayHistory;
+import io.latchkey.server.http.config.GrayHistoryJson;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -101,6 +103,7 @@ public final class TimelineRoutes {
                             .limit(limit)
                             .flatMap(name -> releases(caller, tree, name, limit))
                             .forEach(events::add);
+            grayEvents(caller, tree, limit).forEach(events::add);
             events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
                     .reversed());
             return ApiResponse.ok(response.put(
@@ -151,6 +154,19 @@ public final class TimelineRoutes {
                             .put("changed", keys.size())
                             .put("keys", new JsonArray(keys.subList(0, Math.min(KEYS_NAMED, keys.size()))));
                 });
+    }
+
+    private static Stream<JsonObject> grayEvents(AuthenticatedCaller caller, DataTree tree, int limit) {
+        return new ConfigTree(tree)
+                .namespaces().stream()
+                        .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
+                        .sorted(Comparator.comparingLong((String name) -> new GrayHistory(tree, name).newestMs())
+                                .reversed())
+                        .limit(limit)
+                        .flatMap(name -> new GrayHistoryJson(tree, name, caller)
+                                .events(0, Long.MAX_VALUE)
+                                .limit(limit))
+                        .map(event -> event.put("kind", "gray"));
     }
 
     private static List<String> readable(AuthenticatedCaller caller, String namespace, Release release) {

@@ -43,6 +43,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for namespaces, keys and their history. */
 public record ConfigRoutes(HttpLoopContext loop) {
@@ -268,7 +270,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         String known = request.listHeader("If-None-Match");
         boolean raw = request.wantsRawValue(RAW);
         PointInTime moment = PointInTimeRoutes.pointInTime(loop, request);
-        loop.read(request, tree -> {
+        Function<DataTree, ApiResponse> read = tree -> {
             ConfigTree center = new ConfigTree(tree);
             ConfigKeyEntry entry = moment == null
                     ? center.get(key)
@@ -283,8 +285,25 @@ public record ConfigRoutes(HttpLoopContext loop) {
             // After a restore, the client may hold a different value with the same version.
             return EntityTag.matchesIfNoneMatch(known, tag) && !RestoreMarker.isIn(tree)
                     ? ApiResponse.notModified(tag)
-                    : raw ? ApiResponse.value(tag, entry.value()) : ApiResponse.entry(tag, ApiJson.entry(entry));
-        });
+                    : raw
+                            ? ApiResponse.value(tag, entry.value())
+                            : ApiResponse.entry(tag, json(request, center, entry, moment));
+        };
+        if (moment == null) {
+            loop.read(request, read);
+        } else {
+            loop.readInBackground(request, read); // scans the gray release history
+        }
+    }
+
+    private static JsonObject json(
+            ApiRequest request, ConfigTree center, ConfigKeyEntry entry, @Nullable PointInTime moment) {
+        JsonObject json = ApiJson.entry(entry);
+        if (moment != null) {
+            new GrayHistoryJson(center.tree(), request.namespace(), request.caller())
+                    .addActiveAt(PointInTimeView.of(center, request.namespace(), moment), json);
+        }
+        return json;
     }
 
     private void put(ApiRequest request) {

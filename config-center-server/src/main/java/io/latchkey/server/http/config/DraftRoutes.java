@@ -154,13 +154,13 @@ public record DraftRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the draft's initial audience, in stored form. */
-    private static String initialAudience(ApiRequest request) {
+    private String initialAudience(ApiRequest request) {
         String text = request.query(FIRST);
         if (text == null) {
             return "";
         }
         try {
-            return GrayRoutes.initialAudience(new JsonObject(text));
+            return new GrayRoutes(loop).initialAudience(new JsonObject(text));
         } catch (DecodeException e) {
             throw ProblemException.badRequest(
                     "query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");

@@ -28,6 +28,7 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
@@ -46,16 +47,18 @@ public record GrayRoutes(HttpLoopContext loop) {
     private static final String ONE = GRAY + "/{number}";
     private static final String LABELS = "labels";
     private static final String ADDRESSES = "addresses";
+    private static final String INSTANCES = GrayTargeting.INSTANCES;
     private static final String PERCENT = "percent";
     private static final String PRIORITY = "priority";
     private static final String DRY_RUN = "dryRun";
     private static final String VERSION = BodyFields.VERSION;
     private static final int PRIORITY_MAX = 1_000;
-    private static final Set<String> OF_CHANGE = Set.of(LABELS, ADDRESSES, PERCENT, VERSION);
-    private static final Set<String> OF_FIRST = Set.of(LABELS, ADDRESSES, PERCENT, PRIORITY);
+    private static final Set<String> OF_CHANGE = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, VERSION);
+    private static final Set<String> OF_FIRST = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, PRIORITY);
     private static final Set<String> OF_START = Set.of(
             LABELS,
             ADDRESSES,
+            INSTANCES,
             PERCENT,
             PRIORITY,
             DRY_RUN,
@@ -218,17 +221,20 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns a draft's initial audience, in stored form. */
-    static String initialAudience(JsonObject wish) {
+    String initialAudience(JsonObject wish) {
         BodyFields.checkFields(wish, OF_FIRST);
         int priority = BodyFields.number(wish, PRIORITY, 0, PRIORITY_MAX, 0);
-        return audienceOf(wish).json().put(PRIORITY, priority).encode();
+        return audienceOf(wish).storedJson().put(PRIORITY, priority).encode();
     }
 
-    private static GrayTargeting audienceOf(JsonObject body) {
+    private GrayTargeting audienceOf(JsonObject body) {
         if (!(body.getValue(LABELS, new JsonObject()) instanceof JsonObject)) {
             throw ProblemException.badRequest("\"labels\" must be an object, for example {\"zone\": \"a\"}");
         } else if (!(body.getValue(ADDRESSES, new JsonArray()) instanceof JsonArray)) {
             throw ProblemException.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
+        }
+        if (body.containsKey(INSTANCES) && !BodyFields.texts(body, INSTANCES).isEmpty()) {
+            loop.require(Feature.INSTANCE_TARGETING);
         }
         BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
         GrayTargeting audience = GrayTargeting.of(body);
@@ -242,7 +248,7 @@ public record GrayRoutes(HttpLoopContext loop) {
     private void changeAudience(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
-        JsonObject body = BodyFields.of(request, OF_CHANGE);
+        JsonObject body = request.json(OF_CHANGE);
         GrayWrite write = new GrayWrite.ChangeAudience(
                 namespace,
                 number,

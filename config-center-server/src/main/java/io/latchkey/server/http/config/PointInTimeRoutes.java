@@ -99,6 +99,10 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             if (!unknown.isEmpty()) {
                 response.put("unknown", new JsonArray(unknown));
             }
+            if (moment != null) {
+                new GrayHistoryJson(tree, namespace, request.caller())
+                        .addActiveAt(PointInTimeView.of(new ConfigTree(tree), namespace, moment), response);
+            }
             return ApiResponse.ok(response.put("entries", entries));
         });
     }

@@ -34,7 +34,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Endpoints for releases, which are atomic changes to a namespace. */
 public record ReleaseRoutes(HttpLoopContext loop) {
@@ -71,7 +73,14 @@ public record ReleaseRoutes(HttpLoopContext loop) {
             ReleaseJson json = new ReleaseJson(center, namespace, request.caller());
             List<Release> page = releases.before(before, limit + 1, json::isVisible);
             JsonArray listed = ApiJson.array(page.stream().limit(limit), release -> json.summary(release));
-            JsonObject response = new JsonObject().put("releases", listed);
+            // Consecutive pages meet at the zxid of a release, so each event is on exactly one page.
+            Release boundary = releases.get(before);
+            long toZxid = boundary != null ? boundary.zxid() : before > releases.newest() ? Long.MAX_VALUE : 0;
+            long fromZxid = page.size() > limit ? page.get(limit - 1).zxid() : 0;
+            Stream<JsonObject> events = new GrayHistoryJson(tree, namespace, request.caller()).events(fromZxid, toZxid);
+            JsonObject response = new JsonObject()
+                    .put("releases", listed)
+                    .put("grayEvents", new JsonArray(events.limit(PAGE_MAX).toList()));
             return ApiResponse.ok(
                     page.size() > limit
                             ? response.put("next", page.get(limit - 1).number())
@@ -185,9 +194,12 @@ public record ReleaseRoutes(HttpLoopContext loop) {
     private static ApiResponse rolledBack(
             ApiRequest request, ConfigWriter.AppliedChange done, ReleaseSplitter splitter) {
         ApiResponse reply = released(request, request.namespace(), done);
-        return splitter.isComplete() || reply.body() == null
-                ? reply
-                : new ApiResponse(reply.status(), reply.headers(), new JsonObject(reply.body()).put("more", true));
+        JsonArray active = new GrayHistoryJson(done.after().tree(), request.namespace(), request.caller()).active();
+        JsonObject body = new JsonObject(Objects.requireNonNull(reply.body()));
+        if (!active.isEmpty()) {
+            body.put("activeGray", active);
+        }
+        return new ApiResponse(reply.status(), reply.headers(), splitter.isComplete() ? body : body.put("more", true));
     }
 
     private void restore(ApiRequest request) {
