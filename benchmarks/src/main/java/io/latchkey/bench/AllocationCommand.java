@@ -17,7 +17,7 @@ import javax.management.remote.JMXServiceURL;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Counts the memory that servers allocate. It hardly depends on what else the machine does. */
+/** Measures the servers' memory allocation, which is largely independent of other load on the machine. */
 @Command(
         name = "allocation",
         description = "Counts the bytes that each server allocates for a write, and the time of its collections.")
@@ -39,7 +39,7 @@ final class AllocationCommand extends ServersCommand {
                     + " first one. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
-    /** What one server has counted. */
+    /** The measurements of one server. */
     private record Count(String mode, long bytes, long collectingMillis) {
         static Count of(ServerProcess server, JavaMemory memory) throws IOException {
             return new Count(server.mode(), memory.allocatedBytes(), memory.collectingMillis());
@@ -124,7 +124,7 @@ final class AllocationCommand extends ServersCommand {
         return counts;
     }
 
-    /** What the Java machine of a started server counts of its memory. */
+    /** Reads the memory counters of a started server's JVM. */
     private static final class JavaMemory implements AutoCloseable {
         private final JMXConnector connector;
         private final ThreadMXBean threads;
@@ -134,7 +134,7 @@ final class AllocationCommand extends ServersCommand {
             threads = ManagementFactory.getPlatformMXBean(connector.getMBeanServerConnection(), ThreadMXBean.class);
         }
 
-        @SuppressWarnings("BanJNDI") // asks a process that this one has started, on this machine
+        @SuppressWarnings("BanJNDI") // Connects only to a local process that this tool started.
         static JavaMemory of(ServerProcess server) throws IOException {
             try {
                 VirtualMachine machine = VirtualMachine.attach(Long.toString(server.pid()));
@@ -149,7 +149,7 @@ final class AllocationCommand extends ServersCommand {
             }
         }
 
-        /** By all threads that there are, since they began. */
+        /** Returns the bytes allocated by all live threads since they started. */
         long allocatedBytes() {
             long sum = 0;
             for (long bytes : threads.getThreadAllocatedBytes(threads.getAllThreadIds())) {
@@ -158,7 +158,7 @@ final class AllocationCommand extends ServersCommand {
             return sum;
         }
 
-        /** Time in which collections stopped the server, or ran beside it. */
+        /** Returns the time spent in GC, both paused and concurrent. */
         long collectingMillis() throws IOException {
             long sum = 0;
             for (GarbageCollectorMXBean collector : ManagementFactory.getPlatformMXBeans(

@@ -14,26 +14,23 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client of the protocol. It sends and receives frames, and finds the request of each reply by the order of the
- * replies. One thread.
- */
+/** A minimal protocol client that matches responses to requests by their order. Not thread-safe. */
 final class BenchConnection {
-    /** Hears of what comes back. */
+    /** Receives responses and events. */
     interface Listener {
         /**
-         * @param error the protocol's error code
-         * @param body the reply behind its header
+         * @param error the protocol error code
+         * @param body the response after its header
          */
         void onReply(BenchConnection connection, Request request, int error, ByteBuffer body) throws IOException;
 
         void onEvent(BenchConnection connection) throws IOException;
     }
 
-    /** A request that is not answered yet. {@code tag} belongs to the workload. */
+    /** An outstanding request. {@code tag} is defined by the workload. */
     record Request(int xid, int tag, long sentNanos) {}
 
-    /** Of an answer to a connect request: version, timeout, session, password, read-only. */
+    /** The size of a connect response: version, timeout, session, password and read-only flag. */
     private static final int ANSWER_BYTES = 37;
 
     private static final int SESSION_TIMEOUT_MS = 30_000;
@@ -52,7 +49,7 @@ final class BenchConnection {
     private boolean pushedTo;
     private int lastXid;
 
-    /** Connects and asks for a session; {@link #awaitSession} must follow. */
+    /** Connects and requests a session. Must be followed by {@link #awaitSession}. */
     BenchConnection(int id, InetSocketAddress server, boolean extended, Listener listener) throws IOException {
         this.id = id;
         this.server = server;
@@ -66,7 +63,7 @@ final class BenchConnection {
         channel.write(ByteBuffer.wrap(ZkRequestFrames.connect(SESSION_TIMEOUT_MS, extended)));
     }
 
-    /** Waits until the server has given a session; from then on the connection belongs to the selector. */
+    /** Waits for the session, then registers the connection with the selector. */
     void awaitSession(Selector selector) throws IOException {
         in.limit(4);
         fill();
@@ -97,7 +94,7 @@ final class BenchConnection {
         }
     }
 
-    /** Whether the server pushes keys to who follows them. */
+    /** Returns whether the server pushes keys to subscribers. */
     boolean isPushedTo() {
         return pushedTo;
     }
@@ -106,7 +103,7 @@ final class BenchConnection {
         return pending.size();
     }
 
-    /** Queues a request, and gives it the next number; {@link #flush} sends it. */
+    /** Queues a request with the next xid. {@link #flush} sends it. */
     void send(int tag, byte[] frame) {
         queue(new Request(++lastXid, tag, System.nanoTime()), frame);
     }
@@ -115,7 +112,7 @@ final class BenchConnection {
         queue(new Request(Xid.PING, -1, System.nanoTime()), ZkRequestFrames.of(OpCode.PING));
     }
 
-    /** Asks the server to end the session; {@link #ended} turns true when it has. */
+    /** Requests that the session be closed. {@link #ended} becomes true once it is. */
     void end() throws IOException {
         ending = true;
         send(-1, ZkRequestFrames.of(OpCode.CLOSE_SESSION));
@@ -147,7 +144,7 @@ final class BenchConnection {
         out.compact();
     }
 
-    /** Reads what is there and tells the listener. */
+    /** Reads the available data and notifies the listener. */
     void onReadable() throws IOException {
         if (channel.read(in) < 0) {
             onEof();
@@ -201,7 +198,7 @@ final class BenchConnection {
         }
     }
 
-    /** Reads what comes to the connections of a selector in this time, or until none of them is open any more. */
+    /** Reads from a selector's connections for the given time, or until all are closed. */
     static void readAll(Selector selector, long forMs) throws IOException {
         long end = System.nanoTime() + forMs * 1_000_000;
         for (long left = forMs; left > 0 && !selector.keys().isEmpty(); left = (end - System.nanoTime()) / 1_000_000) {
@@ -215,7 +212,7 @@ final class BenchConnection {
         }
     }
 
-    /** Drops the connection, whatever is on its way. */
+    /** Closes the connection, discarding anything in flight. */
     void close() throws IOException {
         channel.close();
     }

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The servers to measure: either servers that run already, or processes that this tool has started.
+ * The servers to measure, either already running or started by this tool.
  *
- * @param processes those that were started here
+ * @param processes the processes started by this tool
  */
 record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> servers, List<ServerProcess> processes)
         implements AutoCloseable {
@@ -28,25 +28,25 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
 
     /**
-     * The time limits of servers, as in zoo.cfg.
+     * Server timeouts, as in zoo.cfg.
      *
-     * @param tickTimeMs unit of the others
+     * @param tickTimeMs the unit of the other values
      */
     record Timing(int tickTimeMs, int initLimit, int syncLimit) {
-        /** The values of ZooKeeper's example: servers give each other up after ten seconds. */
+        /** The values of ZooKeeper's sample configuration, with a peer timeout of ten seconds. */
         static final Timing USUAL = new Timing(2_000, 10, 5);
-        /** Servers give each other up after a second and a half, Latchkey's default. */
+        /** A peer timeout of 1.5 seconds, which is Latchkey's default. */
         static final Timing ALERT = new Timing(500, 20, 3);
     }
 
-    /** Name and number of servers. */
+    /** Returns the name and server count. */
     String describe() {
         return processes.isEmpty()
                 ? name
                 : "%s (%d process%s)".formatted(name, processes.size(), processes.size() == 1 ? "" : "es");
     }
 
-    /** For clients that are to be connected to one server and no other. */
+    /** Returns one target per server, for clients that must connect to a specific one. */
     List<BenchEnsemble> apart() {
         return servers.stream()
                 .map(server -> new BenchEnsemble(name, kind, List.of(server), List.of()))
@@ -58,7 +58,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         return kind.open(servers, workload);
     }
 
-    /** Of the processors, by all servers together; NaN if they were not started here. */
+    /** Returns the total CPU time of all servers, or NaN if this tool did not start them. */
     double cpuSeconds() {
         return processes.isEmpty()
                 ? Double.NaN
@@ -67,7 +67,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
 
     /**
      * @param addresses {@code host:port[,host:port...]}
-     * @throws IllegalArgumentException if they aren't
+     * @throws IllegalArgumentException if the addresses are malformed
      */
     static BenchEnsemble at(String addresses) {
         List<InetSocketAddress> servers = new ArrayList<>();
@@ -85,7 +85,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     /**
      * Starts servers as processes.
      *
-     * @param dir an empty folder for data and logs
+     * @param dir an empty directory for data and logs
      */
     static BenchEnsemble start(String name, ServerKind kind, int nodes, Path dir)
             throws IOException, InterruptedException {
@@ -93,7 +93,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         List<ServerProcess> processes = new CopyOnWriteArrayList<>();
         List<InetSocketAddress> servers = new ArrayList<>();
         BenchEnsemble ensemble = new BenchEnsemble(name, kind, servers, processes);
-        // servers must not outlive the tool, however it ends
+        // Servers must not outlive the tool, however it exits.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(ServerProcess::kill)));
         try {
             for (int i = 0; i < nodes; i++) {
@@ -114,7 +114,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     private static List<ServerKind.Ports> freePorts(int nodes) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
-            while (sockets.size() < 4 * nodes) { // all are open at a time, so that none is found twice
+            while (sockets.size() < 4 * nodes) { // Keep all open at the same time, so that no port is returned twice.
                 sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
             Iterator<Integer> free =
@@ -129,7 +129,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         }
     }
 
-    /** Waits until every server serves. */
+    /** Waits until every server is serving. */
     void awaitServing() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + READY_WITHIN_NANOS;
         for (ServerProcess process : processes) {
@@ -147,26 +147,26 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         processes.forEach(ServerProcess::end);
     }
 
-    /** How servers of one kind are started and spoken to. */
+    /** Starts and connects to one kind of server. */
     interface ServerKind {
         /**
-         * What one server may listen at, on this machine alone.
+         * The local ports of one server.
          *
-         * @param peers for other servers
-         * @param elections for other servers too, where a kind needs a second port
+         * @param peers the peer port
+         * @param elections a second peer port, for kinds that need one
          */
         record Ports(int clients, int peers, int elections, int http) {}
 
         /**
-         * Writes what the server reads at its start, and gives its command line.
+         * Writes the server's configuration and returns its command line.
          *
-         * @param home its own folder; its data go to {@code data} in there
-         * @param index of the server, from 0
-         * @param ports of all servers
+         * @param home the server's directory, with its data in {@code data}
+         * @param index the server's zero-based index
+         * @param ports the ports of all servers
          */
         List<String> command(Path home, int index, List<Ports> ports) throws IOException;
 
-        /** Whether it takes requests that need a leader. */
+        /** Returns whether the server accepts requests that need a leader. */
         boolean serves(ServerProcess server);
 
         /** Connects the workload's clients, spread evenly over the servers, and prepares it. */
@@ -174,9 +174,9 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     }
 
     /**
-     * Latchkey and ZooKeeper. Both read a zoo.cfg, so that they have the same settings.
+     * Latchkey or ZooKeeper. Both read a zoo.cfg, so that they have the same settings.
      *
-     * @param command what to run before the name of the configuration file
+     * @param command the command line up to the configuration file
      */
     record ZooServers(List<String> command, BenchEnsemble.Timing timing) implements ServerKind {
         @Override
@@ -205,7 +205,9 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
                     .append('\n');
             cfg.append("clientPort=").append(own.clients()).append('\n');
             cfg.append("clientPortAddress=127.0.0.1\n");
-            cfg.append("admin.serverPort=").append(own.http()).append('\n'); // for who switches it on
+            cfg.append("admin.serverPort=")
+                    .append(own.http())
+                    .append('\n'); // Used only if the admin server is enabled.
             if (ports.size() > 1) {
                 for (int s = 0; s < ports.size(); s++) {
                     Ports each = ports.get(s);

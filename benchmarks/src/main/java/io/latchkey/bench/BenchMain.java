@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The load tool's command line. */
+/** The command line of the load generator. */
 @Command(
         name = "latchkey-bench",
         mixinStandardHelpOptions = true,
@@ -278,15 +278,15 @@ public final class BenchMain implements Callable<Integer> {
         }
     }
 
-    /** Starts servers, and prints what it finds. */
+    /** Starts servers and prints the results. */
     interface Measurement {
         void run(ServerProcessLauncher launcher) throws Exception;
     }
 
     /**
-     * Measures servers that keep data and logs below a new folder. If they fail, these stay.
+     * Runs a measurement with the servers' data and logs in a new directory, which is kept on failure.
      *
-     * @param where null for where the option says
+     * @param where the parent directory, or null to use the option's value
      */
     void measureBelow(@Nullable Path where, Measurement measurement) throws Exception {
         Path usual = dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir;
@@ -304,7 +304,7 @@ public final class BenchMain implements Callable<Integer> {
         deleteAll(data);
     }
 
-    /** The folder, and what is in it. */
+    /** Deletes a directory recursively. */
     static void deleteAll(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path f : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -320,7 +320,7 @@ public final class BenchMain implements Callable<Integer> {
         comparison.header();
         boolean isPlain = suites.stream()
                 .noneMatch(suite -> Suite.DELIVERY.equalsIgnoreCase(suite) || Suite.WAITING.equalsIgnoreCase(suite));
-        // not every target's clients can do something else
+        // Not every target supports other workloads.
         System.err.printf("warming up, %.0f s for each target ...%n", warmUpSeconds);
         comparison.warmUp(
                 isPlain ? () -> new DataWorkload("half reads", 16, 4, 100, 0.5) : workloads.get(0), warmUpSeconds);
@@ -331,7 +331,7 @@ public final class BenchMain implements Callable<Integer> {
         System.out.println();
     }
 
-    /** What readers of the figures have to know: processor, system, Java, and how long a sync to disk takes here. */
+    /** Describes the test environment: CPU, operating system, Java version and fsync latency. */
     private static final class MachineInfo {
         private static final int SYNCS = 200;
         private static final int BLOCK_BYTES = 4096;
@@ -339,8 +339,8 @@ public final class BenchMain implements Callable<Integer> {
         private MachineInfo() {}
 
         /**
-         * @param dir where the servers' data lie
-         * @throws IOException if it can't be written
+         * @param dir the servers' data directory
+         * @throws IOException if it is not writable
          */
         static String describe(Path dir) throws IOException {
             Histogram syncs = syncNanos(dir);

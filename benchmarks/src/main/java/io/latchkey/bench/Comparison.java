@@ -9,23 +9,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs workloads against one target, or against two in turns. Each round gives a ratio of two slices that follow each
- * other, so that other work of the machine slows down both. The median of these ratios is printed, with the quartiles.
+ * Runs workloads against one target, or alternately against two. Each round yields the ratio of two adjacent slices, so
+ * that background load affects both equally. Prints the median ratio and its quartiles.
  *
- * @param seconds measured in each slice; before that, it runs for another fifth of this time, which does not count
+ * @param seconds the measured time per slice, preceded by an unmeasured fifth of that time
  */
 record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int rounds, double seconds, PrintStream out) {
     private static final double WARM_UP_SLICE_SECONDS = 1.5;
     private static final double WARM_UP_PART = 5;
 
-    /** What takes turns. */
+    /** One of the alternating runs. */
     interface Turn {
         Slice of(double warmUp, double measured) throws IOException, InterruptedException;
     }
 
-    /** The slices of both; those with the same index followed each other. */
+    /** The slices of both targets. Those with the same index were adjacent. */
     record Rounds(List<Slice> a, List<Slice> b) {
-        /** Each begins every other round. */
+        /** Runs the rounds, alternating which target goes first. */
         static Rounds of(int count, double warmUp, double measured, Turn first, @Nullable Turn second)
                 throws IOException, InterruptedException {
             Rounds all = new Rounds(new ArrayList<>(), new ArrayList<>());
@@ -58,18 +58,15 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         }
     }
 
-    /**
-     * Runs a workload that long on each target before anything is measured, so that Java has compiled the servers'
-     * code.
-     */
+    /** Runs a workload on each target before measuring, so that the servers' code is JIT-compiled. */
     void warmUp(Supplier<Workload> plan, double seconds) throws IOException, InterruptedException {
         run(plan, (int) Math.ceil(seconds / WARM_UP_SLICE_SECONDS), WARM_UP_SLICE_SECONDS);
     }
 
     /**
-     * Measures and prints one line.
+     * Measures a workload and prints one line.
      *
-     * @param warmUpSeconds of each target, in slices that are thrown away, for the code that only this workload needs
+     * @param warmUpSeconds the discarded warm-up per target, for code that only this workload uses
      */
     void run(Supplier<Workload> plan, double warmUpSeconds) throws IOException, InterruptedException {
         int warmUp = Math.max(1, (int) Math.ceil(warmUpSeconds / seconds));

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Reads and writes existing znodes. Each client has znodes of its own. */
+/** Reads and writes existing znodes. Each client has dedicated znodes. */
 class DataWorkload implements Workload {
     private static final int READ = 0;
     private static final int WRITE = 1;
@@ -16,7 +16,7 @@ class DataWorkload implements Workload {
     private final int depth;
     private final double readShare;
 
-    /** What each write writes. */
+    /** The payload of each write. */
     final byte[] data;
 
     private final SplittableRandom random = new SplittableRandom(1);
@@ -24,7 +24,7 @@ class DataWorkload implements Workload {
     private final List<byte[]> writes = new ArrayList<>();
     private String base = "";
 
-    /** @param readShare from 0, only writes, to 1, only reads */
+    /** @param readShare from 0 (only writes) to 1 (only reads) */
     DataWorkload(String kind, int clients, int depth, int size, double readShare) {
         this.kind = kind;
         this.clients = clients;
@@ -75,7 +75,7 @@ class DataWorkload implements Workload {
     @Override
     public void issue(ZkLoadGenerator loop, BenchConnection c) {
         boolean read = readShare >= 1 || (readShare > 0 && random.nextDouble() < readShare);
-        // the same frame each time but for its xid: the tool's own work must stay small beside the server's
+        // Reuse the frame except for its xid, to keep the tool's overhead small relative to the server's work.
         c.send(read ? READ : WRITE, (read ? reads : writes).get(c.id));
     }
 

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * One client publishes a value, and many applications need it. Each operation lasts from the write until one of them,
- * or the last of them, has the value. Servers that push send it; at others a client watches the znode and reads it when
- * it has changed. {@link EtcdServers.EtcdDelivery} does the same at etcd.
+ * One client publishes a value that many clients receive. An operation lasts from the write until one receiver, or the
+ * last one, has the value. Servers with push support send it; otherwise clients watch and read the znode. {@link
+ * EtcdServers.EtcdDelivery} is the etcd equivalent.
  */
 final class DeliveryWorkload extends FanOutWorkload {
     static final int VALUE_BYTES = 1_024;
@@ -37,7 +37,7 @@ final class DeliveryWorkload extends FanOutWorkload {
     @Override
     byte[] value() {
         byte[] value = new byte[VALUE_BYTES];
-        value[0] = round++; // the same value again would be no change
+        value[0] = round++; // Repeating a value would not be a change.
         return value;
     }
 
@@ -70,7 +70,7 @@ final class DeliveryWorkload extends FanOutWorkload {
     @Override
     public void onEvent(ZkLoadGenerator loop, BenchConnection c) throws IOException {
         if (!fanOut.isAwaited()) {
-            return; // the values at the beginning
+            return; // The initial values.
         } else if (pushed) {
             received(loop);
         } else {

@@ -30,15 +30,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * etcd with its defaults, which sync to disk before a write is acknowledged.
+ * etcd with its defaults, which fsync before acknowledging a write.
  *
- * @param program found on the PATH if it is a mere name
+ * @param program the executable; a plain name is resolved on the PATH
  */
 record EtcdServers(String program) implements ServerKind {
     /**
-     * What it says of its version.
+     * Returns the version that etcd reports.
      *
-     * @throws IOException if it can't be run
+     * @throws IOException if it cannot be run
      */
     String version() throws IOException {
         Process process;
@@ -90,7 +90,7 @@ record EtcdServers(String program) implements ServerKind {
     public boolean serves(ServerProcess server) {
         try (InputStream health =
                 URI.create(url(server.address.getPort()) + "/health").toURL().openStream()) {
-            return health.read() >= 0; // it answers 503 otherwise
+            return health.read() >= 0; // It responds with 503 otherwise.
         } catch (IOException notServing) {
             return false;
         }
@@ -107,7 +107,7 @@ record EtcdServers(String program) implements ServerKind {
         throw new IllegalArgumentException("no clients of etcd can do this: " + workload.name());
     }
 
-    /** Writes of a {@link DataWorkload} at etcd. */
+    /** The writes of a {@link DataWorkload}, against etcd. */
     private static final class EtcdWrites extends WaitingWrites implements EtcdConnection.Listener {
         private final String key = ZkRequestFrames.newPath("data");
         private final byte[] data;
@@ -136,7 +136,7 @@ record EtcdServers(String program) implements ServerKind {
 
         @Override
         public void onMessage(EtcdConnection connection, int bytes) {
-            // the answer, which ends with its status
+            // The response, which is followed by its status.
         }
 
         @Override
@@ -149,7 +149,7 @@ record EtcdServers(String program) implements ServerKind {
         }
     }
 
-    /** A {@link DeliveryWorkload} at etcd: the first client puts a key, and each of the others has a watch on it. */
+    /** A {@link DeliveryWorkload} against etcd: the first client puts a key, and all others watch it. */
     private static final class EtcdDelivery extends NettyLoad implements EtcdConnection.Listener {
         private final DeliveryWorkload plan;
         private final FanOut fanOut;
@@ -163,7 +163,7 @@ record EtcdServers(String program) implements ServerKind {
             this.fanOut = plan.fanOut;
         }
 
-        /** Connects the clients, spread evenly over the servers, and waits until all watch. */
+        /** Connects the clients, spread evenly over the servers, and waits until all are watching. */
         static EtcdDelivery open(List<InetSocketAddress> servers, DeliveryWorkload plan) throws IOException {
             EtcdDelivery load = new EtcdDelivery(plan);
             try {
@@ -203,7 +203,7 @@ record EtcdServers(String program) implements ServerKind {
         @Override
         public void onMessage(EtcdConnection connection, int bytes) {
             if (connection == clients.get(0)) {
-                return; // the put's answer, which ends with its status
+                return; // The response to the put, which is followed by its status.
             } else if (bytes > DeliveryWorkload.VALUE_BYTES) {
                 if (fanOut.receive()) {
                     record(fanOut.startedNanos());
@@ -225,27 +225,27 @@ record EtcdServers(String program) implements ServerKind {
         }
     }
 
-    /** One client of etcd: an HTTP/2 connection with one call of gRPC at a time. Event loop only. */
+    /** An etcd client: an HTTP/2 connection with one gRPC call at a time. Confined to the event loop. */
     private static final class EtcdConnection extends Http2FrameAdapter {
-        /** Hears of what comes back. */
+        /** Receives responses. */
         interface Listener {
             /** @param bytes the message's length */
             void onMessage(EtcdConnection connection, int bytes);
 
-            /** @param status of gRPC: 0 is success */
+            /** @param status the gRPC status, where 0 is success */
             void onEnd(EtcdConnection connection, String status);
         }
 
         private static final String PUT = "/etcdserverpb.KV/Put";
         private static final String WATCH = "/etcdserverpb.Watch/Watch";
-        // fields of requests in Protocol Buffers
+        // Protocol Buffers field numbers.
         private static final int CREATE_REQUEST = 1;
         private static final int KEY = 1;
         private static final int VALUE = 2;
 
         private static final int LENGTH_DELIMITED = 2;
 
-        /** Before each message: whether it is compressed, and its length. */
+        /** The gRPC message prefix: a compression flag and the length. */
         private static final int PREFIX_BYTES = 5;
 
         private final Listener listener;
@@ -258,7 +258,7 @@ record EtcdServers(String program) implements ServerKind {
         private final String authority;
         final ChannelFuture connected;
 
-        /** Begins to connect. */
+        /** Starts connecting. */
         EtcdConnection(EventLoop loop, InetSocketAddress server, Listener listener) {
             this.listener = listener;
             authority = server.getHostString() + ":" + server.getPort();
@@ -278,7 +278,7 @@ record EtcdServers(String program) implements ServerKind {
             call(PUT, Unpooled.wrappedBuffer(key(key), field(VALUE, Unpooled.wrappedBuffer(value))), true);
         }
 
-        /** From now on. */
+        /** Watches a key for future changes. */
         void watch(String key) {
             call(WATCH, field(CREATE_REQUEST, key(key)), false);
         }
@@ -297,7 +297,7 @@ record EtcdServers(String program) implements ServerKind {
             return Unpooled.wrappedBuffer(head.writeByte(length), content);
         }
 
-        /** @param last whether no other request follows in this call */
+        /** @param last whether this is the call's last request */
         private void call(String path, ByteBuf message, boolean last) {
             ChannelHandlerContext context = channel().pipeline().context(http2);
             Http2Headers headers = new DefaultHttp2Headers()
@@ -315,7 +315,7 @@ record EtcdServers(String program) implements ServerKind {
             http2.encoder()
                     .writeData(context, stream, Unpooled.wrappedBuffer(prefix, message), 0, last, context.newPromise())
                     .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-            channel().flush(); // not the context's, which would pass by the handler that holds the data
+            channel().flush(); // Flushing the context would bypass the handler that buffers the data.
         }
 
         @Override

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** How long writes wait when the leader goes. */
+/** Measures write downtime after a leader failure. */
 @Command(
         name = "failover",
         usageHelpWidth = 110,
@@ -104,9 +104,9 @@ final class FailoverCommand extends MeasuringCommand {
                 all.writesLost());
     }
 
-    /** Summary of what many faults of one kind did. */
+    /** A summary of repeated faults of one kind. */
     record Outages(List<Failover.Outage> all) {
-        /** Until a write was answered again. */
+        /** Returns the median time until a write succeeded again. */
         double medianMillis() {
             double[] sorted = sortedMillis();
             int half = sorted.length / 2;
@@ -135,42 +135,39 @@ final class FailoverCommand extends MeasuringCommand {
         }
     }
 
-    /**
-     * Kills or freezes the leader of an ensemble under load, several times, and measures how long writes are not
-     * answered.
-     */
+    /** Repeatedly kills or freezes the leader of a loaded cluster, and measures the write downtime. */
     static final class Failover {
         private static final int WRITERS_PER_SERVER = 2;
         private static final long CALM_MS = 500;
         private static final int LOOKS_MAX = 100;
         private static final long ANSWER_WITHIN_SECONDS = 60;
 
-        /** What happens to the leader. */
+        /** The fault injected into the leader. */
         enum Fault {
-            /** Its process is gone at once. */
+            /** The process is killed. */
             KILLED,
-            /** Its process stands still, and its connections stay. */
+            /** The process is paused, and its connections stay open. */
             FROZEN
         }
 
         /**
-         * What one fault did to clients of the other servers.
+         * The effect of one fault on the other servers' clients.
          *
-         * @param millis from the fault until a write that was sent after it was answered
-         * @param connectionsLost how many of their connections ended
-         * @param writesLost writes of theirs that failed, or whose outcome they were not told
+         * @param millis the time from the fault until a write sent after it was acknowledged
+         * @param connectionsLost the number of closed connections
+         * @param writesLost the number of writes that failed or have an unknown outcome
          */
         record Outage(double millis, int connectionsLost, int writesLost) {}
 
         private final BenchEnsemble ensemble;
         private final String path = ZkRequestFrames.newPath("failover");
 
-        /** @param ensemble three servers, started here */
+        /** @param ensemble three servers started by this tool */
         Failover(BenchEnsemble ensemble) {
             this.ensemble = ensemble;
         }
 
-        /** One after the other; each time until all servers serve again. */
+        /** Injects the fault repeatedly, waiting each time until all servers are serving again. */
         List<Outage> run(Fault fault, int times) throws IOException, InterruptedException {
             List<Outage> outages = new ArrayList<>();
             for (int i = 0; i < times; i++) {
@@ -194,12 +191,13 @@ final class FailoverCommand extends MeasuringCommand {
                 }
                 TimeUnit.MILLISECONDS.sleep(CALM_MS);
                 apply(leader, fault);
-                long struck = System.nanoTime(); // a moment later: the leader answers nothing that is sent from now on
+                long struck =
+                        System.nanoTime(); // Taken after the fault, so the leader responds to nothing sent from now on.
                 CompletableFuture<?>[] answers =
                         writers.stream().map(w -> w.answeredAfter(struck)).toArray(CompletableFuture[]::new);
                 long answered = (Long) await(CompletableFuture.anyOf(answers));
                 for (CompletableFuture<?> each : answers) {
-                    await(each); // so that whoever loses its connection has lost it by now
+                    await(each); // Ensures that any connection loss has happened by now.
                 }
                 return new Outage(
                         (answered - struck) / 1e6,
@@ -212,8 +210,8 @@ final class FailoverCommand extends MeasuringCommand {
         }
 
         /**
-         * The leader. A server that was frozen may believe for a moment that it still leads, so this waits until there
-         * is only one.
+         * Waits until there is exactly one leader and returns it. A thawed server may briefly believe that it still
+         * leads.
          */
         private ServerProcess leader() throws IOException, InterruptedException {
             ServerProcess before = null;
@@ -259,8 +257,8 @@ final class FailoverCommand extends MeasuringCommand {
         }
 
         /**
-         * A client that writes every two milliseconds, without waiting for answers, on a thread of its own. If it loses
-         * its connection, it tries to open a new one until the server accepts it.
+         * A client that writes every two milliseconds on a dedicated thread, without waiting for responses. After a
+         * connection loss, it reconnects until the server accepts it.
          */
         private static final class SteadyWriter implements BenchConnection.Listener, AutoCloseable {
             private static final int OUTSTANDING_MAX = 2_000;
@@ -269,7 +267,7 @@ final class FailoverCommand extends MeasuringCommand {
             private static final int CREATE = 0;
             private static final int WRITE = 1;
 
-            /** A moment, and when the first write that was sent after it was answered. */
+            /** A point in time, and when the first write sent after it was acknowledged. */
             private record Mark(long sinceNanos, CompletableFuture<Long> answeredAtNanos) {}
 
             private final InetSocketAddress server;
@@ -280,7 +278,7 @@ final class FailoverCommand extends MeasuringCommand {
             private volatile Mark mark;
             private volatile boolean ending;
 
-            /** @param path the znode to write, which it makes if need be */
+            /** @param path the znode to write, which is created if necessary */
             SteadyWriter(InetSocketAddress server, String path) {
                 this.server = server;
                 this.path = path;
@@ -289,19 +287,19 @@ final class FailoverCommand extends MeasuringCommand {
                 thread.start();
             }
 
-            /** From now on: when a write that is sent after this moment is answered. */
+            /** Returns the time at which a write sent after the given moment is first acknowledged. */
             CompletableFuture<Long> answeredAfter(long momentNanos) {
                 Mark now = new Mark(momentNanos, new CompletableFuture<>());
                 mark = now;
                 return now.answeredAtNanos();
             }
 
-            /** How often its server closed the connection on it. */
+            /** Returns how often the server closed the connection. */
             int connectionsLost() {
                 return connectionsLost.get();
             }
 
-            /** Writes that failed, or whose outcome the client was never told. */
+            /** Returns the number of writes that failed or have an unknown outcome. */
             int writesLost() {
                 return writesLost.get();
             }
@@ -320,7 +318,7 @@ final class FailoverCommand extends MeasuringCommand {
             }
 
             private void write(BenchConnection connection, Selector selector) throws IOException {
-                // as a rule it is there already
+                // Usually it already exists.
                 connection.send(CREATE, ZkRequestFrames.create(path, new byte[0]));
                 byte[] frame = ZkRequestFrames.setData(path, new byte[DATA_BYTES]);
                 while (!ending) {
@@ -333,7 +331,7 @@ final class FailoverCommand extends MeasuringCommand {
                 connection.close();
             }
 
-            /** @param connection null if there was none, which is not a loss */
+            /** @param connection null if there was none, which does not count as a loss */
             private void lost(@Nullable BenchConnection connection) {
                 if (connection != null && connection.outstanding() > 0) {
                     connectionsLost.incrementAndGet();

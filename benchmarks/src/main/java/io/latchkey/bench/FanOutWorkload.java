@@ -3,7 +3,7 @@ package io.latchkey.bench;
 import java.io.IOException;
 import java.util.List;
 
-/** The first client writes a znode again and again, and all others hear of it. */
+/** The first client repeatedly writes a znode, and all others are notified. */
 abstract class FanOutWorkload implements Workload {
     final FanOut fanOut;
     private List<BenchConnection> all = List.of();
@@ -13,13 +13,13 @@ abstract class FanOutWorkload implements Workload {
         this.fanOut = fanOut;
     }
 
-    /** Makes the znode and tells its path. */
+    /** Creates the znode and returns its path. */
     abstract String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException;
 
-    /** The request by which a client asks to hear of it. */
+    /** Returns the request with which a client subscribes to the znode. */
     abstract byte[] listen(BenchConnection client, String znode);
 
-    /** What to write next. */
+    /** Returns the next value to write. */
     abstract byte[] value();
 
     final String path() {
@@ -36,7 +36,7 @@ abstract class FanOutWorkload implements Workload {
         all = clients;
         path = make(loop, clients.get(0));
         for (BenchConnection c : clients.subList(1, clients.size())) {
-            loop.call(c, ZkRequestFrames.sync(path)); // or it may hear of the creation too
+            loop.call(c, ZkRequestFrames.sync(path)); // Otherwise it may also be notified of the creation.
             loop.call(c, listen(c, path));
         }
     }
@@ -78,11 +78,13 @@ abstract class FanOutWorkload implements Workload {
         loop.call(writer, ZkRequestFrames.delete(path));
     }
 
-    /** One write after the other, each for many receivers. A write is over when it is acknowledged and all have it. */
+    /**
+     * Tracks sequential writes to many receivers. A write completes when it is acknowledged and all have received it.
+     */
     static final class FanOut {
-        /** What counts as an operation. */
+        /** The definition of an operation. */
         enum Until {
-            /** From the write until one receiver has it: as many operations as there are receivers. */
+            /** From the write until a receiver has it, with one operation per receiver. */
             EACH_HAS_IT,
             /** From the write until the last receiver has it. */
             LAST_HAS_IT
@@ -99,7 +101,7 @@ abstract class FanOutWorkload implements Workload {
             this.until = until;
         }
 
-        /** Call this before the write is made. */
+        /** Must be called before each write. */
         void begin() {
             waiting = receivers;
             acknowledged = false;
@@ -110,7 +112,7 @@ abstract class FanOutWorkload implements Workload {
             acknowledged = true;
         }
 
-        /** One more receiver has the write. Tells whether this ends an operation. */
+        /** Records a receipt and returns whether it completes an operation. */
         boolean receive() {
             waiting--;
             return until == Until.EACH_HAS_IT || waiting == 0;
@@ -120,7 +122,7 @@ abstract class FanOutWorkload implements Workload {
             return startedNanos;
         }
 
-        /** Whether some receivers don't have the last write yet. */
+        /** Returns whether any receiver still lacks the last write. */
         boolean isAwaited() {
             return waiting > 0;
         }

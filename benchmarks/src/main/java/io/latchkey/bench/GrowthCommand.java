@@ -13,7 +13,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures whether writes cost more, and how much memory is needed, when there is ten times as much of something. */
+/** Measures write cost and memory usage as one dimension of the data grows tenfold. */
 @Command(
         name = "growth",
         description =
@@ -51,7 +51,7 @@ final class GrowthCommand extends MeasuringCommand {
             description = "The server's -Xmx. Default: ${DEFAULT-VALUE}.")
     private String heap = "";
 
-    /** By its name in any case. */
+    /** Converts a name, ignoring case. */
     static final class Named implements ITypeConverter<Growing> {
         @Override
         public Growing convert(String name) {
@@ -92,9 +92,7 @@ final class GrowthCommand extends MeasuringCommand {
         }
     }
 
-    /**
-     * Lets something grow on a server, then writes. One client does that, since each write must follow the one before.
-     */
+    /** Grows the data on a server, then writes from a single client, since the writes must be ordered. */
     static final class GrowthWorkload implements Workload {
         private static final int ADD = 0;
         private static final int WRITE = 1;
@@ -154,7 +152,7 @@ final class GrowthCommand extends MeasuringCommand {
         }
     }
 
-    /** What can grow on a server, and a write that should not cost more when it has. */
+    /** A dimension that can grow, and a write whose cost should not grow with it. */
     enum Growing {
         ZNODES("znodes", 10_000, 10_000_000) {
             @Override
@@ -194,7 +192,7 @@ final class GrowthCommand extends MeasuringCommand {
         },
 
         WATCHES("watches", 1_000, 1_000_000) {
-            /** A connection may have 200,000. */
+            /** One connection may have at most 200,000. */
             @Override
             int clients(int size) {
                 return 1 + size / 100_000;
@@ -205,7 +203,7 @@ final class GrowthCommand extends MeasuringCommand {
                 return ZkRequestFrames.addPersistentWatch(BASE + "/" + i);
             }
 
-            /** Each has one event. */
+            /** Each write triggers one event. */
             @Override
             byte[] write(int size, long number) {
                 String path = BASE + "/" + number / 2 * STRIDE % size;
@@ -225,7 +223,7 @@ final class GrowthCommand extends MeasuringCommand {
                 return ZkRequestFrames.create(NAMESPACE + "/" + i, DATA);
             }
 
-            /** Another value each time, since the same one makes no version. */
+            /** Uses a new value each time, since an unchanged value creates no version. */
             @Override
             byte[] write(int size, long number) {
                 byte[] value = Long.toString(number).getBytes(StandardCharsets.US_ASCII);
@@ -243,7 +241,7 @@ final class GrowthCommand extends MeasuringCommand {
                 return ZkRequestFrames.create(entry(i), DATA, CreateMode.EPHEMERAL);
             }
 
-            /** The holder goes, or somebody new comes. */
+            /** Either the holder releases or a new waiter joins. */
             @Override
             byte[] write(int size, long number) {
                 return number % 2 == 0
@@ -255,12 +253,12 @@ final class GrowthCommand extends MeasuringCommand {
         private static final String BASE = "/growing";
         private static final String NAMESPACE = "/config/growing";
         private static final int FOLDER = 1_000;
-        /** A prime, so that writes go everywhere. */
+        /** A prime, so that writes are spread evenly. */
         private static final long STRIDE = 7_919;
 
         private static final byte[] DATA = new byte[100];
 
-        /** For the table. */
+        /** The label in the result table. */
         final String title;
 
         private final int least;
@@ -272,30 +270,30 @@ final class GrowthCommand extends MeasuringCommand {
             this.most = most;
         }
 
-        /** The sizes to look at, each ten times the one before. */
+        /** Returns the sizes to measure, each ten times the previous one. */
         List<Integer> sizes() {
             return IntStream.iterate(least, size -> size <= most, size -> size * 10)
                     .boxed()
                     .toList();
         }
 
-        /** How many share the work of making them. */
+        /** Returns the number of clients that create the items. */
         int clients(int size) {
             return 1;
         }
 
-        /** Makes what all of them need. */
+        /** Creates the shared prerequisites. */
         void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
             loop.call(client, ZkRequestFrames.create(BASE, DATA));
         }
 
-        /** Makes the next one; they count from 0. */
+        /** Returns the request that creates the item with this zero-based index. */
         abstract byte[] add(int i);
 
         /**
-         * The write that is measured. The number of them stays the same.
+         * Returns the measured write, which keeps the item count constant.
          *
-         * @param number of the write, from 0 on; each must follow the one before
+         * @param number the zero-based index of the write; writes must be sent in order
          */
         abstract byte[] write(int size, long number);
     }

@@ -7,8 +7,8 @@ import java.util.function.DoubleSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * The clients of one workload at one target, and how their operations are measured. The thread that calls it drives all
- * clients. Between two slices nothing is open.
+ * Drives and measures the clients of one workload against one target, on the calling thread. No request is outstanding
+ * between slices.
  */
 abstract class LoadGenerator implements AutoCloseable {
     private static final long ANSWER_WITHIN_NANOS = 30_000_000_000L;
@@ -17,32 +17,29 @@ abstract class LoadGenerator implements AutoCloseable {
     private Histogram latency = histogram();
     private boolean running;
 
-    /** @param name of the workload, for messages */
+    /** @param name the workload's name, for messages */
     LoadGenerator(String name) {
         this.name = name;
     }
 
-    /** Lets every client send that has something to send. */
+    /** Lets every ready client send. */
     abstract void sendAll() throws IOException;
 
-    /** Waits that long for something to arrive, and handles what has. */
+    /** Waits up to the given time for input and handles it. */
     abstract void turn(long waitMs) throws IOException;
 
-    /** Whether everything that was sent is answered. */
+    /** Returns whether no request is outstanding. */
     abstract boolean isQuiet();
 
     @Override
     public abstract void close() throws IOException;
 
-    /** Whether clients are to send. */
+    /** Returns whether clients should keep sending. */
     final boolean isRunning() {
         return running;
     }
 
-    /**
-     * Runs for this time, and at least until one operation has ended. Nothing that is measured during the warm-up
-     * counts.
-     */
+    /** Runs for the given time, and until at least one operation has completed. The warm-up is not measured. */
     final Slice run(double warmUpSeconds, double seconds, DoubleSupplier cpu) throws IOException {
         running = true;
         sendAll();
@@ -51,7 +48,7 @@ abstract class LoadGenerator implements AutoCloseable {
         double cpuBefore = cpu.getAsDouble();
         long start = System.nanoTime();
         pump(start + nanos(seconds));
-        // on a machine that is busy with other things, one operation may take longer than a slice
+        // On a busy machine, one operation may take longer than a slice.
         turnUntil(() -> latency.getTotalCount() > 0, "the end of one operation");
         Histogram measured = latency;
         double elapsed = (System.nanoTime() - start) / 1e9;
@@ -61,7 +58,7 @@ abstract class LoadGenerator implements AutoCloseable {
         return new Slice(measured.getTotalCount(), elapsed, measured, cpuUsed);
     }
 
-    /** Runs until the workload has nothing more to do: {@code done}, and everything is answered. */
+    /** Runs until {@code done} is true and no request is outstanding. */
     final void runUntil(BooleanSupplier done) throws IOException {
         running = true;
         sendAll();
@@ -76,12 +73,12 @@ abstract class LoadGenerator implements AutoCloseable {
         turnUntil(this::isQuiet, "the last replies");
     }
 
-    /** Records an operation that began at that time and ends now. */
+    /** Records an operation that started at the given time and ends now. */
     final void record(long startedNanos) {
         latency.recordValue(Math.min(System.nanoTime() - startedNanos, latency.getHighestTrackableValue()));
     }
 
-    /** @param what is waited for, for the message if it does not come */
+    /** @param what the awaited event, for the timeout message */
     final void turnUntil(BooleanSupplier done, String what) throws IOException {
         long deadline = System.nanoTime() + ANSWER_WITHIN_NANOS;
         while (!done.getAsBoolean()) {

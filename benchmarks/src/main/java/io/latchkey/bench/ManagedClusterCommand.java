@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
-/** A measurement of Latchkey alone, on servers that are started for it and filled with znodes. */
+/** A Latchkey-only measurement on servers that are started and populated with znodes for it. */
 abstract class ManagedClusterCommand extends MeasuringCommand {
     @Option(
             names = "--nodes",
@@ -33,10 +33,10 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
             description = "Data of each, which can't be compressed. Default: ${DEFAULT-VALUE}.")
     private int size;
 
-    /** Prints what it finds. */
+    /** Runs the measurement and prints the results. */
     abstract void measure(BenchEnsemble ensemble) throws IOException, InterruptedException;
 
-    /** Of the server's command line. */
+    /** Returns the server's command-line flags. */
     abstract List<String> flags();
 
     int nodes() {
@@ -65,7 +65,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
         }
     }
 
-    /** Waits for the snapshots that creating the znodes has caused, so that the journals have their usual length. */
+    /** Waits for the snapshots caused by populating the servers, so that the journals have their usual length. */
     private static void awaitSnapshots(BenchEnsemble ensemble) throws IOException, InterruptedException {
         int quiet = 0;
         while (quiet < 20) {
@@ -74,7 +74,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
         }
     }
 
-    /** Whether a server writes a snapshot; its file has a name of its own until it is complete. */
+    /** Returns whether any server is writing a snapshot, which has a temporary file name until it is complete. */
     static boolean isWriting(BenchEnsemble ensemble) throws IOException {
         for (ServerProcess server : ensemble.processes()) {
             try (DirectoryStream<Path> files =
@@ -87,7 +87,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
         return false;
     }
 
-    /** Makes very many znodes, a thousand below each of their parents, with data that can't be compressed. */
+    /** Creates a large number of znodes with incompressible data, a thousand per parent. */
     private static final class Population implements Workload {
         private static final int CHILDREN = 1_000;
 

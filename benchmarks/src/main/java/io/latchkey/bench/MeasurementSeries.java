@@ -4,28 +4,31 @@ import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** The slices of one workload on one target, in the order of the rounds. */
+/** The slices of one workload on one target, in round order. */
 record MeasurementSeries(List<Slice> slices) {
-    /** Median over the slices. */
+    /** Returns the median throughput of the slices. */
     double perSecond() {
         return quantile(sorted(slices.stream().mapToDouble(Slice::perSecond).toArray()), 0.5);
     }
 
-    /** Microseconds, over the operations of all slices. */
+    /** Returns a latency percentile over all slices, in microseconds. */
     double micros(double percentile) {
         Histogram all = new Histogram(slices.get(0).latencyNanos());
         slices.forEach(s -> all.add(s.latencyNanos()));
         return all.getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** Seconds of the servers' processors for 1,000 operations, over all slices; NaN when they aren't known. */
+    /** Returns the servers' CPU seconds per 1,000 operations over all slices, or NaN if unknown. */
     double cpuPerThousand() {
         double seconds = slices.stream().mapToDouble(Slice::serverCpuSeconds).sum();
         long operations = slices.stream().mapToLong(Slice::operations).sum();
         return seconds / operations * 1e3;
     }
 
-    /** How much faster than the other: median of the rounds' ratios, and in brackets their quartiles. */
+    /**
+     * Formats the throughput relative to the other series: the median of the per-round ratios, with quartiles in
+     * parentheses.
+     */
     String speedRatio(MeasurementSeries other) {
         double[] ratios = new double[slices.size()];
         for (int i = 0; i < ratios.length; i++) {
@@ -51,8 +54,9 @@ record MeasurementSeries(List<Slice> slices) {
     /**
      * The result of one run of a workload against one target.
      *
-     * @param latencyNanos of each operation
-     * @param serverCpuSeconds user and system time of all server processes during the run, or NaN when they aren't ours
+     * @param latencyNanos the latency of each operation
+     * @param serverCpuSeconds the user and system time of all server processes during the run, or NaN if this tool did
+     *     not start them
      */
     record Slice(long operations, double seconds, Histogram latencyNanos, double serverCpuSeconds) {
         double perSecond() {

@@ -9,22 +9,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Measures servers that are started for it, below a folder of their own. */
+/** A command that starts servers in a dedicated directory and measures them. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 abstract class MeasuringCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable BenchMain tool;
 
-    /** Where servers keep their data; null for where the tool's own option says. */
+    /** Returns the servers' data directory, or null to use the tool's option. */
     @Nullable
     Path dir() {
         return null;
     }
 
-    /** Before anything is started. */
+    /** Validates the options before anything is started. */
     void checkOptions() {}
 
-    /** Prints what it finds. */
+    /** Runs the measurement and prints the results. */
     abstract void measure(ServerProcessLauncher launcher) throws Exception;
 
     final void check(boolean holds, String otherwise) {
@@ -45,7 +45,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Starts servers of one kind after the other, and prints a table with what each kind costs. */
+    /** Measures each kind of server in turn and prints a comparison table. */
     abstract static class ServersCommand extends MeasuringCommand {
         @Option(
                 names = "--of",
@@ -55,13 +55,13 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 description = "Whose servers. Default: ${DEFAULT-VALUE}.")
         private List<String> kinds = List.of();
 
-        /** The first two lines of the table. */
+        /** Returns the first two lines of the table. */
         abstract String head();
 
-        /** How many servers of each kind. */
+        /** Returns the number of servers of each kind. */
         abstract int nodes();
 
-        /** How they are started. */
+        /** Customizes the launcher. */
         ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
             return usual;
         }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that don't speak ZooKeeper's protocol. Netty's event loop runs in the thread that measures, as the sockets of
- * {@link ZkLoadGenerator} do.
+ * Clients of protocols other than ZooKeeper's. Netty's event loop runs on the measuring thread, like the sockets of
+ * {@link ZkLoadGenerator}.
  */
 abstract class NettyLoad extends LoadGenerator {
     final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
@@ -41,21 +41,21 @@ abstract class NettyLoad extends LoadGenerator {
         }
     }
 
-    /** The servers end with the run, so what was written may stay. */
+    /** Leaves the written data, since the servers stop with the run. */
     @Override
     public final void close() {
         closing = true;
-        Future<?> ended = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS); // closes the connections
+        Future<?> ended = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS); // Closes the connections.
         while (!ended.isDone()) {
             loop.run(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 
-    /** Each client writes a key of its own, and again when it was answered. */
+    /** Each client writes a dedicated key in a closed loop. */
     abstract static class WaitingWrites extends NettyLoad {
         private static final long NOT_SENT = 0;
 
-        private final long[] sentNanos; // by client
+        private final long[] sentNanos; // By client.
         private int outstanding;
 
         WaitingWrites(DataWorkload plan) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Locks as applications take them: Latchkey's library on Latchkey, and Curator on ZooKeeper. */
+/** Compares application-level locking: Latchkey's client on Latchkey, and Curator on ZooKeeper. */
 @Command(
         name = "recipes",
         usageHelpWidth = 110,
@@ -53,7 +53,7 @@ final class RecipesCommand extends MeasuringCommand {
     private static final LockUser.Kind LATCHKEY = LatchkeyUser::new;
     private static final LockUser.Kind CURATOR = CuratorUser::new;
 
-    /** What to measure. */
+    /** The scenarios to measure. */
     enum Line {
         CYCLES,
         HANDOVERS,
@@ -186,7 +186,8 @@ final class RecipesCommand extends MeasuringCommand {
 
     private void compare(String name, Comparison.Turn first, Comparison.Turn second)
             throws IOException, InterruptedException {
-        // in turns too: the first pause and the first end of a queue make Java compile much of a server anew
+        // The warm-up alternates too, because the first pause and the first drained queue trigger extensive JIT
+        // recompilation.
         Rounds.of((int) Math.ceil(warmUp / (seconds * 1.5)), seconds / 2, seconds, first, second);
         Rounds all = Rounds.of(rounds, seconds / 2, seconds, first, second);
         print(name, new MeasurementSeries(all.a()), new MeasurementSeries(all.b()));
@@ -223,7 +224,7 @@ final class RecipesCommand extends MeasuringCommand {
         }
     }
 
-    /** Latchkey's own library. */
+    /** Uses Latchkey's client. */
     private static final class LatchkeyUser implements LockUser {
         private final LockClient client;
         private final DLock lock;
@@ -259,7 +260,7 @@ final class RecipesCommand extends MeasuringCommand {
         }
     }
 
-    /** Curator's mutex. */
+    /** Uses Curator's mutex. */
     private static final class CuratorUser implements LockUser {
         private static final int RETRY_MS = 100;
         private static final int RETRIES = 10;
@@ -297,8 +298,8 @@ final class RecipesCommand extends MeasuringCommand {
     }
 
     /**
-     * A queue of constant length: each client that has had the lock asks for it again. An operation is a hand-over,
-     * from the moment when a holder begins to give the lock back until the next client has it.
+     * Maintains a queue of constant length, in which each holder requests the lock again. An operation is a handoff,
+     * from the start of a release until the next client holds the lock.
      */
     private static final class WaiterRun implements AutoCloseable {
         private final LockClient client;
@@ -310,7 +311,7 @@ final class RecipesCommand extends MeasuringCommand {
         private boolean paused;
         private boolean measured;
 
-        /** One holds the lock, and that many wait for it in its session. */
+        /** Creates one holder and the given number of waiters in its session. */
         WaiterRun(BenchEnsemble servers, int waiters) throws InterruptedException, IOException {
             client = LockClient.connect(LockUser.connectString(servers));
             lock = client.lock("bench-waiters-" + waiters);
@@ -318,7 +319,7 @@ final class RecipesCommand extends MeasuringCommand {
             for (int i = 0; i < waiters; i++) {
                 ask();
             }
-            int waiting = lock.inspect().size() - 1; // answered behind all of theirs
+            int waiting = lock.inspect().size() - 1; // Ordered after all their requests.
             if (waiting < waiters) {
                 throw new IOException("only " + waiting + " of " + waiters + " stand in the queue");
             }
@@ -354,7 +355,7 @@ final class RecipesCommand extends MeasuringCommand {
             lease.close();
         }
 
-        /** Hands the lock over for that time. Before it, there is a warm-up that does not count. */
+        /** Performs handoffs for the given time, after an unmeasured warm-up. */
         Slice run(double warmUpSeconds, double seconds, DoubleSupplier cpu) throws IOException, InterruptedException {
             synchronized (this) {
                 LockLease lease = kept;
@@ -391,19 +392,18 @@ final class RecipesCommand extends MeasuringCommand {
     }
 
     /**
-     * Clients that take and give back locks as fast as they can, each on a thread of its own. Either each client has a
-     * lock of its own, or all use the same one. An operation is to take a lock and give it back. With locks of their
-     * own, the latency is the time of both. With one lock, it is the time from the moment when a holder begins to give
-     * it back until the next client has it.
+     * Clients that acquire and release locks as fast as possible, each on a dedicated thread. An operation is one
+     * acquisition and release. With a separate lock per client, the latency covers both. With one shared lock, it is
+     * the time from the start of a release until the next client holds the lock.
      *
-     * <p>The time of a single client depends on whether it is connected to the leader. A client that does not look for
-     * the leader has a session with each server here, and uses one after the other, each for a while. So it asks for
-     * the next lock on the connection on which it has given back the last one, as an application with one session does.
+     * <p>A client's latency depends on whether it is connected to the leader. A client that does not seek the leader
+     * therefore has a session with each server, and uses each for a while in turn. It thus requests the next lock on
+     * the connection that released the last one, like an application with one session.
      */
     static final class LockRun implements AutoCloseable {
         private static final String PREFIX = "bench-";
 
-        /** Operations in one session before the next one's turn. */
+        /** The number of operations in one session before switching to the next. */
         private static final int IN_A_ROW = 50;
 
         /** The sessions of each client. */
@@ -414,7 +414,7 @@ final class RecipesCommand extends MeasuringCommand {
         private volatile long measuredFrom;
         private volatile boolean over;
 
-        /** @param places of each client's sessions, in turn */
+        /** @param places the targets of each client's sessions, used in rotation */
         LockRun(LockUser.Kind kind, List<BenchEnsemble> places, int count, boolean contended) throws Exception {
             this.contended = contended;
             for (int i = 0; i < count; i++) {
@@ -426,7 +426,7 @@ final class RecipesCommand extends MeasuringCommand {
             }
         }
 
-        /** Runs the clients for that time. Before it, they run for a warm-up that does not count. */
+        /** Runs the clients for the given time, after an unmeasured warm-up. */
         Slice run(double warmUpSeconds, double seconds, DoubleSupplier cpu) throws IOException, InterruptedException {
             over = false;
             measuredFrom = Long.MAX_VALUE;
@@ -484,21 +484,21 @@ final class RecipesCommand extends MeasuringCommand {
             clients.forEach(sessions -> sessions.forEach(LockUser::close));
         }
 
-        /** One client, in a session of its own, that takes one lock. One thread, but for {@link #close}. */
+        /** A client with a dedicated session that acquires one lock. Not thread-safe, except for {@link #close}. */
         interface LockUser extends AutoCloseable {
-            /** Makes clients of one kind. */
+            /** Creates clients of one kind. */
             interface Kind {
-                /** A client that takes the lock of that name. */
+                /** Opens a client for the named lock. */
                 LockUser open(BenchEnsemble servers, String lock) throws Exception;
             }
 
-            /** Waits until it holds the lock. */
+            /** Blocks until the lock is acquired. */
             void take() throws Exception;
 
-            /** Takes it if it is free. */
+            /** Acquires the lock if it is free. */
             boolean takeIfFree() throws Exception;
 
-            /** After it was taken. */
+            /** Releases the acquired lock. */
             void giveBack() throws Exception;
 
             @Override

@@ -8,7 +8,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how long servers with much data need to serve again after kill -9, including the start of Java. */
+/** Measures how long servers with a large data set take to serve again after kill -9, including JVM startup. */
 @Command(
         name = "recovery",
         description = "Measures the restart of servers after kill -9: from the start of the process, or of all, until"

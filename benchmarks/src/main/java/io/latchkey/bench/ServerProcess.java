@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A server that this tool has started. Its process may end, and be started again on the same data. */
+/** A server process started by this tool, which can be restarted on the same data. */
 final class ServerProcess {
     private static final int WORD_WITHIN_MS = 2_000;
     private static final String MODE = "Mode: ";
@@ -25,7 +25,7 @@ final class ServerProcess {
     final InetSocketAddress address;
     private Process process;
 
-    /** Starts it. */
+    /** Starts the process. */
     ServerProcess(List<String> command, Path home, InetSocketAddress address) throws IOException {
         this.command = command;
         this.home = home;
@@ -42,7 +42,7 @@ final class ServerProcess {
                 .start();
     }
 
-    /** Where it keeps what must survive. */
+    /** Returns the data directory. */
     Path data() {
         return home.resolve("data");
     }
@@ -55,20 +55,20 @@ final class ServerProcess {
         return process.isAlive();
     }
 
-    /** After it has ended. */
+    /** Restarts the process after it has exited. */
     void startAgain() throws IOException {
         process = run();
     }
 
-    /** Its role, as it says itself: leader, follower or standalone; empty if it does not serve. */
+    /** Returns the reported role (leader, follower or standalone), or an empty string if the server is not serving. */
     String mode() {
         return figure(MODE);
     }
 
     /**
-     * The last transaction that it has applied.
+     * Returns the last applied zxid.
      *
-     * @throws IOException if it does not serve
+     * @throws IOException if the server is not serving
      */
     long zxid() throws IOException {
         String text = figure(ZXID);
@@ -78,7 +78,7 @@ final class ServerProcess {
         return Long.decode(text);
     }
 
-    /** The value in a line of its report; empty if it does not serve. */
+    /** Returns a value from the server's status report, or an empty string if it is not serving. */
     String figure(String line) {
         try (Socket s = new Socket(address.getAddress(), address.getPort())) {
             s.setSoTimeout(WORD_WITHIN_MS);
@@ -94,24 +94,25 @@ final class ServerProcess {
         }
     }
 
-    /** SIGKILL; it may take a moment to be gone. */
+    /** Sends SIGKILL without waiting for the exit. */
     void kill() {
         process.destroyForcibly();
     }
 
     /**
-     * SIGSTOP; returns when it stands still. The signal takes effect when the kernel gives one of its threads a
-     * processor, which on a busy machine is some milliseconds after it was sent.
+     * Sends SIGSTOP and waits until the process is stopped. The signal takes effect when one of its threads is
+     * scheduled, which can take milliseconds on a busy machine.
      */
     void freeze() throws IOException, InterruptedException {
         signal("STOP");
-        Path stat = Path.of("/proc/" + pid() + "/stat"); // its name, in brackets, may have brackets of its own
+        Path stat =
+                Path.of("/proc/" + pid() + "/stat"); // The parenthesized process name may itself contain parentheses.
         while (!Files.readString(stat).matches("(?s).*\\) T[^)]*")) {
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }
 
-    /** User and system time that it has used, as the kernel counts it. */
+    /** Returns the user and system CPU time reported by the kernel. */
     double cpuSeconds() {
         Duration used = process.info()
                 .totalCpuDuration()
@@ -119,7 +120,7 @@ final class ServerProcess {
         return used.toMillis() / 1e3;
     }
 
-    /** What is left in its memory after a collection, as jcmd counts it. */
+    /** Returns the live heap after a garbage collection, as reported by jcmd. */
     double liveHeapBytes(Path javaHome) throws IOException {
         String jcmd = javaHome.resolve("bin").resolve("jcmd").toString();
         Process asked = new ProcessBuilder(jcmd, Long.toString(pid()), "GC.class_histogram")
@@ -134,7 +135,7 @@ final class ServerProcess {
         }
     }
 
-    /** Lets it go on after {@link #freeze}. */
+    /** Resumes the process after {@link #freeze}. */
     void thaw() throws IOException, InterruptedException {
         signal("CONT");
     }
@@ -152,7 +153,7 @@ final class ServerProcess {
         process.waitFor();
     }
 
-    /** Asks it to end, and makes it if it does not. */
+    /** Stops the process gracefully, or forcibly if that fails. */
     void end() {
         process.destroy();
         try {

@@ -34,41 +34,41 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts servers as processes on the same terms: Latchkey and ZooKeeper with the same Java, heap, collector and
- * zoo.cfg, and all with a sync to disk before every acknowledgement, which is their default.
+ * Starts server processes under equal conditions. Latchkey and ZooKeeper use the same JVM, heap, garbage collector and
+ * zoo.cfg, and all servers fsync before acknowledging, as they do by default.
  *
- * @param javaHome whose Java runs the servers
- * @param classPath has Apache ZooKeeper and what it needs
+ * @param javaHome the JVM that runs the servers
+ * @param classPath the class path of Apache ZooKeeper and its dependencies
  * @param jar Latchkey's executable jar
- * @param jvmOptions file of Java's options, Latchkey's own, given to both kinds; a missing one is no options
- * @param etcd its program, found on the PATH if it is a mere name
- * @param dir where the servers' folders are made
+ * @param jvmOptions Latchkey's JVM options file, applied to both kinds and ignored if missing
+ * @param etcd the etcd executable; a plain name is resolved on the PATH
+ * @param dir the parent of the servers' directories
  */
 record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
-    /** Heap and collector of every started server, whatever the file says. */
+    /** The heap and garbage collector of every server, overriding the options file. */
     static final List<String> SAME_FOR_BOTH = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
 
     private static final String LATCHKEY = "latchkey";
-    /** The same with its HTTP port, without which nobody can make users. */
+    /** Latchkey with its HTTP port, which is required to create users. */
     private static final String WITH_HTTP = "latchkey-with-http";
-    /** The same with a user, and with rules by which each request is judged. */
+    /** Latchkey with a user, so that every request is authorized. */
     private static final String WITH_USERS = "latchkey-with-users";
 
     private static final String ZOOKEEPER = "zookeeper";
     static final String ETCD = "etcd";
     static final String REDIS = "redis";
 
-    /** The same for another build of Latchkey. */
+    /** Returns a copy for another build of Latchkey. */
     ServerProcessLauncher with(Path otherJar) {
         return new ServerProcessLauncher(javaHome, classPath, otherJar, jvmOptions, etcd, dir);
     }
 
-    /** Whether a target's name asks for servers to be started. */
+    /** Returns whether the target name denotes servers that this tool starts. */
     static boolean starts(String target) {
         return List.of(LATCHKEY, WITH_HTTP, WITH_USERS, ZOOKEEPER, ETCD, REDIS).contains(target);
     }
 
-    /** The suites that the load tool can run there. */
+    /** Returns the suites that the target supports. */
     static List<String> suites(String target) {
         return switch (target) {
             case ETCD -> List.of(Suite.DELIVERY, Suite.WAITING);
@@ -77,20 +77,20 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         };
     }
 
-    /** What to start beside the other, so that they differ in nothing but the users. */
+    /** Returns the kind to start for comparison with the other, so that they differ only in having users. */
     static String besides(String other, String target) {
         return target.equals(LATCHKEY) && other.equals(WITH_USERS) ? WITH_HTTP : target;
     }
 
     /**
-     * @param kind one that {@link #starts} knows
-     * @param side tells two ensembles of the same kind apart
+     * @param kind a kind that {@link #starts} accepts
+     * @param side distinguishes two clusters of the same kind
      */
     BenchEnsemble start(String kind, String side, int nodes) throws IOException, InterruptedException {
         return start(kind, side, nodes, BenchEnsemble.Timing.USUAL);
     }
 
-    /** The same with other time limits. */
+    /** Starts a cluster with custom timeouts. */
     BenchEnsemble start(String kind, String side, int nodes, BenchEnsemble.Timing timing)
             throws IOException, InterruptedException {
         Path home = Files.createDirectories(dir.resolve(side));
@@ -118,16 +118,15 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     }
 
     /**
-     * Starts Latchkey as {@code bin/latchkey server} does, with the archive of loaded classes that a first run has
-     * made.
+     * Starts Latchkey like {@code bin/latchkey server}, with a class data sharing archive from an earlier run.
      *
-     * @param flags of the server's command line
+     * @param flags the server's command-line flags
      */
     BenchEnsemble startReady(int nodes, List<String> flags) throws IOException, InterruptedException {
         return startReady(nodes, List.of(), flags);
     }
 
-    /** @param javaOptions that count more than those which all servers get */
+    /** @param javaOptions JVM options that override the common ones */
     BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags)
             throws IOException, InterruptedException {
         Path archive = dir.resolve("classes.jsa");
@@ -144,7 +143,9 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
                 Files.createDirectories(dir.resolve("ready")));
     }
 
-    /** Makes the archive with a server that ends as soon as it serves, since its parent process does not exist. */
+    /**
+     * Creates the archive with a server that exits as soon as it is serving, because its parent process does not exist.
+     */
     private void makeArchive(Path archive) throws IOException, InterruptedException {
         List<String> line =
                 java("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
@@ -168,7 +169,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         return jar;
     }
 
-    /** What follows the options of Java, but for the name of the configuration file. */
+    /** Returns the arguments after the JVM options, except for the configuration file. */
     private List<String> server(List<String> flags) throws IOException {
         List<String> line = new ArrayList<>(List.of("-jar", checkedJar().toString(), "server"));
         line.addAll(flags);
@@ -176,19 +177,19 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         return line;
     }
 
-    /** @param more behind the options that all servers get */
+    /** @param more options to append to the common ones */
     private List<String> java(String... more) {
         List<String> line = new ArrayList<>();
         line.add(javaHome.resolve("bin").resolve("java").toString());
         if (Files.isReadable(jvmOptions)) {
-            line.add("@" + jvmOptions.toAbsolutePath()); // servers run in folders of their own
+            line.add("@" + jvmOptions.toAbsolutePath()); // Servers have their own working directories.
         }
         line.addAll(SAME_FOR_BOTH);
         line.addAll(List.of(more));
         return line;
     }
 
-    /** One Redis that syncs each write to disk before it answers, as the others do. It is not replicated. */
+    /** A single, unreplicated Redis that fsyncs each write before responding, like the other servers. */
     private record RedisServers() implements ServerKind {
         private static final String PROGRAM = "redis-server";
         private static final String ALIVE = "+PONG";
@@ -232,12 +233,12 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     }
 
     /**
-     * Makes servers judge what clients do. The clients of this tool don't sign in, so the rules are those of the role
-     * {@code anonymous}, which allow it all.
+     * Enables authorization by creating a user. This tool's clients do not authenticate, so they get the {@code
+     * anonymous} role, which allows everything.
      */
     private static final class FirstUser {
         private static final String KEY = "of-servers-that-live-for-a-run";
-        /** What servers need so that a user can be made. */
+        /** The server flags required to create a user. */
         static final List<String> FLAGS = List.of("--http-enabled", "true", "--http-admin-key", KEY);
 
         private static final int CONFLICT = 409;
@@ -246,7 +247,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
 
         private FirstUser() {}
 
-        /** @param zooCfg of one of the servers */
+        /** @param zooCfg the configuration of one of the servers */
         static void make(Path zooCfg) throws IOException, InterruptedException {
             Properties settings = new Properties();
             try (InputStream in = Files.newInputStream(zooCfg)) {
@@ -257,7 +258,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             put(access + "roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
         }
 
-        /** The servers first have to tell each other that they know users. */
+        /** Retries until the servers have reported to each other that they support users. */
         private static void put(String url, String body) throws IOException, InterruptedException {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                     .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
@@ -276,7 +277,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         }
     }
 
-    /** Writes of a {@link DataWorkload} at Redis. */
+    /** The writes of a {@link DataWorkload}, against Redis. */
     private static final class RedisWrites extends WaitingWrites {
         private static final int LINE_BYTES_MAX = 1 << 10;
         private static final String OK = "+OK";

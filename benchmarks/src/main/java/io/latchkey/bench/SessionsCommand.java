@@ -18,20 +18,17 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what sessions cost that do nothing. */
+/** Measures the cost of idle sessions. */
 @Command(
         name = "sessions",
         description = "Measures three servers of each kind with many idle sessions: the rate of opening sessions, the"
                 + " total heap per session, and the CPU time used by heartbeats.")
 final class SessionsCommand extends ServersCommand {
     private static final int NODES = 3;
-    /**
-     * So many come and go at each server first: its code is compiled then, and the history that it keeps in memory for
-     * the others is as long as it gets.
-     */
+    /** The number of warm-up sessions per server, enough to JIT-compile its code and fill its in-memory history. */
     private static final int BEFORE = 80_000;
 
-    /** Java still compiles then what it ran to open them. */
+    /** Lets the JIT finish compiling the code that opened the sessions. */
     private static final int SECONDS_BEFORE_IDLE = 30;
 
     private static final double KIB = 1 << 10;
@@ -119,7 +116,7 @@ final class SessionsCommand extends ServersCommand {
         return bytes;
     }
 
-    /** A {@link SessionHolder}, as the tool sees it. */
+    /** A handle to a {@link SessionHolder} process. */
     static final class HolderProcess implements AutoCloseable {
         private final Process process;
         private final BufferedReader words;
@@ -132,9 +129,9 @@ final class SessionsCommand extends ServersCommand {
         }
 
         /**
-         * Starts it; {@link #awaitReady} must follow.
+         * Starts the process. Must be followed by {@link #awaitReady}.
          *
-         * @param before how many sessions come and go first
+         * @param before the number of warm-up sessions
          */
         static HolderProcess start(ServerProcessLauncher launcher, int port, int before, int sessions)
                 throws IOException {
@@ -157,7 +154,7 @@ final class SessionsCommand extends ServersCommand {
             await(SessionHolder.READY);
         }
 
-        /** Has it begin to open its sessions. */
+        /** Instructs the process to open its sessions. */
         void open() throws IOException {
             orders.write(SessionHolder.OPEN + "\n");
             orders.flush();
@@ -180,17 +177,17 @@ final class SessionsCommand extends ServersCommand {
         }
 
         /**
-         * A process that opens sessions at one server when it is told to, then pings as clients do that have nothing
-         * else to say. It is a process of its own since the system limits how many connections each may have.
+         * A process that opens sessions on one server on command, and then pings like idle clients. It is a separate
+         * process because of the per-process connection limit.
          */
         static final class SessionHolder implements BenchConnection.Listener {
             static final String READY = "ready";
             static final String OPEN = "open";
 
-            /** So many wait for their sessions at the same time, so that the servers are never without work. */
+            /** The number of concurrent session requests, which keeps the servers busy. */
             private static final int AT_ONCE = 500;
 
-            /** A third of the session's timeout, as ZooKeeper's client does. */
+            /** A third of the session timeout, as in ZooKeeper's client. */
             private static final int PING_EVERY_MS = 10_000;
 
             private static final int STEP_MS = 50;
@@ -205,7 +202,7 @@ final class SessionsCommand extends ServersCommand {
             }
 
             /**
-             * @param args port of the server on this machine, how many sessions come and go first, and how many stay
+             * @param args the local server's port, the number of warm-up sessions, and the number of sessions to keep
              */
             public static void main(String[] args) throws IOException {
                 InetSocketAddress server =
@@ -240,7 +237,7 @@ final class SessionsCommand extends ServersCommand {
             private void hold(int count, BufferedReader orders) throws IOException {
                 openSome(count);
                 System.out.println(OPEN);
-                // the orders end when the tool closes them, or is gone itself
+                // The command stream ends when the tool closes it or exits.
                 CompletableFuture<Long> end =
                         CompletableFuture.supplyAsync(() -> orders.lines().count());
                 for (long step = 0; !end.isDone(); step++) {
@@ -269,7 +266,7 @@ final class SessionsCommand extends ServersCommand {
                 }
             }
 
-            /** Each session in its turn, evenly over time. */
+            /** Pings the sessions in rotation, spread evenly over time. */
             private void pingSome(long step) throws IOException {
                 int turns = PING_EVERY_MS / STEP_MS;
                 for (int i = (int) (step % turns); i < sessions.size(); i += turns) {

@@ -8,7 +8,7 @@ import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how much slower writes are while a server writes a large snapshot. */
+/** Measures the write slowdown while a server writes a large snapshot. */
 @Command(
         name = "snapshot",
         description =
@@ -76,7 +76,7 @@ final class SnapshotCommand extends ManagedClusterCommand {
                 histogram.getValueAtPercentile(99.9) / 1e3);
     }
 
-    /** Writes, whose times are kept apart by whether a snapshot is being written. */
+    /** Records write latencies separately for periods with and without a snapshot in progress. */
     private final class Watched extends DataWorkload {
         private final BenchEnsemble ensemble;
         private final Histogram with = new Histogram(1_000, 60_000_000_000L, 3);

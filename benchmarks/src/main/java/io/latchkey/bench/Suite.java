@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 
-/** The named sets of workloads; each target gets a workload of its own from the supplier. */
+/** The named sets of workloads. Each target gets a separate workload instance from the supplier. */
 final class Suite {
     private Suite() {}
 
@@ -64,8 +64,8 @@ final class Suite {
     }
 
     /**
-     * Uncontended lock cycles as the classic recipe does them: create an ephemeral sequential znode, list the queue,
-     * delete the znode. One operation is one cycle.
+     * Uncontended lock cycles with the classic recipe: create an ephemeral sequential znode, list the queue, and delete
+     * the znode. One operation is one cycle.
      */
     static final class LockWorkload implements Workload {
         private static final int CREATED = 1;
@@ -130,7 +130,7 @@ final class Suite {
         public void cleanUp(ZkLoadGenerator loop, List<BenchConnection> all) throws IOException {
             BenchConnection first = all.get(0);
             for (BenchConnection c : all) {
-                // the slice may have ended in the middle of a cycle
+                // The slice may have ended in the middle of a cycle.
                 ByteBuffer children = loop.call(c, ZkRequestFrames.getChildren(lock(c)));
                 for (int left = children.getInt(); left > 0; left--) {
                     loop.call(first, ZkRequestFrames.delete(lock(c) + "/" + ZkRequestFrames.string(children)));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lays each of the slowest writes beside the pauses of all servers, and beside the times without a free processor. */
+/** Correlates the slowest writes with server pauses and CPU starvation. */
 @Command(
         name = "tail",
         description =
@@ -43,7 +43,7 @@ final class TailCommand extends ServersCommand {
             description = "How long to measure, after six times as long without. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
-    /** By the clock that all processes of a machine share. */
+    /** An interval on the system-wide monotonic clock. */
     private record Span(long begin, long end) {
         boolean meets(Span other) {
             return begin < other.end && end > other.begin;
@@ -58,7 +58,7 @@ final class TailCommand extends ServersCommand {
         }
     }
 
-    /** Notes when each write began and ended. */
+    /** Records the start and end of each write. */
     private static final class Noted extends DataWorkload {
         private final List<Span> spans = new ArrayList<>();
 
@@ -75,7 +75,9 @@ final class TailCommand extends ServersCommand {
         }
     }
 
-    /** A thread that wants a processor each half millisecond, and notes when it got none for two. */
+    /**
+     * Detects CPU starvation with a thread that wakes every half millisecond and records delays of two milliseconds.
+     */
     private static final class Lateness implements AutoCloseable {
         private static final long EVERY_NANOS = 500_000;
         private static final long LATE_NANOS = 2_000_000;
@@ -124,7 +126,7 @@ final class TailCommand extends ServersCommand {
         return nodes;
     }
 
-    /** Servers that write down their pauses. */
+    /** Enables pause logging on the servers. */
     @Override
     ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
         Path options = usual.dir().resolve("jvm.options");

@@ -4,42 +4,45 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What the clients of one target do. The loop's thread calls everything. */
+/** The behavior of one target's clients. All methods are called on the loop's thread. */
 interface Workload {
-    /** Short name with all its parameters, as it stands in tables. */
+    /** Returns the short name with all parameters, as shown in tables. */
     String name();
 
-    /** How many connections it wants. */
+    /** Returns the number of connections. */
     int clients();
 
-    /** How many requests each client keeps outstanding. */
+    /** Returns the number of outstanding requests per client. */
     default int depth() {
         return 1;
     }
 
-    /** Whether its connections ask for Latchkey's own requests too. */
+    /** Returns whether the connections request Latchkey's protocol extension. */
     default boolean extended() {
         return false;
     }
 
-    /** Makes what the workload needs; called before the clock starts, with all clients connected. */
+    /** Creates the workload's data. Called with all clients connected, before the measurement starts. */
     void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException;
 
-    /** Sends one request, or does nothing if this client has nothing to send now. */
+    /** Sends one request, unless this client has nothing to send now. */
     void issue(ZkLoadGenerator loop, BenchConnection client) throws IOException;
 
-    /** A reply came; ends an operation with {@link ZkLoadGenerator#record} where it does. */
+    /** Handles a response, and calls {@link ZkLoadGenerator#record} if it completes an operation. */
     void onReply(ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body)
             throws IOException;
 
-    /** A watch event came. */
+    /** Handles a watch event. */
     default void onEvent(ZkLoadGenerator loop, BenchConnection client) throws IOException {}
 
-    /** Whether nothing is to come any more but replies. */
+    /** Returns whether nothing other than responses is still expected. */
     default boolean isOver() {
         return true;
     }
 
-    /** Deletes what {@link #prepare} made, unless the servers go too; called when nothing is outstanding. */
+    /**
+     * Deletes what {@link #prepare} created, unless the servers are discarded too. Called when no request is
+     * outstanding.
+     */
     default void cleanUp(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {}
 }

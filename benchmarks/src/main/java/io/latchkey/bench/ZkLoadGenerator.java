@@ -10,12 +10,12 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/** Clients of the ZooKeeper protocol. Each sends its next request when the last one is answered. */
+/** Closed-loop ZooKeeper protocol clients: each sends its next request when the previous one completes. */
 final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Listener {
     private static final long PING_EVERY_NANOS = 5_000_000_000L;
-    /** ZooKeeper's port has no room for more at a time; each one beyond waits a second. */
+    /** The capacity of ZooKeeper's accept queue. Each connection beyond it waits a second. */
     private static final int CONNECTING_MAX = 50;
-    /** The tag of {@link #call}; workloads have others. */
+    /** The tag of {@link #call}, which workloads must not use. */
     private static final int CALL = -1;
 
     private final Selector selector;
@@ -103,12 +103,12 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
         c.flush();
     }
 
-    /** Lets a client send that is not the one whose answer is being handled. */
+    /** Lets a client other than the one being handled send a request. */
     void wake(BenchConnection other) throws IOException {
         top(other);
     }
 
-    /** Sends one request and waits for its answer. This is for preparations. */
+    /** Sends one request and waits for its response. For setup only. */
     ByteBuffer call(BenchConnection client, byte[] frame) throws IOException {
         client.send(CALL, frame);
         client.flush();
@@ -120,7 +120,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
         return answer;
     }
 
-    /** The same for a request that may fail, since somebody else may have made it. */
+    /** Sends a setup request that may fail because another client has already performed it. */
     void callAnyhow(BenchConnection client, byte[] frame) throws IOException {
         mayFail = true;
         try {
@@ -149,7 +149,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
         workload.onEvent(this, connection);
     }
 
-    /** Deletes what the workload has made and ends the sessions, unless the target has failed. */
+    /** Deletes the workload's data and closes the sessions, unless the target has failed. */
     @Override
     public void close() throws IOException {
         try (selector) {

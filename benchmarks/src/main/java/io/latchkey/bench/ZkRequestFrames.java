@@ -24,21 +24,21 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few requests of the client protocol that the load tool sends, each as a whole frame with its length. Who sends
- * one puts its number in, so that the same frame can be sent again.
+ * Builds the length-prefixed request frames that the load generator sends. The sender fills in the xid, so frames can
+ * be reused.
  */
 final class ZkRequestFrames {
-    /** Where in a frame the request's xid stands. */
+    /** The offset of the xid in a frame. */
     static final int XID_AT = 4;
 
     private ZkRequestFrames() {}
 
-    /** A znode of the root that no other run uses. */
+    /** Returns a top-level path that is unique to this run. */
     static String newPath(String kind) {
         return "/latchkey-bench-" + kind + "-" + Long.toHexString(System.nanoTime());
     }
 
-    /** Reads a string as replies have it. */
+    /** Reads a string from a response. */
     static String string(ByteBuffer body) {
         byte[] bytes = new byte[body.getInt()];
         body.get(bytes);
@@ -70,7 +70,7 @@ final class ZkRequestFrames {
         });
     }
 
-    /** @param extended whether to ask for Latchkey's own requests too */
+    /** @param extended whether to request Latchkey's protocol extension */
     static byte[] connect(int timeoutMs, boolean extended) {
         return frame(out -> {
             new ConnectRequest(0, 0, timeoutMs, 0, new byte[16], false).serialize(out, "connect");
@@ -82,7 +82,7 @@ final class ZkRequestFrames {
         });
     }
 
-    /** Follows the configuration below a path. */
+    /** Subscribes to the configuration under a path. */
     static byte[] follow(String path, long client) {
         return frame(out -> {
             new RequestHeader(0, OpCode.FOLLOW.type()).serialize(out, "header");
@@ -96,7 +96,7 @@ final class ZkRequestFrames {
         });
     }
 
-    /** Makes a znode that stays. */
+    /** Creates a persistent znode. */
     static byte[] create(String path, byte @Nullable [] data) {
         return create(path, data, CreateMode.PERSISTENT);
     }
@@ -125,12 +125,12 @@ final class ZkRequestFrames {
         return request(OpCode.ADD_WATCH, new AddWatchRequest(path, 0));
     }
 
-    /** Answered when the client's server knows all that was written before. */
+    /** Completes once the client's server has applied all earlier writes. */
     static byte[] sync(String path) {
         return request(OpCode.SYNC, new SyncRequest(path));
     }
 
-    /** A request that says nothing but what it is. */
+    /** Builds a request without a body. */
     static byte[] of(OpCode op) {
         return frame(out -> new RequestHeader(0, op.type()).serialize(out, "header"));
     }

@@ -1,4 +1,4 @@
-/** The load tool: measures servers that speak the ZooKeeper client protocol, side by side, from outside. */
+/** The load generator, which compares servers side by side over the ZooKeeper client protocol. */
 @NullMarked
 package io.latchkey.bench;
 

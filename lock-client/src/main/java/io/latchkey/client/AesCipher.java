@@ -48,8 +48,8 @@ public final class AesCipher implements ConfigCipher {
             try {
                 bytes = Base64.getDecoder().decode(key);
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        "key " + (all.size() + 1) + " is not valid Base64"); // no cause: it has some of it
+                throw new IllegalArgumentException("key " + (all.size() + 1)
+                        + " is not valid Base64"); // Omit the cause, which contains part of the key.
             }
             if (!KEY_BYTES.contains(bytes.length)) {
                 throw new IllegalArgumentException("key " + (all.size() + 1) + " has " + bytes.length
@@ -77,7 +77,7 @@ public final class AesCipher implements ConfigCipher {
     public String encrypt(String text) {
         try {
             Cipher cipher = Cipher.getInstance(ALGORITHM);
-            cipher.init(Cipher.ENCRYPT_MODE, keys.get(0)); // which chooses a random nonce
+            cipher.init(Cipher.ENCRYPT_MODE, keys.get(0)); // Chooses a random nonce.
             byte[] nonce = cipher.getIV();
             byte[] encrypted = cipher.doFinal(text.getBytes(StandardCharsets.UTF_8));
             byte[] all = ByteBuffer.allocate(nonce.length + encrypted.length)

@@ -14,6 +14,6 @@ public interface ConfigListener {
      * initial values are reported as applied when this method returns.
      */
     default void onReady(ConfigView view) {
-        // most want to hear of changes alone
+        // Most listeners only need changes.
     }
 }

@@ -94,7 +94,7 @@ public final class JdbcFence {
 
     /** Inserts the row for the first holder of a lock. Returns false if it exists, possibly inserted concurrently. */
     private boolean begin(Connection connection, FencingToken token) throws SQLException {
-        Savepoint before = connection.setSavepoint(); // some databases give up a transaction in which an insert failed
+        Savepoint before = connection.setSavepoint(); // Some databases abort the transaction after a failed insert.
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO " + table + " (lock_name, token) VALUES (?, ?)")) {
             insert.setString(1, token.lock());
@@ -111,8 +111,8 @@ public final class JdbcFence {
     }
 
     /**
-     * Whether the row exists already. Not every driver throws the exception class for that, but the SQL state is
-     * standard.
+     * Returns whether the row already exists. Checks the standard SQL state, because not every driver throws the
+     * dedicated exception class.
      */
     private static boolean isDuplicate(SQLException e) {
         String state = e.getSQLState();

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Workers stop before their next step while the barrier is closed, as for maintenance. */
+/** Workers pause before their next step while the barrier is closed, for example during maintenance. */
 @Command(
         name = "barrier",
         description = "Work in steps, and pause while a barrier is closed.",
@@ -54,7 +54,7 @@ final class BarrierSample extends SampleCommand {
             switch (role) {
                 case work -> work(gate);
                 case close -> {
-                    gate.set(); // stays after this program has ended, however it ends
+                    gate.set(); // The barrier stays closed after this process exits.
                     System.out.println("CLOSED.");
                 }
                 case open -> {

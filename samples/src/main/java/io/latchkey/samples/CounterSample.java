@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes numbers from a counter. Nobody else gets the same number. */
+/** Draws unique numbers from a distributed counter. */
 @Command(
         name = "counter",
         description = "Increment a distributed counter twice per second.",

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Begins to work when enough others have come, and ends when all of them are done. */
+/** Starts working once enough members have arrived, and exits when all have finished. */
 @Command(
         name = "double-barrier",
         description = "Start and finish work together with other processes.",
@@ -63,7 +63,8 @@ final class DoubleBarrierSample extends SampleCommand {
                 System.out.println("timed out before enough members arrived.");
                 return TIME_IS_UP;
             }
-            try (Attendance me = entered.get()) { // leaves also when the work fails, so that nobody waits for it
+            try (Attendance me =
+                    entered.get()) { // Leaves even if the work fails, so that other members do not wait for it.
                 System.out.println("ENTERED: all members have arrived. Working ...");
                 int outcome = work(me.lost(), time);
                 return outcome == DONE ? leave(me) : outcome;

@@ -14,9 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * What a lock alone can't prevent, and a fencing token does: a holder is frozen just before it writes (SIGSTOP, as a
- * long pause of the garbage collector would do it), loses the lock to another process without knowing, wakes up and
- * writes. The database refuses.
+ * Shows what a fencing token prevents and a lock alone cannot. A holder is paused just before it writes (with SIGSTOP,
+ * simulating a long GC pause), loses the lock to another process, resumes and writes. The database rejects the write.
  */
 @Command(
         name = "fence",
@@ -35,7 +34,7 @@ final class FenceSample extends SampleCommand {
 
     @Override
     public Integer call() throws Exception {
-        // the database lives in this process, so that no worker stops it by being stopped
+        // The database runs in this process, so that pausing a worker does not pause it.
         Server database =
                 Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
         String url = "jdbc:h2:tcp://localhost:" + database.getPort() + "/mem:bank;DB_CLOSE_DELAY=-1";
@@ -72,7 +71,7 @@ final class FenceSample extends SampleCommand {
         }
     }
 
-    /** A process that takes the lock and writes when it is told to. */
+    /** A process that acquires the lock and writes on command. */
     private record Worker(Process process, BufferedReader said) implements AutoCloseable {
         static Worker start(String name, List<String> arguments) throws IOException {
             Path java = Path.of(System.getProperty("java.home"), "bin", "java");
@@ -83,7 +82,7 @@ final class FenceSample extends SampleCommand {
             return new Worker(process, process.inputReader());
         }
 
-        /** Prints the output of the process, up to this line. */
+        /** Prints the process's output up to the given line. */
         void await(String words) throws IOException {
             String line = said.readLine();
             while (line != null && !line.contains(words)) {

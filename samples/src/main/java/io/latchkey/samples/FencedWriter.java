@@ -12,11 +12,11 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** A process of the {@link FenceSample}: takes the lock, checks it, waits for a line on its input, and writes. */
+/** A worker process of {@link FenceSample}. It acquires the lock, checks it, waits for a line of input, and writes. */
 final class FencedWriter {
     private FencedWriter() {}
 
-    /** @param arguments its name, the database, the servers, the seconds that a session lives, the lock */
+    /** @param arguments the worker name, database, servers, session timeout in seconds, and lock name */
     public static void main(String[] arguments) throws IOException, InterruptedException, SQLException {
         String name = arguments[0];
         ClientOptions options = ClientOptions.builder(arguments[2])
@@ -41,7 +41,7 @@ final class FencedWriter {
         connection.setAutoCommit(false);
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE account SET balance = balance - 30, written_by = ?")) {
-            new JdbcFence().admit(connection, lease.token()); // in the transaction, before all else
+            new JdbcFence().admit(connection, lease.token()); // Must be the first statement in the transaction.
             update.setString(1, name);
             update.executeUpdate();
             connection.commit();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Joins a group, and tells who else comes and goes. */
+/** Joins a group and prints its membership changes. */
 @Command(
         name = "group",
         description = "Join a group and watch its members.",

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Holds a lock for a limited time and writes under its guard, until the servers refuse. */
+/** Holds a lock for a limited time and writes with its guard until the servers reject a write. */
 @Command(
         name = "guard",
         description = "Write under a lock guard until the lock expires and the server rejects the write.",

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** One waits until several others have said that they are done. */
+/** Waits until several other processes have counted down a latch. */
 @Command(
         name = "latch",
         description = "Wait until other processes have counted a latch down to zero.",
@@ -62,10 +62,10 @@ final class LatchSample extends SampleCommand {
     }
 
     private int await(DLatch ready) throws InterruptedException {
-        boolean set = ready.trySetCount(count); // of several who come at once, one sets it
+        boolean set = ready.trySetCount(count); // If several processes start concurrently, only one sets the count.
         System.out.println("waiting for " + ready.getCount()
                 + (set ? " (count set by this process) ..." : " (count set earlier) ..."));
-        if (ready.await(longest)) { // servers may come and go meanwhile
+        if (ready.await(longest)) { // The wait survives server restarts.
             System.out.println("OPEN: the count has reached zero.");
             return DONE;
         }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Stands as a candidate until stopped. */
+/** Campaigns for leadership until stopped. */
 @Command(
         name = "leader",
         description = "Join a leader election.",

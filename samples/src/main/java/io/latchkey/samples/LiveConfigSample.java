@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Follows a namespace and prints each change as it comes. */
+/** Watches a namespace and prints each change. */
 @Command(
         name = "config",
         description = "Watch a configuration namespace and print each change.",

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes a lock, shows its token, holds it for a while and gives it back. */
+/** Acquires a lock, prints its fencing token, holds it for a while and releases it. */
 @Command(
         name = "lock",
         description = "Acquire a lock, print its fencing token, hold it, and release it.",

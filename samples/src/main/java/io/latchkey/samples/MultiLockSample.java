@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes several locks at once, all or none, as for a transfer between two accounts. */
+/** Acquires several locks atomically, as for a transfer between two accounts. */
 @Command(
         name = "multilock",
         description = "Acquire several locks atomically, hold them, and release them.",
@@ -43,7 +43,7 @@ final class MultiLockSample extends SampleCommand {
             try (MultiLease lease = client.all(names.toArray(String[]::new)).acquire()) {
                 System.out.println("all locks acquired. Fencing tokens, one per lock:");
                 names.forEach(name -> System.out.println("  " + lease.token(name)));
-                outcome = work(lease.lost(), time); // when one is lost: then the others are given back
+                outcome = work(lease.lost(), time); // If one lock is lost, the others are released.
             }
             if (outcome == DONE) {
                 System.out.println("released.");

@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Reads beside other readers, writes alone, or writes and goes on reading without letting another writer in between.
- */
+/** Demonstrates shared reads, exclusive writes, and downgrading a write lock to a read lock. */
 @Command(
         name = "rwlock",
         description = "Hold a read-write lock as a reader or as the writer.",
@@ -78,7 +76,7 @@ final class ReadWriteLockSample extends SampleCommand {
     }
 
     private int goOnReading(DReadWriteLock lock, LockLease writer) throws InterruptedException, ExecutionException {
-        try (LockLease reader = lock.downgrade(writer)) { // in its place in the queue, so no writer comes between
+        try (LockLease reader = lock.downgrade(writer)) { // Keeps the queue position, so no other writer can intervene.
             System.out.println("READING after the downgrade; other readers can proceed, writers cannot.");
             return work(reader.lost(), time);
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What the samples share: where the servers are, and something that takes time. */
+/** Base class of the samples, with the connection options and simulated work. */
 @Command(sortOptions = false, optionListHeading = "%n", footerHeading = "%nTry:%n")
 abstract class SampleCommand implements Callable<Integer> {
     static final int DONE = 0;
@@ -23,7 +23,7 @@ abstract class SampleCommand implements Callable<Integer> {
 
     @Option(
             names = "--server",
-            order = 100, // behind the sample's own
+            order = 100, // After the sample's own options.
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "localhost:2181",
             description = "Connect string. Default: ${DEFAULT-VALUE}.")
@@ -38,9 +38,9 @@ abstract class SampleCommand implements Callable<Integer> {
             description = "Session timeout in seconds. Default: ${DEFAULT-VALUE}.")
     Duration session = Duration.ZERO;
 
-    /** How to connect. */
+    /** Returns the client options. */
     final ClientOptions options() {
-        // somebody who allows long silences has a busy machine, which may also take long to connect
+        // A long session timeout suggests a busy machine, which may also be slow to connect.
         Duration half = session.dividedBy(2);
         return ClientOptions.builder(servers)
                 .sessionTimeout(session)
@@ -49,10 +49,10 @@ abstract class SampleCommand implements Callable<Integer> {
     }
 
     /**
-     * Works for some time, or until what it works under is lost. Here it only waits; real work looks at
-     * {@code isValid()} between its steps, or is interrupted by {@code onLost}.
+     * Simulates work for the given time, or until the lease is lost. Real work would check {@code isValid()} between
+     * steps, or be interrupted by {@code onLost}.
      *
-     * @param lost of a lease, or of what else lives as long as the session
+     * @param lost the loss signal of a lease or another session-scoped resource
      * @return an exit code
      */
     static int work(CompletionStage<LossReason> lost, Duration time) throws InterruptedException, ExecutionException {
@@ -66,7 +66,7 @@ abstract class SampleCommand implements Callable<Integer> {
         }
     }
 
-    /** Reads a number of seconds, up to a day. */
+    /** Parses a number of seconds, up to one day. */
     static final class Seconds implements ITypeConverter<Duration> {
         private static final Pattern TEXT = Pattern.compile("\\d{1,5}");
         private static final Duration LONGEST = Duration.ofDays(1);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command line {@code bin/latchkey-sample}: one command for each sample. */
+/** The {@code bin/latchkey-sample} command line, with one subcommand per sample. */
 @Command(
         name = "latchkey-sample",
         subcommands = {
@@ -43,20 +43,20 @@ public final class Samples {
 
     @CommandLine.Option(
             names = {"-h", "--help"},
-            order = 102, // behind those of SampleCommand
+            order = 102, // After the options of SampleCommand.
             usageHelp = true,
             scope = CommandLine.ScopeType.INHERIT,
             description = "Show this help.")
-    @SuppressWarnings("UnusedVariable") // picocli looks at the annotation, nobody at the value
+    @SuppressWarnings("UnusedVariable") // Only picocli uses this field, through its annotation.
     private boolean helpRequested;
 
     private Samples() {}
 
-    /** Runs one of them. */
+    /** Runs one sample. */
     public static void main(String[] arguments) {
         CountDownLatch ended = new CountDownLatch(1);
         Thread sample = Thread.currentThread();
-        // Ctrl-C interrupts the sample, so that it gives back what it holds instead of letting its session expire
+        // Ctrl-C interrupts the sample, so that it releases its locks instead of letting the session expire.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(sample, ended), "ctrl-c"));
         int exitCode = commandLine().execute(arguments);
         ended.countDown();
@@ -74,7 +74,7 @@ public final class Samples {
         }
     }
 
-    /** With all samples. */
+    /** Returns the command line with all samples. */
     public static CommandLine commandLine() {
         return new CommandLine(new Samples())
                 .setExpandAtFiles(false)
@@ -82,10 +82,10 @@ public final class Samples {
                 .setExecutionExceptionHandler((failure, command, parsed) -> tell(failure, command));
     }
 
-    /** Prints a message instead of a stack trace if the message says enough. */
+    /** Prints only the message, without a stack trace, if it is self-explanatory. */
     private static int tell(Exception failure, CommandLine command) throws Exception {
         if (failure instanceof InterruptedException) {
-            command.getErr().println("interrupted; the session is closed."); // so nothing is held any more
+            command.getErr().println("interrupted; the session is closed."); // So no lock is still held.
             return DONE;
         } else if (failure instanceof IllegalArgumentException) {
             command.getErr().println(failure.getMessage());

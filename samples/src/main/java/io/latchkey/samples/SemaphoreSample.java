@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes one of two permits, holds it for a while and gives it back. */
+/** Acquires one of two permits, holds it for a while and releases it. */
 @Command(
         name = "semaphore",
         description = "Acquire one of two permits, hold it, and release it.",

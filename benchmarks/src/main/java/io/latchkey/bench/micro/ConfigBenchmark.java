@@ -23,18 +23,18 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Measures how an application reads configuration, of a thousand keys. No server is asked, so any server will do. */
+/** Measures configuration reads in a view of a thousand keys. Reads are local, so any server will do. */
 @State(Scope.Benchmark)
 public class ConfigBenchmark extends MicroBenchmark {
     private static final int KEYS = 1_000;
     private static final int TICK_MILLIS = 2_000;
 
-    /** What is bound. */
+    /** The bound record. */
     public record Pool(
             @ConfigDefault("20") int max,
             @ConfigDefault("2s") Duration timeout) {}
 
-    /** What one run needs. */
+    /** The resources of one run. */
     private record Parts(
             Path dir,
             ServerCnxnFactory server,
@@ -43,10 +43,10 @@ public class ConfigBenchmark extends MicroBenchmark {
             ConfigValue<Integer> max,
             ConfigValue<Pool> pool) {}
 
-    @SuppressWarnings("NullAway.Init") // by JMH
+    @SuppressWarnings("NullAway.Init") // Initialized by JMH.
     private Parts parts;
 
-    /** Starts a server in this process, and publishes. */
+    /** Starts an in-process server and publishes the keys. */
     @Setup
     public void publish() throws IOException, InterruptedException {
         Path dir = Files.createTempDirectory("latchkey-bench");
@@ -69,7 +69,7 @@ public class ConfigBenchmark extends MicroBenchmark {
                 view.bind("pool-500", Pool.class));
     }
 
-    /** Leaves nothing behind. */
+    /** Releases all resources. */
     @TearDown
     public void stop() throws IOException {
         parts.client().close();

@@ -23,16 +23,15 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures how long the journal takes to make a batch of transactions durable. For comparison, it also writes as many
- * bytes to a plain file and syncs it, which is the least that any journal has to do. Data lie in the folder for
- * temporary files ({@code -Djava.io.tmpdir}).
+ * Measures how long the journal takes to make a batch of transactions durable. As a lower bound, it also writes and
+ * fsyncs as many bytes to a plain file. Data is stored in the temporary directory ({@code -Djava.io.tmpdir}).
  */
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class JournalBenchmark extends MicroBenchmark {
     private static final int TXN_BYTES = 200;
     private static final long FILE_BYTES_MAX = 64 << 20;
 
-    /** Transactions to a sync. */
+    /** Transactions per fsync. */
     @Param({"1", "64"})
     public int batch;
 
@@ -42,7 +41,7 @@ public class JournalBenchmark extends MicroBenchmark {
     private @Nullable FileChannel file;
     private long zxid = 1L << 32;
 
-    /** Opens both. */
+    /** Opens the journal and the plain file. */
     @Setup
     public void open() throws IOException {
         Path made = Files.createTempDirectory("latchkey-journal");
@@ -66,7 +65,7 @@ public class JournalBenchmark extends MicroBenchmark {
         return storage;
     }
 
-    /** Append, then sync. */
+    /** Appends a batch and fsyncs it. */
     @Benchmark
     public long journal() throws IOException {
         for (int i = 0; i < batch; i++) {
@@ -76,7 +75,7 @@ public class JournalBenchmark extends MicroBenchmark {
         return zxid;
     }
 
-    /** The same number of bytes in one write to a plain file, then a sync. */
+    /** Writes the same number of bytes to a plain file in one call, and fsyncs it. */
     @Benchmark
     public long plainFile() throws IOException {
         if (file == null) {
@@ -90,7 +89,7 @@ public class JournalBenchmark extends MicroBenchmark {
         return file.position();
     }
 
-    /** Closes both and deletes what they wrote. */
+    /** Closes and deletes the journal and the plain file. */
     @TearDown
     public void close() throws IOException {
         storage().close();

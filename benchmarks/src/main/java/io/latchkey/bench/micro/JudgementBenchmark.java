@@ -23,16 +23,16 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
-/** Measures the leader's part of a client's write with and without users, whose rights it has to judge. */
+/** Measures the leader's processing of a write with and without authorization. */
 public class JudgementBenchmark extends MicroBenchmark {
     private static final int CLIENTS = 16;
     private static final long TIME_MS = 1_000;
 
-    /** Who writes. */
+    /** The writer's identity. */
     public enum Who {
-        /** There are no users. */
+        /** No users exist. */
         ANYBODY,
-        /** There are, and this client has not signed in. */
+        /** Users exist, and this client is unauthenticated. */
         STRANGER,
         USER
     }
@@ -49,7 +49,7 @@ public class JudgementBenchmark extends MicroBenchmark {
     private DataTree tree = DataTree.empty();
     private int next;
 
-    /** Creates a znode for each client, and users as an administrator does. */
+    /** Creates a znode for each client, and the users. */
     @Setup
     public void createTree() {
         create("/bench", "");
@@ -89,7 +89,7 @@ public class JudgementBenchmark extends MicroBenchmark {
         return prepared;
     }
 
-    /** Each write is prepared against the tree that the one before has left. */
+    /** Prepares a write against the tree that the previous one produced. */
     @Benchmark
     public DataTree write() {
         next = (next + 1) % CLIENTS;

@@ -17,10 +17,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
-/**
- * Measures reads, and how writes are prepared and applied, on a tree of many znodes of 100 bytes, with a hundred
- * children for each parent.
- */
+/** Measures reading, preparing and applying on a large tree of 100-byte znodes, with a hundred children per parent. */
 public class TreeBenchmark extends MicroBenchmark {
     private static final int SIBLINGS = 100;
     private static final long TIME_MS = 1_000;
@@ -70,13 +67,13 @@ public class TreeBenchmark extends MicroBenchmark {
         return tree.node(paths[random.nextInt(nodes)]);
     }
 
-    /** The leader's part of a write: checks, the transaction, and the tree ahead. */
+    /** The leader's share of a write: validation, the transaction and the speculative tree. */
     @Benchmark
     public Preparer.Prepared prepareWrite() {
         return prepare(new Request.SetData(paths[random.nextInt(nodes)], data, -1));
     }
 
-    /** A follower's part of a write. */
+    /** A follower's share of a write. */
     @Benchmark
     public Applied applyWrite() {
         return tree.apply(tree.zxid() + 1, writes[random.nextInt(nodes)]);

@@ -1,4 +1,4 @@
-/** JMH benchmarks of single parts: {@code bin/latchkey-bench jmh} runs them. */
+/** JMH microbenchmarks. Run them with {@code bin/latchkey-bench jmh}. */
 @NullMarked
 package io.latchkey.bench.micro;
 

@@ -21,15 +21,15 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * Measures how requests are decoded and replies encoded, in comparison with ZooKeeper's own records. It is in the
- * package of the codec, since no other package can use the codec.
+ * Compares request decoding and response encoding with ZooKeeper's own records. It is in the codec's package because
+ * the codec is package-private.
  */
 public class CodecBenchmark extends MicroBenchmark {
     private static final String PATH = "/config/orders/pool.max";
     private static final int XID = 7;
     private static final long ZXID = 1L << 32;
 
-    /** Of the value. */
+    /** The value size. */
     @Param({"100", "1024"})
     public int bytes;
 
@@ -41,7 +41,7 @@ public class CodecBenchmark extends MicroBenchmark {
     private byte[] request = new byte[0];
     private ByteBuf requestBuffer = Unpooled.EMPTY_BUFFER;
 
-    /** Makes a setData request as a client sends it, without its length. */
+    /** Encodes a setData request as a client sends it, without the length prefix. */
     @Setup
     public void encode() throws IOException {
         data = new byte[bytes];
@@ -53,7 +53,7 @@ public class CodecBenchmark extends MicroBenchmark {
         requestBuffer = Unpooled.wrappedBuffer(request);
     }
 
-    /** Bytes to a request that can be submitted. */
+    /** Decodes the bytes into a request that can be submitted. */
     @Benchmark
     public ClientRequest decodeSetData() {
         JuteReader in = reader.reset(requestBuffer, 0, request.length);
@@ -61,7 +61,7 @@ public class CodecBenchmark extends MicroBenchmark {
         return RequestCodec.decode(in.int32(), in, 0, false);
     }
 
-    /** The same bytes to ZooKeeper's records. */
+    /** Decodes the same bytes into ZooKeeper's records. */
     @Benchmark
     public SetDataRequest decodeSetDataByJute() throws IOException {
         BinaryInputArchive in = new BinaryInputArchive(new DataInputStream(new ByteArrayInputStream(request)));
@@ -71,7 +71,7 @@ public class CodecBenchmark extends MicroBenchmark {
         return decoded;
     }
 
-    /** A getData reply to a buffer that is there. */
+    /** Encodes a getData response into an existing buffer. */
     @Benchmark
     public int encodeGetData() {
         out.clear();
@@ -79,7 +79,7 @@ public class CodecBenchmark extends MicroBenchmark {
         return out.writerIndex();
     }
 
-    /** The same reply by ZooKeeper's records. */
+    /** Encodes the same response with ZooKeeper's records. */
     @Benchmark
     public int encodeGetDataByJute() throws IOException {
         ByteArrayOutputStream to = new ByteArrayOutputStream(2048);

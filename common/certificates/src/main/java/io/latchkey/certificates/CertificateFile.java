@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with certificates, perhaps with a private key: PEM, DER, PKCS#7, PKCS#12 or a key store of Java. The content
- * tells which one it is.
+ * A file with certificates and possibly a private key, in PEM, DER, PKCS#7, PKCS#12 or Java keystore format. The format
+ * is detected from the content.
  *
- * @param name for messages
+ * @param name the file name for messages
  */
 public record CertificateFile(String name, byte[] content) {
     private static final byte[] JKS = {(byte) 0xfe, (byte) 0xed, (byte) 0xfe, (byte) 0xed};
@@ -35,10 +35,10 @@ public record CertificateFile(String name, byte[] content) {
     private static final int PKCS12_VERSION = 3;
 
     /**
-     * The certificates of authorities, as a key store in memory. A private key beside them is not looked at.
+     * Returns the CA certificates as an in-memory keystore, ignoring any private key.
      *
-     * @param password of a key store; null if there is none
-     * @throws IOException if there is none, or it can't be read; the message names the file, and says what is wrong
+     * @param password the keystore password, or null
+     * @throws IOException if there is no certificate or the file is unreadable
      */
     public KeyStore authorities(@Nullable String password) throws IOException {
         String type = storeType();
@@ -46,12 +46,11 @@ public record CertificateFile(String name, byte[] content) {
     }
 
     /**
-     * A certificate with its private key and those of the authorities that come along, as a key store in memory. Its
-     * key has the same password.
+     * Returns the certificate, its chain and its private key as an in-memory keystore. The key keeps the same password.
      *
-     * @param keyFile has the private key, if that is in a file of its own; null otherwise
-     * @param password of the store or the key; null if there is none
-     * @throws IOException if that can't be used; the message names the file, and says what is wrong
+     * @param keyFile a separate file with the private key, or null
+     * @param password the password of the keystore or key, or null
+     * @throws IOException if the files are unusable
      */
     public KeyStore identity(@Nullable CertificateFile keyFile, @Nullable String password) throws IOException {
         String type = storeType();
@@ -80,7 +79,7 @@ public record CertificateFile(String name, byte[] content) {
                     FilePart.isPem(content) ? null : Der.sequence(content, 1).get(0);
             return first != null && first.tag() == Der.INTEGER && first.number() == PKCS12_VERSION ? "PKCS12" : null;
         } catch (IOException e) {
-            // Java also reads PKCS#12 in an encoding that is not DER; it has no length at the beginning
+            // Java also accepts PKCS#12 in a non-DER encoding, which has no leading length.
             return content.length > 1 && content[0] == Der.SEQUENCE && content[1] == (byte) 0x80 ? "PKCS12" : null;
         }
     }
@@ -95,7 +94,9 @@ public record CertificateFile(String name, byte[] content) {
                         + " a key; provide them in PEM format");
             }
             return store;
-        } catch (GeneralSecurityException | IOException | RuntimeException e) { // Java's answer to damaged ones
+        } catch (GeneralSecurityException
+                | IOException
+                | RuntimeException e) { // Java throws any of these for a corrupt keystore.
             if (e.getCause() instanceof UnrecoverableKeyException) {
                 String why = password == null ? "a password is required" : "wrong password";
                 throw new IOException("cannot read " + name + ": " + why, e);
@@ -145,7 +146,7 @@ public record CertificateFile(String name, byte[] content) {
                     }
                 }
                 default -> {
-                    // a key, or something that is not needed, as parameters and requests
+                    // A key, or an irrelevant block such as parameters or a certificate request.
                 }
             }
             return found;
@@ -204,13 +205,11 @@ public record CertificateFile(String name, byte[] content) {
         return name;
     }
 
-    /**
-     * Puts certificates into the order that TLS wants: that of the key first, then always the one that signed the last.
-     */
+    /** Orders certificates as TLS requires: the key's certificate first, each followed by its issuer. */
     private static final class CertificateChain {
         private CertificateChain() {}
 
-        /** Leaves out what does not belong to it. If the key fits none, the first certificate begins. */
+        /** Builds the chain, omitting unrelated certificates. If none matches the key, it starts with the first. */
         static List<X509Certificate> of(PrivateKey key, List<X509Certificate> all) throws GeneralSecurityException {
             X509Certificate next = all.get(0);
             for (X509Certificate each : all) {
@@ -222,7 +221,7 @@ public record CertificateFile(String name, byte[] content) {
             List<X509Certificate> chain = new ArrayList<>();
             for (X509Certificate link = next; link != null; link = signer(link, all)) {
                 if (chain.contains(link)) {
-                    break; // the last has signed itself
+                    break; // The last certificate is self-signed.
                 }
                 chain.add(link);
             }
@@ -243,14 +242,12 @@ public record CertificateFile(String name, byte[] content) {
                 other.verify(one.getPublicKey());
                 return true;
             } catch (GeneralSecurityException e) {
-                return false; // an earlier authority of the same name
+                return false; // An earlier CA with the same name.
             }
         }
     }
 
-    /**
-     * Makes private keys of what files have: PKCS#8, or the older forms of RSA (PKCS#1) and of elliptic curves (SEC1).
-     */
+    /** Parses private keys in PKCS#8, or in the legacy RSA (PKCS#1) and elliptic curve (SEC1) formats. */
     private static final class PrivateKeys {
         private static final String RSA = "1.2.840.113549.1.1.1";
         private static final String EC = "1.2.840.10045.2.1";
@@ -274,8 +271,8 @@ public record CertificateFile(String name, byte[] content) {
         private PrivateKeys() {}
 
         /**
-         * @param curve what the file says of the curve outside of the key; null if nothing
-         * @throws IOException if it can't be used; the message says why, behind the name of the file
+         * @param curve the curve parameters found elsewhere in the file, or null
+         * @throws IOException if the key is unusable; the message is meant to follow the file name
          */
         static PrivateKey of(FilePart part, @Nullable String password, byte @Nullable [] curve) throws IOException {
             byte[] bytes = part.headers().getOrDefault("Proc-Type", "").contains("ENCRYPTED")
@@ -330,10 +327,10 @@ public record CertificateFile(String name, byte[] content) {
     }
 
     /**
-     * One part of a file in PEM; a file in DER has one part.
+     * One block of a PEM file, or a whole DER file.
      *
-     * @param label says what it is, as the line above it does in PEM
-     * @param headers between that line and the bytes
+     * @param label the type, as in the PEM BEGIN line
+     * @param headers the headers between that line and the data
      */
     private record FilePart(String label, Map<String, String> headers, byte[] bytes) {
         static final String CERTIFICATE = "CERTIFICATE";
@@ -348,7 +345,7 @@ public record CertificateFile(String name, byte[] content) {
                 Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
         private static final Pattern HEADER = Pattern.compile("([A-Za-z-]+):\\s*(.*)");
 
-        /** What people take for a certificate or its key. */
+        /** File types that are commonly mistaken for a certificate or its key. */
         private static final Map<String, String> OTHERS = Map.of(
                 "CERTIFICATE REQUEST", "a certificate signing request (CSR)",
                 "NEW CERTIFICATE REQUEST", "a certificate signing request (CSR)",
@@ -362,7 +359,7 @@ public record CertificateFile(String name, byte[] content) {
             return new String(file, StandardCharsets.ISO_8859_1).contains(MARK);
         }
 
-        /** @throws IOException if the file is cut off */
+        /** @throws IOException if the file is truncated */
         static List<FilePart> of(byte[] file) throws IOException {
             return isPem(file) ? ofPem(new String(file, StandardCharsets.ISO_8859_1)) : List.of(ofDer(file));
         }
@@ -401,7 +398,7 @@ public record CertificateFile(String name, byte[] content) {
             }
         }
 
-        /** The first elements tell what it is. */
+        /** Detects the type from the first elements. */
         private static FilePart ofDer(byte[] file) throws IOException {
             List<Der> parts;
             try {
@@ -426,7 +423,7 @@ public record CertificateFile(String name, byte[] content) {
             return label.endsWith(KEY) && !OTHERS.containsKey(label);
         }
 
-        /** For people who look for something else in the file. */
+        /** Describes the block for a user who expected something else in the file. */
         @Override
         public String toString() {
             return label.contains(CERTIFICATE) && !OTHERS.containsKey(label)

@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One element of DER, only as much of it as private keys need.
+ * A DER element, with just enough support for private keys.
  *
- * @param tag says what it is
- * @param content its bytes, without tag and length
+ * @param tag the type tag
+ * @param content the bytes without tag and length
  */
 record Der(int tag, byte[] content) {
     static final int INTEGER = 2;
     static final int OCTETS = 4;
     static final int OBJECT_ID = 6;
     static final int SEQUENCE = 0x30;
-    /** The first optional part of a sequence; the next ones follow. */
+    /** The tag of the first optional field of a sequence. Later fields use consecutive tags. */
     static final int OPTIONAL = 0xa0;
 
     private static final int LONG_LENGTH = 0x80;
     private static final int LENGTH_BYTES_MAX = 3;
 
-    /** The elements that follow each other in these bytes. */
+    /** Parses consecutive elements. */
     static List<Der> all(byte[] bytes) throws IOException {
         List<Der> found = new ArrayList<>();
         int at = 0;
@@ -49,7 +49,7 @@ record Der(int tag, byte[] content) {
         return found;
     }
 
-    /** The parts of the sequence that these bytes are, at least {@code min}. */
+    /** Parses a sequence of at least {@code min} elements. */
     static List<Der> sequence(byte[] bytes, int min) throws IOException {
         List<Der> all = all(bytes);
         if (all.isEmpty() || all.get(0).tag != SEQUENCE) {
@@ -58,7 +58,7 @@ record Der(int tag, byte[] content) {
         return all.get(0).parts(min);
     }
 
-    /** The elements within this one, at least {@code min}. */
+    /** Parses the nested elements, of which there must be at least {@code min}. */
     List<Der> parts(int min) throws IOException {
         List<Der> parts = all(content);
         if (parts.size() < min) {
@@ -74,7 +74,7 @@ record Der(int tag, byte[] content) {
         return new BigInteger(content).intValue();
     }
 
-    /** The text of an object id, as 1.2.840.113549.1.1.1. */
+    /** Returns an object identifier in dotted form, such as 1.2.840.113549.1.1.1. */
     String objectId() {
         StringBuilder text = new StringBuilder();
         long number = 0;
@@ -93,7 +93,7 @@ record Der(int tag, byte[] content) {
         return text.toString();
     }
 
-    /** The bytes of an element that consists of these. */
+    /** Encodes an element from its parts. */
     static byte[] encode(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {
@@ -103,7 +103,8 @@ record Der(int tag, byte[] content) {
         all.write(tag);
         int length = content.size();
         if (length >= LONG_LENGTH) {
-            int size = length < 1 << 8 ? 1 : length < 1 << 16 ? 2 : LENGTH_BYTES_MAX; // Java refuses more than it takes
+            int size =
+                    length < 1 << 8 ? 1 : length < 1 << 16 ? 2 : LENGTH_BYTES_MAX; // Java rejects a non-minimal length.
             all.write(LONG_LENGTH + size);
             for (int i = size - 1; i > 0; i--) {
                 all.write(length >> (8 * i));

@@ -7,7 +7,7 @@ import java.security.Signature;
 import java.security.interfaces.RSAKey;
 import java.util.Map;
 
-/** Whether two keys are a pair. */
+/** Checks whether a private and a public key form a pair. */
 public final class KeyPairs {
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "EdDSA", "EdDSA", "Ed25519", "Ed25519", "Ed448", "Ed448");
@@ -15,7 +15,7 @@ public final class KeyPairs {
 
     private KeyPairs() {}
 
-    /** Of RSA keys a number tells it; of others, what one signs the other has to confirm. */
+    /** Compares the modulus of RSA keys. For other types, signs with one key and verifies with the other. */
     public static boolean fit(PrivateKey key, PublicKey other) throws GeneralSecurityException {
         if (key instanceof RSAKey one && other instanceof RSAKey another) {
             return one.getModulus().equals(another.getModulus());

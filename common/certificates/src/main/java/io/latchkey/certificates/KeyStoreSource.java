@@ -12,25 +12,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where certificates are: a file in any form that {@link CertificateFile} reads.
+ * The location of certificates, in any format that {@link CertificateFile} reads.
  *
- * @param keyFile file with the private key, if that is not in {@code file}; null otherwise
- * @param password of the store or the key; null if there is none
+ * @param keyFile a separate file with the private key, or null
+ * @param password the password of the keystore or key, or null
  */
 public record KeyStoreSource(
         Path file, @Nullable Path keyFile, @Nullable String password) {
     private static final int BYTES_MAX = 1 << 20;
 
-    /** One file without a password. */
+    /** Creates a source of one file without a password. */
     public KeyStoreSource(Path file) {
         this(file, null, null);
     }
 
     /**
-     * The present contents of the files, one character for each byte. Changes are found by comparing them, since
-     * mounted secrets can change without a new date. Blocks.
+     * Reads the files, with one character per byte. Changes are detected by comparing contents, because mounted secrets
+     * can change without a new timestamp. Blocking.
      *
-     * @throws IOException if a file can't be read; the message says which, and why
+     * @throws IOException if a file is unreadable
      */
     public Map<Path, String> contents() throws IOException {
         Map<Path, String> contents = new HashMap<>();
@@ -62,18 +62,18 @@ public record KeyStoreSource(
     }
 
     /**
-     * The certificate with its key.
+     * Returns the certificate with its key.
      *
-     * @throws IOException if the contents have none, or the password is wrong; the message says which
+     * @throws IOException if there is none or the password is wrong
      */
     public KeyStore identity(Map<Path, String> contents) throws IOException {
         return in(contents, file).identity(keyFile == null ? null : in(contents, keyFile), password);
     }
 
     /**
-     * The certificates alone.
+     * Returns only the certificates.
      *
-     * @throws IOException if the contents have none, or the password is wrong; the message says which
+     * @throws IOException if there are none or the password is wrong
      */
     public KeyStore authorities(Map<Path, String> contents) throws IOException {
         return in(contents, file).authorities(password);
@@ -83,7 +83,7 @@ public record KeyStoreSource(
         return password == null ? new char[0] : password.toCharArray();
     }
 
-    /** Leaves out the password. */
+    /** Returns a description that omits the password. */
     @Override
     public String toString() {
         return file + (keyFile == null ? "" : " with " + keyFile);

@@ -20,11 +20,11 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** Opens private keys that a password protects, in the ways of OpenSSL's releases and of Java. */
+/** Decrypts password-protected private keys in the formats of OpenSSL and Java. */
 final class PrivateKeyDecryptor {
     private static final String PBES2 = "1.2.840.113549.1.5.13";
     private static final String PBKDF2 = "1.2.840.113549.1.5.12";
-    /** PBKDF2 takes this one when the file names none. */
+    /** The PBKDF2 default if the file specifies no digest. */
     private static final String SHA1 = "1.2.840.113549.2.7";
 
     private static final Map<String, String> DIGESTS = Map.of(
@@ -38,7 +38,7 @@ final class PrivateKeyDecryptor {
             "SHA384",
             "1.2.840.113549.2.11",
             "SHA512");
-    /** Also those that only {@code DEK-Info} names. */
+    /** Includes the ciphers that appear only in {@code DEK-Info}. */
     private static final Map<String, Kind> CIPHERS = Map.of(
             "2.16.840.1.101.3.4.1.2", Kind.AES_128,
             "2.16.840.1.101.3.4.1.22", Kind.AES_192,
@@ -51,7 +51,7 @@ final class PrivateKeyDecryptor {
             "DES-CBC", Kind.DES);
 
     private static final int SALT_BYTES = 8;
-    /** A file with more would keep a processor busy for minutes; usual are 2,048 to some hundred thousand. */
+    /** More iterations would take minutes of CPU time. Typical counts range from 2,048 to a few hundred thousand. */
     private static final int ROUNDS_MAX = 10_000_000;
 
     private enum Kind {
@@ -72,7 +72,7 @@ final class PrivateKeyDecryptor {
 
     private PrivateKeyDecryptor() {}
 
-    /** Opens a key in encrypted PKCS#8. */
+    /** Decrypts an encrypted PKCS#8 key. */
     static byte[] open(byte[] bytes, @Nullable String password) throws IOException {
         char[] given = given(password).toCharArray();
         List<Der> algorithm = Der.sequence(bytes, 2).get(0).parts(2);
@@ -100,7 +100,7 @@ final class PrivateKeyDecryptor {
         }
     }
 
-    /** PBKDF2, with the parameters that the file has. */
+    /** Derives a key with PBKDF2 and the file's parameters. */
     private static byte[] derive(List<Der> function, char[] password, Kind kind)
             throws IOException, GeneralSecurityException {
         String id = function.get(0).objectId();
@@ -120,9 +120,9 @@ final class PrivateKeyDecryptor {
     }
 
     /**
-     * Opens a key with headers, as OpenSSL wrote them before release 1.0 and some programs still do.
+     * Decrypts a legacy PEM key with headers, as written by OpenSSL before 1.0 and some other tools.
      *
-     * @param info the header that names the cipher and its first block
+     * @param info the header with the cipher and its initialization vector
      */
     static byte[] open(String info, byte[] bytes, @Nullable String password) throws IOException {
         byte[] secret = given(password).getBytes(StandardCharsets.UTF_8);

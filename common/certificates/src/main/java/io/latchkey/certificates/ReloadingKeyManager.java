@@ -18,17 +18,16 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a port the certificate that its files have now: each handshake asks for it again. Any thread. */
+/** A key manager that serves the most recently loaded certificate from its files to each handshake. Thread-safe. */
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     private final KeyStoreSource files;
     private volatile Loaded loaded;
 
     /**
-     * What the files had at one moment.
+     * The files' content at one point in time.
      *
-     * @param mark stands before its aliases, since a handshake first asks for an alias and then for certificate and
-     *     key, and these have to be a pair
-     * @param before what was loaded before, for handshakes under way; null if there was nothing
+     * @param mark an alias prefix. A handshake requests an alias first, and then a certificate and key that must match
+     * @param before the previous state, for handshakes in progress, or null
      */
     private record Loaded(
             String mark,
@@ -47,7 +46,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
             return alias == null ? null : mark + alias;
         }
 
-        /** Whoever has given that alias. */
+        /** Returns the state that issued the alias. */
         Loaded of(String alias) {
             return before != null && alias.startsWith(before.mark) ? before : this;
         }
@@ -62,16 +61,16 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         this.loaded = loaded;
     }
 
-    /** @throws IOException if the files have no certificate with its key; the message says what is wrong */
+    /** @throws IOException if the files do not contain a certificate and its key */
     public static ReloadingKeyManager of(KeyStoreSource files) throws IOException {
         return new ReloadingKeyManager(files, load(files, files.contents()));
     }
 
     /**
-     * Reads the files again if they have changed.
+     * Reloads the files if they have changed.
      *
-     * @return whether there is another certificate now
-     * @throws IOException if the new files can't be used; then the certificate from before stays
+     * @return whether the certificate changed
+     * @throws IOException if the new files are unusable, in which case the previous certificate stays in use
      */
     public boolean refresh() throws IOException {
         Map<Path, String> contents = files.contents();
@@ -82,7 +81,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         return true;
     }
 
-    /** When the first certificate of the chain expires. */
+    /** Returns the expiry of the first certificate in the chain. */
     public Instant expires() {
         return loaded.expires();
     }
@@ -108,7 +107,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         throw new IOException(files + " contains no certificate with a private key");
     }
 
-    /** Checks that key and certificate belong together. Otherwise each handshake would fail. */
+    /** Verifies that the key matches the certificate, since every handshake would fail otherwise. */
     private static void checkFit(KeyStoreSource files, KeyStore store, String alias)
             throws GeneralSecurityException, IOException {
         PrivateKey key = (PrivateKey) store.getKey(alias, files.secret());

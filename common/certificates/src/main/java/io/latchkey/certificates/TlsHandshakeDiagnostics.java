@@ -8,19 +8,19 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
-/** Says why two programs can't agree on TLS. Java often says only that a check has failed. */
+/** Explains TLS handshake failures, for which Java often reports only that a check failed. */
 public final class TlsHandshakeDiagnostics {
-    /** In the reason when the other end has to replace its certificate. */
+    /** Part of the reason when the peer must replace its certificate. */
     public static final String SHOWN_EXPIRED = "presented by the peer has expired";
 
-    /** In the reason when the other end dislikes the certificate of this one. */
+    /** Part of the reason when the peer rejects the local certificate. */
     public static final String SHOWN_TO_IT = "the certificate presented to it";
 
     private static final String ALERT = "Received fatal alert: ";
 
     private TlsHandshakeDiagnostics() {}
 
-    /** In one line; "it" is the other end. Never repeats what the other end has sent. */
+    /** Returns a one-line reason, which never echoes data sent by the peer. */
     public static String why(Throwable failure) {
         Throwable last = failure;
         X509Certificate judged = null;
@@ -67,7 +67,7 @@ public final class TlsHandshakeDiagnostics {
                 : " of " + certificate.getSubjectX500Principal().getName();
     }
 
-    /** What the other end says of this one. */
+    /** Explains an alert received from the peer. */
     private static String alert(String name) {
         return switch (name) {
             case "certificate_expired" ->

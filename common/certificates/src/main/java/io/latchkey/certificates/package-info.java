@@ -1,6 +1,6 @@
 /**
- * Certificates and private keys in all forms in which people have them. Server, Java client and command line read them
- * by this code. Has no thread, opens no file, and knows no other package.
+ * Parses certificates and private keys in all common formats, for the server, the Java client and the CLI. Starts no
+ * threads and depends on no other package.
  */
 @NullMarked
 package io.latchkey.certificates;

@@ -5,33 +5,32 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of an entry in a lock's queue, as Curator and kazoo make it: any text, the kind, and the number that the
- * server has given it. The number has 10 digits; after 2147483647 it has a minus sign and 9 or 10 digits. Our own names
- * begin with a UUID and what others must know of the hold, as in {@code _c_UUID-delay15000-victim-lock-0000000042}.
+ * The name of a lock queue entry, in the format of Curator and kazoo: any prefix, the kind, and the server-assigned
+ * sequence number. The number has 10 digits, or after 2147483647 a minus sign and 9 or 10 digits. Latchkey's names
+ * start with a UUID and the hold's attributes, as in {@code _c_UUID-delay15000-victim-lock-0000000042}.
  */
 public record EntryName(String name, EntryKind kind, int sequence) {
-    /** Stands in the name of an entry whose wait the servers may end, to end a deadlock. */
+    /** Marks an entry whose wait the servers may abort to break a deadlock. */
     public static final String VICTIM = "victim-";
-    /** Of an entry whose owner notices that somebody asks for the lock back. */
+    /** Marks an entry whose owner watches for release requests. */
     public static final String REVOCABLE = "revocable-";
-    /** Of an entry whose owner does not need it to go on, so that the servers take it for no part of a deadlock. */
+    /** Marks an entry whose owner is not blocked on it, so that deadlock detection ignores it. */
     public static final String CANDIDATE = "candidate-";
 
     private static final String PROTECTED = "_c_";
     private static final String PERMIT = "lease-";
     private static final int DIGITS = 10;
-    /** The UUIDs of our entries have version 8; those of Curator have version 4. */
+    /** Latchkey's entries use UUID version 8, and Curator's use version 4. */
     private static final Pattern OURS = Pattern.compile(
             "_[cd]_[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}-(delay\\d+-)?(victim-)?");
 
-    /** Null if this is not the name of an entry. For nearly all names, a look at their end shows that. */
+    /** Returns null if the name is not an entry name. The suffix alone decides this for almost all names. */
     public static @Nullable EntryName parse(String name) {
         int digits = name.length() - DIGITS;
         if (digits < EntryKind.LOCK.mark().length()) {
             return null;
         }
-        boolean signed =
-                name.charAt(digits) == '-'; // the sign is one of the ten characters that numbers are filled up to
+        boolean signed = name.charAt(digits) == '-'; // The sign counts toward the ten padded characters.
         long number = 0;
         for (int i = signed ? digits + 1 : digits; i < name.length(); i++) {
             char c = name.charAt(i);
@@ -53,14 +52,14 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         return kind == null ? null : new EntryName(name, kind, (int) number);
     }
 
-    /** Whether it can hold the lock together with others of its kind. */
+    /** Returns whether the entry can hold the lock together with others of its kind. */
     public boolean shared() {
         return kind.shared();
     }
 
     /**
-     * Whether the owner of the entry may notice that somebody asks for the lock back. This is only known of our own
-     * entries, so it is true for all others.
+     * Returns whether the owner may be watching for release requests. Only Latchkey's entries declare this, so it is
+     * true for all others.
      */
     public boolean mayBeAskedBack() {
         Matcher ours = OURS.matcher(name);
@@ -68,10 +67,10 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     }
 
     /**
-     * The attempt that an entry belongs to: its name without the number.
+     * Returns the entry's attempt id, which is its name without the sequence number.
      *
-     * @param name one that {@link #parse} knows
-     * @return null if nobody can tell whose it is
+     * @param name a name that {@link #parse} accepts
+     * @return null if the name does not identify an attempt
      */
     public static @Nullable String attempt(String name) {
         if (!name.startsWith(PROTECTED)) {
@@ -79,7 +78,7 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         }
         int end = name.length() - DIGITS;
         String mutex = EntryKind.LOCK.mark();
-        // the kinds that end with - keep it: only after 2147483647 there is one more
+        // Kinds that end in - keep it. There is a second one only after 2147483647.
         boolean longer = name.charAt(end - 1) == '-' && !name.startsWith(mutex, end - mutex.length());
         return name.substring(0, longer ? end - 1 : end);
     }
@@ -88,7 +87,7 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         return prefix.endsWith(EntryKind.READER.mark());
     }
 
-    /** Whether this prefix and a number make the name of an entry, and the name tells its attempt. */
+    /** Returns whether this prefix and a sequence number form an entry name that identifies its attempt. */
     public static boolean isPrefix(String prefix) {
         return prefix.startsWith(PROTECTED)
                 && prefix.indexOf('/') < 0
@@ -96,14 +95,14 @@ public record EntryName(String name, EntryKind kind, int sequence) {
                 && parse(prefix + "0".repeat(DIGITS)) != null;
     }
 
-    /** The beginning of the names of permits that belong to the same attempt as an entry in a semaphore's queue. */
+    /** Returns the name prefix of the permits that belong to the same attempt as a semaphore queue entry. */
     public static String permitPrefix(String entryPrefix) {
         return entryPrefix.substring(
                         0, entryPrefix.length() - EntryKind.LOCK.mark().length())
                 + PERMIT;
     }
 
-    /** Whether a node of that name is a permit that is held: {@code lease-} and the number that the server gave it. */
+    /** Returns whether the name is that of a held permit: {@code lease-} and a sequence number. */
     public static boolean isPermit(String name) {
         int digits = name.length() - DIGITS;
         if (digits < PERMIT.length() || !name.startsWith(PERMIT, digits - PERMIT.length())) {
@@ -117,18 +116,18 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         return true;
     }
 
-    /** After 2147483647, - and ten digits. */
+    /** Detects the form after 2147483647: a minus sign and ten digits. */
     private static boolean isOverflowed(String name, int digits) {
         return name.startsWith(PERMIT, digits - 1 - PERMIT.length())
                 && name.chars().skip(digits).allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** What an entry in a lock's queue asks for. Its name tells by what stands before the number, as with Curator. */
+    /** The kind of a lock queue entry, given by the text before its sequence number, as in Curator. */
     public enum EntryKind {
         LOCK("lock-"),
         WRITER("__WRIT__"),
         READER("__READ__"),
-        /** Of kazoo, for mutexes and writers. */
+        /** The kinds of kazoo: exclusive (mutexes and writers) and shared. */
         KAZOOS("__lock__"),
         KAZOOS_READER("__rlock__");
 
@@ -140,19 +139,19 @@ public record EntryName(String name, EntryKind kind, int sequence) {
             this.mark = mark;
         }
 
-        /** What stands before the number. */
+        /** Returns the text that precedes the sequence number. */
         public String mark() {
             return mark;
         }
 
-        /** Whether several entries of this kind can hold the lock together. */
+        /** Returns whether several entries of this kind can hold the lock together. */
         public boolean shared() {
             return this == READER || this == KAZOOS_READER;
         }
 
-        /** The kind whose mark ends there; null if there is none. */
+        /** Returns the kind whose marker ends at this index, or null. */
         static @Nullable EntryKind endingAt(String name, int end) {
-            for (EntryKind kind : ALL) { // for each child that is made, anywhere
+            for (EntryKind kind : ALL) { // Runs for every created node.
                 if (name.startsWith(kind.mark, end - kind.mark.length())) {
                     return kind;
                 }

@@ -1,6 +1,6 @@
 package io.latchkey.protocol;
 
-/** Why a request was refused, with the number that the client protocol gives to it. */
+/** The reason for rejecting a request, with its code in the client protocol. */
 public enum ErrorCode {
     OK(0),
     SYSTEM_ERROR(-1),
@@ -20,7 +20,7 @@ public enum ErrorCode {
     SESSION_EXPIRED(-112),
     INVALID_ACL(-114),
     AUTH_FAILED(-115),
-    /** The server only answers clients that have signed in. */
+    /** The server requires authentication. */
     SIGN_IN_REQUIRED(-124),
     SESSION_MOVED(-118),
     NOT_READ_ONLY(-119),
@@ -41,7 +41,7 @@ public enum ErrorCode {
         return code;
     }
 
-    /** The error with this number; {@link #SYSTEM_ERROR} when there is none. */
+    /** Returns the error with this code, or {@link #SYSTEM_ERROR} if it is unknown. */
     public static ErrorCode of(int code) {
         for (ErrorCode e : ALL) {
             if (e.code == code) {

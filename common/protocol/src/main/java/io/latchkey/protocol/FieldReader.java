@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one frame; every length is checked against what is left before anything is allocated. */
+/** Reads one frame, checking every length against the remaining bytes before allocating. */
 public final class FieldReader {
     private final byte[] bytes;
     private final int end;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes frames of the client protocol, several behind one another, into one growing array. */
+/** Writes consecutive client protocol frames to a growable array. */
 public final class FieldWriter {
     private static final int ALL_PERMISSIONS = 31;
     private static final int INITIAL_BYTES = 512;
@@ -17,7 +17,7 @@ public final class FieldWriter {
         return size;
     }
 
-    /** Opens a frame; its length is filled in by {@link #endFrame}. */
+    /** Starts a frame, whose length {@link #endFrame} fills in. */
     public int beginFrame() {
         writeInt(0);
         return size;
@@ -58,7 +58,7 @@ public final class FieldWriter {
         writeBuffer(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The list of permissions that lets everybody do anything. */
+    /** Writes the ACL that grants all permissions to every client. */
     public void writeOpenAcl() {
         writeInt(1);
         writeInt(ALL_PERMISSIONS);
@@ -71,7 +71,7 @@ public final class FieldWriter {
         values.forEach(this::writeString);
     }
 
-    /** Returns what was written since the last call and starts anew. */
+    /** Returns the bytes written since the last call and resets the buffer. */
     public byte[] take() {
         byte[] taken = Arrays.copyOf(bytes, size);
         size = 0;

@@ -4,12 +4,12 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of the configuration as the name of a single node, so that keys with several levels need no folders in the
- * history of their namespace. {@code :} stands for {@code /}; behind a {@code ~}, a {@code :} or {@code ~} stands for
- * itself. A name that would be too long is replaced by its hash behind {@code ~#}, with which no other name begins.
+ * Encodes a configuration key as a single znode name, so that multi-level keys need no directories in their namespace's
+ * history. {@code :} represents {@code /}, and {@code ~} escapes a literal {@code :} or {@code ~}. A name that would be
+ * too long is replaced by {@code ~#} and its hash; no other name has that prefix.
  */
 public final class HistoryKeyEncoder {
-    /** The node below which the revisions of all namespaces live; written by the server alone. */
+    /** The parent of the version history of all namespaces. Only the server writes it. */
     public static final String ROOT = "/latchkey/history";
 
     private static final int LENGTH_MAX = 4_000;
@@ -22,7 +22,7 @@ public final class HistoryKeyEncoder {
         return name.length() <= LENGTH_MAX ? name : HASHED + HexFormat.of().formatHex(Sha256.of(key));
     }
 
-    /** The key that has this name in the history; null if the name is a hash. */
+    /** Decodes a history name, or returns null if it is a hash. */
     public static @Nullable String keyOf(String name) {
         if (name.startsWith(HASHED)) {
             return null;

@@ -1,12 +1,12 @@
 package io.latchkey.protocol;
 
 /**
- * What the name of an entry in a lock's queue says of lock-delay: {@code _c_UUID-delay15000-lock-0000000042} wants that
- * nobody gets the lock for 15 s after it was held by a session that expired. Meanwhile {@code
- * _d_UUID-delay15000-lock-0000000042}, a {@link NodeKind#TOMBSTONE}, stands in its place.
+ * Encodes the lock-delay in a queue entry's name. {@code _c_UUID-delay15000-lock-0000000042} requests that the lock is
+ * not granted for 15 s after its holder's session expires. During the delay, the {@link NodeKind#TOMBSTONE} {@code
+ * _d_UUID-delay15000-lock-0000000042} takes its place.
  */
 public final class LockDelay {
-    /** The longest that there is, in ms. */
+    /** The maximum delay in milliseconds. */
     public static final int MS_MAX = 60_000;
 
     private static final String ENTRY = "_c_";
@@ -18,12 +18,12 @@ public final class LockDelay {
 
     private LockDelay() {}
 
-    /** What the name of an entry says behind its UUID. */
+    /** Returns the marker that follows the UUID in an entry's name. */
     public static String mark(long ms) {
         return ms == 0 ? "" : MARK.substring(1) + ms + "-";
     }
 
-    /** How long, in ms, from 1 to {@link #MS_MAX}; 0 if the name of that node or path says nothing of it. */
+    /** Returns the delay in milliseconds, from 1 to {@link #MS_MAX}, or 0 if the name or path has none. */
     public static int ms(String path) {
         int start = path.lastIndexOf('/') + 1;
         boolean named = path.startsWith(ENTRY, start) || path.startsWith(TOMBSTONE, start);
@@ -46,18 +46,19 @@ public final class LockDelay {
         return ms <= MS_MAX ? ms : 0;
     }
 
-    /** Whether names with this beginning ask for no delay, or for one that is allowed. */
+    /** Returns whether the prefix requests no delay or a valid one. */
     public static boolean isSound(String prefix) {
         return !prefix.startsWith(MARK, AFTER_ATTEMPT) || ms(prefix) > 0;
     }
 
-    /** Whether a node of that name could be a tombstone; its kind says whether it is. */
+    /** Returns whether the name could be a tombstone's. The node's kind is authoritative. */
     public static boolean isTombstone(String name) {
         return name.startsWith(TOMBSTONE) && ms(name) > 0;
     }
 
     /**
-     * Path of the tombstone for the entry at {@code path}. It has another name, so no client takes it for the entry.
+     * Returns the tombstone path for the entry at {@code path}. The name differs, so no client mistakes it for the
+     * entry.
      */
     public static String tombstone(String path) {
         int name = path.lastIndexOf('/') + 1;

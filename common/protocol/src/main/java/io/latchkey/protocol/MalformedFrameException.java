@@ -2,7 +2,7 @@ package io.latchkey.protocol;
 
 import java.io.Serial;
 
-/** The server sent bytes that are no valid frame; the connection is given up. */
+/** Thrown when the server sends an invalid frame. The connection is then closed. */
 public final class MalformedFrameException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package io.latchkey.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** The requests that a client may send, by their number on the wire. */
+/** The client request types, with their wire codes. */
 public enum OpCode {
     CREATE(1, "CREA"),
     DELETE(2, "DELE"),
@@ -15,7 +15,7 @@ public enum OpCode {
     SYNC(9, "SYNC"),
     PING(11, "PING"),
     GET_CHILDREN2(12, "GETC"),
-    /** Only inside a multi. */
+    /** Only valid inside a multi. */
     CHECK(13, "CHEC"),
     MULTI(14, "MULT"),
     CREATE2(15, "CREA"),
@@ -34,13 +34,16 @@ public enum OpCode {
     ADD_WATCH(106, "ADDW"),
     WHO_AM_I(107, "HOMI"),
     CLOSE_SESSION(-11, "CLOS"),
-    /** Our own requests, with numbers far from ZooKeeper's. Only for connections that have agreed on them. */
+    /**
+     * This and the following are Latchkey's requests, numbered far from ZooKeeper's. They require the negotiated
+     * extension.
+     */
     ACQUIRE(1_001, "LOCK"),
     REJOIN(1_002, "LCKR"),
     TAKE_PERMITS(1_003, "PERM"),
     /** A write with its author and comment. */
     NOTED(1_004, "NOTE"),
-    /** Followers of the configuration: they get values, and say what they have done with them. */
+    /** Configuration subscriptions: clients receive values and acknowledge them. */
     FOLLOW(1_005, "FOLL"),
     UNFOLLOW(1_006, "UNFO"),
     TAKEN(1_007, "TAKE");
@@ -66,18 +69,18 @@ public enum OpCode {
         return type;
     }
 
-    /** The short name for monitoring; {@code NA} if there was no request. */
+    /** Returns the short name for monitoring, or {@code NA} if there was no request. */
     public static String shortName(int type) {
         OpCode op = of(type);
         return op == null ? "NA" : op.shortName;
     }
 
-    /** Whether only clients may send it that have agreed on the extension. */
+    /** Returns whether the request requires the negotiated extension. */
     public boolean isExtension() {
         return type >= ACQUIRE.type;
     }
 
-    /** Null if clients may not send this number. */
+    /** Returns null if the code is not a valid client request. */
     public static @Nullable OpCode of(int type) {
         int index = type - SMALLEST;
         return index >= 0 && index < BY_TYPE.length ? BY_TYPE[index] : null;

@@ -1,34 +1,34 @@
 package io.latchkey.protocol;
 
 /**
- * What Latchkey adds to ZooKeeper's client protocol: a client names the newest version that it knows, behind its
- * request to connect, and the server answers with the one that both use. ZooKeeper ignores that.
+ * Latchkey's extension of the ZooKeeper client protocol. A client appends the newest version it supports to its connect
+ * request, and the server responds with the negotiated version. ZooKeeper ignores the extra bytes.
  */
 public final class ProtocolExtension {
-    /** The bytes are "LKEY". */
+    /** "LKEY" in ASCII. */
     public static final int MAGIC = 0x4c4b_4559;
     /** The newest version. */
     public static final int VERSION = 4;
-    /** From this version on, clients can note who has written and why. */
+    /** The first version in which writes can carry an author and comment. */
     public static final int NOTED = 3;
-    /** From this version on, servers push keys. */
+    /** The first version in which servers push keys. */
     public static final int PUSHED = 4;
 
-    /** Bytes of {@link #MAGIC} and the version. */
+    /** The size of {@link #MAGIC} and the version. */
     public static final int BYTES = 2 * Integer.BYTES;
 
-    /** Flag of a client that knows several servers, and prefers the leader. */
+    /** Request flag: the client has several servers and prefers the leader. */
     public static final int SEEKS_LEADER = 1;
-    /** Flag of an answer: another server leads, and the session, if there is one, has not changed. */
+    /** Response flag: another server leads, and any existing session is unchanged. */
     public static final int LEADER_ELSEWHERE = 1;
-    /** Flag of an answer: the client has seen transactions that this server does not have. */
+    /** Response flag: the client has seen transactions that this server lacks. */
     public static final int BEHIND = 2;
 
-    /** Of pushed keys: the client should forget what it had; all values come now, in this frame and the next ones. */
+    /** Push flag: the client must discard its values, because a full set follows in this and subsequent frames. */
     public static final int FIRST = 1;
-    /** Of pushed keys: the client has everything up to the zxid with this frame. */
+    /** Push flag: this frame completes the client's state up to the zxid. */
     public static final int LAST = 2;
-    /** Of pushed keys: that is so since other data are there now than the client has, as after a restore. */
+    /** Push flag: the full set is sent because the cluster's data was replaced, as after a restore. */
     public static final int REPLACED = 4;
 
     private ProtocolExtension() {}

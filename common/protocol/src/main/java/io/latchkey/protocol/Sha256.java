@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** A hash that every Java platform has. */
+/** SHA-256, which every Java platform provides. */
 public final class Sha256 {
     private Sha256() {}
 
@@ -12,7 +12,7 @@ public final class Sha256 {
         return begin().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** For what comes in several pieces. */
+    /** Returns a new digest for incremental hashing. */
     public static MessageDigest begin() {
         try {
             return MessageDigest.getInstance("SHA-256");

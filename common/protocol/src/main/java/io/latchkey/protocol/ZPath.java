@@ -3,16 +3,19 @@ package io.latchkey.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for paths: they are absolute, without empty, {@code .} or {@code ..} parts, without control or private
- * characters, at most {@link #LENGTH_MAX} characters. Only this class checks paths and takes them apart.
+ * Validates and splits paths; no other class does. A path is absolute, has no empty, {@code .} or {@code ..} segments
+ * and no control or private-use characters, and is at most {@link #LENGTH_MAX} characters long.
  */
 public final class ZPath {
     public static final String ROOT = "/";
 
-    /** Characters of the longest path. A write copies one node per level, so that depth has a price. */
+    /** The maximum path length. A write copies one node per level, so depth is costly. */
     public static final int LENGTH_MAX = 4096;
 
-    /** Rules keep notes about a path below another one, so what is stored may be longer than what is asked for. */
+    /**
+     * The maximum stored length. Write rules store metadata for a path under another path, so it exceeds the limit for
+     * requests.
+     */
     public static final int STORED_LENGTH_MAX = 2 * LENGTH_MAX;
 
     private ZPath() {}
@@ -21,16 +24,16 @@ public final class ZPath {
         return problem(path) == null;
     }
 
-    /** Why {@code path} is not a path, for people; null if it is one. */
+    /** Returns a human-readable reason why {@code path} is invalid, or null if it is valid. */
     public static @Nullable String problem(String path) {
         return problem(path, LENGTH_MAX);
     }
 
     /**
-     * Checks the path of a node below the root, as a program gives it.
+     * Validates an application-supplied path other than the root.
      *
      * @return the path
-     * @throws IllegalArgumentException saying what is wrong
+     * @throws IllegalArgumentException if it is invalid
      */
     public static String require(String path) {
         String problem = path.equals(ROOT) ? "it must be a znode under /" : problem(path);
@@ -41,9 +44,9 @@ public final class ZPath {
     }
 
     /**
-     * Checks a name that makes a path below a node. Those who know ZooKeeper's paths may begin it with a slash.
+     * Validates a name relative to a root. ZooKeeper users may mistakenly start it with a slash.
      *
-     * @throws IllegalArgumentException saying what is wrong
+     * @throws IllegalArgumentException if it is invalid
      */
     public static void requireBelow(String root, String name) {
         if (name.startsWith(ROOT)) {
@@ -53,7 +56,7 @@ public final class ZPath {
         require(root + ROOT + name);
     }
 
-    /** Whether the tree can hold a node there: as {@link #isValid}, but longer ones are fine too. */
+    /** Like {@link #isValid}, but allows the longer paths that the tree can store. */
     public static boolean isStorable(String path) {
         return problem(path, STORED_LENGTH_MAX) == null;
     }
@@ -68,7 +71,7 @@ public final class ZPath {
         return path.length() == 1 ? null : partsProblem(path, 1);
     }
 
-    /** Why {@code name} can't be the last part of a path; null if it can. */
+    /** Returns why {@code name} is not a valid path segment, or null if it is valid. */
     public static @Nullable String nameProblem(String name) {
         return name.isEmpty() || name.indexOf('/') >= 0
                 ? "a name must not be empty or contain /"
@@ -77,7 +80,7 @@ public final class ZPath {
                         : partsProblem(name, 0);
     }
 
-    /** @param first where the first part starts */
+    /** @param first the index of the first segment */
     private static @Nullable String partsProblem(String path, int first) {
         int start = first;
         for (int i = first; i <= path.length(); i++) {
@@ -105,18 +108,18 @@ public final class ZPath {
         return length <= 2 && path.charAt(start) == '.' && path.charAt(end - 1) == '.';
     }
 
-    /** Control characters, surrogates, private use and specials: what ZooKeeper's client library refuses too. */
+    /** Matches control characters, surrogates, private use and specials, which ZooKeeper's client also rejects. */
     private static boolean isForbidden(char c) {
         return c <= '\u001f' || (c >= '\u007f' && c <= '\u009f') || (c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0';
     }
 
-    /** The path above; {@code /} for the root and what lies directly below it. */
+    /** Returns the parent path, which is {@code /} for the root and its children. */
     public static String parent(String path) {
         int slash = path.lastIndexOf('/');
         return slash <= 0 ? ROOT : path.substring(0, slash);
     }
 
-    /** The last part; empty for the root. */
+    /** Returns the last segment, or an empty string for the root. */
     public static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
@@ -125,13 +128,13 @@ public final class ZPath {
         return parent.equals(ROOT) ? ROOT + name : parent + "/" + name;
     }
 
-    /** Whether {@code path} is {@code top} or lies below it. */
+    /** Returns whether {@code path} is {@code top} or a descendant of it. */
     public static boolean isAtOrBelow(String path, String top) {
         return path.startsWith(top)
                 && (top.equals(ROOT) || path.length() == top.length() || path.charAt(top.length()) == '/');
     }
 
-    /** How many names lead to the node: 0 for the root. */
+    /** Returns the number of segments, which is 0 for the root. */
     public static int depth(String path) {
         if (path.length() <= 1) {
             return 0;

@@ -1,6 +1,6 @@
 /**
- * What clients and servers have to say in the same way: fields and numbers of the client protocol, names of entries in
- * queues, of a key's history and of nodes. Has no state, and knows no other package.
+ * Definitions shared by clients and servers: the fields and codes of the client protocol, and the naming of queue
+ * entries, key history and znodes. Stateless, and depends on no other package.
  */
 @NullMarked
 package io.latchkey.protocol;

@@ -181,10 +181,9 @@ final class WatchTable {
                         committed.zxid(),
                         c.node().acl());
                 fireChildren(c.path(), committed, before);
-            } else if (change instanceof Change.Deleted c
-                    && !HiddenDefaultNodes.isUnused(
-                            c.was())) { // Skip an unused default znode, which is being replaced. Send only one
-                // event, even to a client that watches both the znode and its children.
+            } else if (change instanceof Change.Deleted c && !HiddenDefaultNodes.isUnused(c.was())) {
+                // A hidden default znode is deleted only to be replaced, so it sends no event.
+                // A client that watches both the znode and its children receives one event.
                 Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
                 children.trigger(c.path(), found, watcher -> watcher.canSeeEvent(EventType.DELETED, c.path()));
                 notifyWatchers(

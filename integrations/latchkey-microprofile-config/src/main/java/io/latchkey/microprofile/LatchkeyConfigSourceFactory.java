@@ -10,14 +10,14 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * other config sources, including {@code application.properties}.
  */
 public final class LatchkeyConfigSourceFactory implements ConfigSourceFactory {
-    /** Quarkus asks for all sources while it builds an application too, and then there is one with this in its name. */
+    /** Quarkus also requests all sources at build time, when one source has this in its name. */
     private static final String QUARKUS_BUILDS = "Build system";
 
     @Override
     public Iterable<ConfigSource> getConfigSources(ConfigSourceContext context) {
         if (context.getConfigSources().stream()
                 .anyMatch(source -> source.getName().contains(QUARKUS_BUILDS))) {
-            return List.of(); // a build needs no server, and keeps no values of one
+            return List.of(); // A build needs no server and must not capture its values.
         }
         return new SourceSettings(
                         name -> context.getValue(name).getValue(),

@@ -12,10 +12,10 @@ import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
  * from system properties, environment variables and {@code META-INF/microprofile-config.properties}.
  */
 public final class LatchkeyConfigSourceProvider implements ConfigSourceProvider {
-    /** SmallRye calls {@link LatchkeyConfigSourceFactory}, which knows all settings of the application. */
+    /** SmallRye uses {@link LatchkeyConfigSourceFactory} instead, which sees all application settings. */
     private static final String SMALLRYE = "io.smallrye.config.";
 
-    /** Where there is none, a backslash would stay in the text. */
+    /** Only expressions are escaped, because a backslash elsewhere would remain in the text. */
     private static final Pattern EXPRESSION = Pattern.compile("\\$(?=\\{[^}]+})");
 
     @Override

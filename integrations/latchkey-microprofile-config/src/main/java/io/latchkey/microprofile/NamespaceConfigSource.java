@@ -32,14 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a namespace, or a part of one, as properties. They are read from memory, which follows the servers. When no
- * server answers, the last known values stay. Any thread.
+ * Exposes a namespace, or part of one, as properties. Reads are served from memory, which the servers keep up to date.
+ * The last known values remain while no server is reachable. Thread-safe.
  */
 final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceConfigSource.class);
     /**
-     * Of the namespace that wins over all others. Higher than all files of an application, also those beside it: these
-     * have up to 260 in Quarkus. Lower than the environment, which has 300.
+     * The ordinal of the highest-precedence namespace. It is above all application files, including external ones (up
+     * to 260 in Quarkus), and below the environment (300).
      */
     private static final int ORDINAL = 275;
 
@@ -52,17 +52,17 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private final KeyProperties reader;
     private final ReentrantLock turn = new ReentrantLock();
     private volatile Map<String, String> properties = Map.of();
-    /** Keys that are not in use; guarded by the lock. */
+    /** The keys whose values are not in use. Guarded by the lock. */
     private Set<String> refused = Set.of();
 
     private volatile @Nullable ConfigClient client;
     private volatile boolean closed;
 
     /**
-     * Has not read anything yet.
+     * Creates an unopened source.
      *
-     * @param stronger how many namespaces win over this one
-     * @param others   of which some may win, too
+     * @param stronger the number of namespaces that take precedence over this one
+     * @param others the other sources, some of which may also take precedence
      */
     NamespaceConfigSource(String namespace, int stronger, List<ConfigSource> others, ClientOptions options) {
         this.namespace = namespace;
@@ -73,12 +73,12 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     }
 
     /**
-     * Reads the namespace, and follows it from then on.
+     * Loads the namespace and subscribes to its changes.
      *
-     * @param optional whether the application also starts without the namespace; then its properties appear as soon as
-     *                 there is a server
-     * @throws ServiceUnavailableException if the namespace can't be read, unless it is optional
-     * @throws IllegalStateException       if the namespace has no keys, unless it is optional
+     * @param optional whether the application may start without the namespace, whose properties then appear once a
+     *     server is reachable
+     * @throws ServiceUnavailableException if a required namespace cannot be read
+     * @throws IllegalStateException if a required namespace has no keys
      */
     NamespaceConfigSource open(boolean optional) {
         boolean open = false;
@@ -115,12 +115,12 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     }
 
     /**
-     * Connects until there is a server. Does nothing if there is a connection already, since its view goes on by
-     * itself.
+     * Keeps connecting until a server responds. Does nothing if already connected, since the view reconnects
+     * automatically.
      */
     private void connectLater() {
         if (client == null && !closed) {
-            // a server that refuses the sign-in does so at once, and would be asked without end
+            // Rejected credentials fail immediately, which would otherwise cause a busy loop.
             CompletableFuture<Void> over = new CompletableFuture<Void>()
                     .completeOnTimeout(null, options.connectTimeout().toMillis(), TimeUnit.MILLISECONDS);
             var unused = ConfigClient.connectAsync(options).whenComplete((connected, failure) -> {
@@ -146,7 +146,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         return connected.view(namespace, ViewOptions.defaults().withLastGood(), new Follower(), Runnable::run);
     }
 
-    /** Has the new properties before it returns, since the servers take the values for applied then. */
+    /** Updates the properties before returning, because the servers then consider the values applied. */
     private final class Follower implements ConfigListener {
         private @Nullable ConfigView view;
 
@@ -184,7 +184,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         }
     }
 
-    /** The ordinals of what is no file are those that MicroProfile Config gives them. */
+    /** Names a source. Sources other than files are recognized by their standard MicroProfile Config ordinals. */
     private static String nameOf(ConfigSource other, String property) {
         return switch (other.getOrdinal()) {
             case 400 -> "the system property " + property;
@@ -217,7 +217,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         return "latchkey:" + namespace;
     }
 
-    /** The value of {@code config_ordinal} in the namespace, if there is one. */
+    /** Returns the value of {@code config_ordinal} in the namespace, if it is set. */
     @Override
     public int getOrdinal() {
         String own = getValue(CONFIG_ORDINAL);
@@ -250,8 +250,8 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     }
 
     /**
-     * Makes properties of keys. The key {@code pool/max} is the property {@code pool.max}. A key whose name ends in
-     * {@code .properties} is a file: its properties lie below the folder of the key. One thread at a time.
+     * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key that ends in {@code
+     * .properties} is a file whose properties are nested under the key's directory. Not thread-safe.
      */
     private static final class KeyProperties {
         private static final Logger LOG = LoggerFactory.getLogger(KeyProperties.class);
@@ -263,32 +263,31 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
 
         private final String namespace;
         private final @Nullable ConfigCipher cipher;
-        /** The files by key. */
         private final Map<String, File> files = new HashMap<>();
 
-        /** Files that can't be read as they are now, with the reason. */
+        /** The files that are currently malformed, with the reason. */
         private final Map<String, String> faulty = new HashMap<>();
 
-        /** The properties that each key has changed last. */
+        /** The properties affected by each key's last change. */
         private Map<String, Set<String>> changed = Map.of();
 
         private boolean begun;
 
         /**
-         * A file.
+         * A parsed file.
          *
-         * @param content when it last had no error
-         * @param changed the properties that its last version has changed; all if nobody knows
+         * @param content its last valid content
+         * @param changed the properties affected by its last change, or all if that is unknown
          */
         private record File(String text, Properties content, Set<String> changed) {}
 
-        /** @param cipher decrypts values in files; null leaves them as they are */
+        /** @param cipher decrypts values in files, or null to leave them encrypted */
         KeyProperties(String namespace, @Nullable ConfigCipher cipher) {
             this.cipher = cipher;
             this.namespace = namespace;
         }
 
-        /** Reads all keys. If a file has an error, its last good contents are used, and the log says why. */
+        /** Converts all keys. A malformed file is logged and keeps its last valid content. */
         Map<String, String> read(Map<String, String> values) {
             Map<String, String> properties = new HashMap<>();
             Map<String, String> plain = new HashMap<>();
@@ -312,26 +311,26 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
             begun = true;
             files.keySet().retainAll(values.keySet());
             faulty.keySet().retainAll(values.keySet());
-            properties.putAll(plain); // if a property is also in a file, the key of its own wins
+            properties.putAll(plain); // A dedicated key takes precedence over the same property in a file.
             return Map.copyOf(properties);
         }
 
-        /** Files that can't be read as they are now, with the reason. */
+        /** Returns the files that are currently malformed, with the reason. */
         Map<String, String> faulty() {
             return Map.copyOf(faulty);
         }
 
         /**
-         * The properties that the last version of each key has changed. Others in a file may be overridden for good.
-         * After a start nobody knows which these are: then it is all.
+         * Returns the properties affected by each key's last change. Other properties of a file may be overridden on
+         * purpose. After a start the last change is unknown, so all are returned.
          */
         Map<String, Set<String>> changed() {
             return changed;
         }
 
         /**
-         * Without the line end that {@code echo 5s | latchkey put} leaves, and by which {@code 5s} is no time any more.
-         * Texts of several lines keep theirs.
+         * Strips the newline that {@code echo 5s | latchkey put} leaves, which would make {@code 5s} an invalid
+         * duration. Multi-line values are unchanged.
          */
         private static String inOneLine(String text) {
             Matcher line = ONE_LINE.matcher(text);
@@ -381,7 +380,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
             }
         }
 
-        /** The line with the only error that such a file can have. */
+        /** Locates the line with a bad escape, the only possible error in such a file. */
         private static String place(String text) {
             Matcher bad = BAD_ESCAPE.matcher(text);
             return bad.find() ? ", line " + text.substring(0, bad.end()).lines().count() : "";

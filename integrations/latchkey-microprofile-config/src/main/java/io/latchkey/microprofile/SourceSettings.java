@@ -14,11 +14,11 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of Latchkey, read from other sources. They have the same names as in the starter for Spring Boot.
+ * Latchkey's settings, read from other config sources under the same names as in the Spring Boot starter.
  *
- * @param source  gives the value of a setting; null or empty if it is missing
- * @param others  that the application has, of which some may count more than its namespaces
- * @param literal writes a text so that no part of it is taken for an expression
+ * @param source returns the value of a setting, or null or empty if it is missing
+ * @param others the application's other sources, some of which may take precedence over its namespaces
+ * @param literal escapes a text so that no part of it is treated as an expression
  */
 record SourceSettings(
         Function<String, @Nullable String> source, Iterable<ConfigSource> others, UnaryOperator<String> literal) {
@@ -35,11 +35,10 @@ record SourceSettings(
     }
 
     /**
-     * One source for each namespace in {@code latchkey.namespaces}; none if that is not set. If two have the same
-     * property, the namespace that is named last wins. Its ordinal is higher, since for equal ones each implementation
-     * has a rule of its own.
+     * Returns one source per namespace in {@code latchkey.namespaces}, or none if that is unset. Later namespaces take
+     * precedence through a higher ordinal, because implementations break ties differently.
      *
-     * @throws RuntimeException when a namespace that is not optional can't be read, or a setting is wrong
+     * @throws RuntimeException if a required namespace cannot be read or a setting is invalid
      */
     List<ConfigSource> sources() {
         List<String> namespaces = new ArrayList<>(List.of(text("namespaces", "").split("\\s*,\\s*")));
@@ -59,7 +58,7 @@ record SourceSettings(
         return sources;
     }
 
-    /** @throws IllegalArgumentException when a setting is wrong, or two contradict each other */
+    /** @throws IllegalArgumentException if a setting is invalid or conflicts with another */
     ClientOptions clientOptions() {
         ClientOptions.Builder options =
                 ClientOptions.builder(text("servers", "localhost:2181")).connectTimeout(connectTimeout());
@@ -94,7 +93,9 @@ record SourceSettings(
         }
     }
 
-    /** A part of a password that looks like an expression would be taken for one, and stand in messages. */
+    /**
+     * Escapes decrypted values. Part of a password could otherwise be treated as an expression and appear in messages.
+     */
     private void decrypt(ClientOptions.Builder options, AesCipher cipher) {
         options.cipher(encrypted -> literal.apply(cipher.decrypt(encrypted)));
     }

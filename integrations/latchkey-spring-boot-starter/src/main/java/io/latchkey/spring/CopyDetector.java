@@ -274,7 +274,7 @@ final class CopyDetector {
                     && (namesHolder || owner == from.owner() || locations.contains(locationOf(owner)))) {
                 callees.add(code.find(owner, call.name()));
                 Map<String, Body> methods = owner.isAnonymousClass() ? code.methodsOf(owner) : null;
-                callees.addAll(methods == null ? List.of() : methods.values()); // like a lambda
+                callees.addAll(methods == null ? List.of() : methods.values()); // Treated like a lambda.
             }
             if (!call.name().startsWith("<init>")) {
                 receivers.stream()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code LockLease.class}.
  */
 public final class CurrentLock {
-    @SuppressWarnings("ThreadLocalUsage") // one per application context, and removed when empty
+    @SuppressWarnings("ThreadLocalUsage") // One per application context, and removed when empty.
     private final ThreadLocal<@Nullable Deque<HeldLock>> calls = new ThreadLocal<>();
 
     CurrentLock() {}

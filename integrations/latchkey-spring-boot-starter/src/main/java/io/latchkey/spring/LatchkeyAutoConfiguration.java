@@ -92,17 +92,17 @@ public class LatchkeyAutoConfiguration {
     }
 
     /**
-     * Closes the clients after all other beans. Spring destroys first what was made last, and makes beans of this kind
-     * before all others. So a task that the application waits for while it closes keeps its lock until its end.
+     * Closes the clients after all other beans. Spring creates beans of this type first and destroys beans in reverse
+     * order, so a task that shutdown waits for keeps its lock until it finishes.
      */
     private static final class ClientsLast implements BeanFactoryPostProcessor, DisposableBean {
         private final Deque<LazyClient<?>> clients = new ConcurrentLinkedDeque<>();
 
-        /** Nothing to change: it is of this kind to be made early. */
+        /** Does nothing. The interface is implemented only to be created early. */
         @Override
         public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {}
 
-        /** The same client, to be closed by this. */
+        /** Registers the client to be closed by this bean, and returns it. */
         <C> LazyClient<C> closing(LazyClient<C> client) {
             clients.push(client);
             return client;

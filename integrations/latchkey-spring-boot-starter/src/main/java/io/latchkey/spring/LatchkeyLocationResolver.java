@@ -9,11 +9,11 @@ import org.springframework.boot.context.config.ConfigDataLocationResolverContext
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
-/** Understands {@code spring.config.import=latchkey:NAMESPACE}. One thread. */
+/** Resolves {@code spring.config.import=latchkey:NAMESPACE}. Not thread-safe. */
 final class LatchkeyLocationResolver implements ConfigDataLocationResolver<LatchkeyResource> {
     static final String PREFIX = "latchkey:";
 
-    /** What was imported before the application's files were read. */
+    /** The imports that were seen before the application's files were read. */
     private final Set<ConfigDataLocation> waiting = new HashSet<>();
 
     @Override
@@ -29,7 +29,7 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Latch
                     "spring.config.import=" + location + " must specify a namespace, for example " + PREFIX + "orders");
         }
         if (isTooEarly(context) && waiting.add(location)) {
-            return List.of(); // Spring Boot asks again when it has read all files
+            return List.of(); // Spring Boot resolves the location again after reading all files.
         }
         Binder binder = context.getBinder();
         LatchkeyProperties properties = binder.bindOrCreate(LatchkeyProperties.PREFIX, LatchkeyProperties.class);
@@ -44,8 +44,8 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Latch
     }
 
     /**
-     * An import among the arguments or in the environment is resolved before {@code application.yaml} is read, which
-     * may say where the servers are.
+     * Detects an import from the arguments or the environment, which is resolved before {@code application.yaml} can
+     * supply the server addresses.
      */
     private static boolean isTooEarly(ConfigDataLocationResolverContext context) {
         return context.getParent() == null

@@ -82,7 +82,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
         try {
             Optional<LockLease> lease = connected
                     .lock(name)
-                    .throughOutages() // else no instance would run the task while servers elect a leader
+                    .throughOutages() // Otherwise no instance would run the task during a leader election.
                     .tryAcquire(AcquireOptions.within(Duration.ZERO).withMaxHold(task.getLockAtMostFor()));
             return lease.isEmpty() ? Optional.empty() : take(task, connected, name, lease.get());
         } catch (InterruptedException e) {
@@ -113,21 +113,21 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
         latest.computeIfPresent(thread, (same, grant) -> ShedLock.Grant.alive(grant));
     }
 
-    /** The lock of one task, until its end or until it is extended. Then another object replaces this one. */
+    /** The lock of one task, until it is released or extended. An extension replaces this instance. */
     private static final class ShedLock extends AbstractSimpleLock {
         private static final Logger LOG = LoggerFactory.getLogger(ShedLock.class);
 
         /**
-         * The part of a lock that stays the same when the lock is extended.
+         * The part of a lock that survives extensions.
          *
-         * @param outer the grant of the task inside which this one runs
+         * @param outer the grant of the enclosing task
          */
         record Grant(LockLease lease, @Nullable Grant outer, AtomicBoolean over) {
             Grant(LockLease lease, @Nullable Grant outer) {
                 this(lease, outer, new AtomicBoolean());
             }
 
-            /** The innermost grant that is not over yet; null if there is none. */
+            /** Returns the innermost grant that has not ended, or null. */
             static @Nullable Grant alive(@Nullable Grant latest) {
                 Grant grant = latest;
                 while (grant != null && grant.over.get()) {
@@ -145,7 +145,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
         private final TakenUntil time;
         private final Runnable onEnd;
 
-        /** @param onEnd runs when the lock is over */
+        /** @param onEnd runs when the lock ends */
         ShedLock(LockConfiguration task, Grant grant, TakenUntil time, Runnable onEnd) {
             super(task);
             this.grant = grant;
@@ -156,7 +156,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
         /** Releases the lock. The task has finished, so failures are only logged. */
         @Override
         protected void doUnlock() {
-            end(); // first, so that others can get the lock as soon as the time is written
+            end(); // First, so that other instances can acquire the lock as soon as the deadline is written.
             try {
                 time.release(lockConfiguration.getLockAtLeastFor());
             } catch (LatchkeyException e) {
@@ -186,20 +186,20 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     }
 
     /**
-     * The time until which a task is taken. The servers keep it as a counter beside the task's lock; 0 means that the
-     * task is free. Times are milliseconds by the leader's clock.
+     * The deadline until which a task is locked. The servers store it in a counter next to the task's lock, where 0
+     * means unlocked. Times are milliseconds on the leader's clock.
      *
-     * @param node        the counter
-     * @param fromMillis  when the task was taken
-     * @param fromNanos   the same by the machine's own clock
-     * @param untilMillis what was written
+     * @param node the counter
+     * @param fromMillis when the task was locked
+     * @param fromNanos the same instant on the local clock
+     * @param untilMillis the stored deadline
      */
     private record TakenUntil(DCounter node, long fromMillis, long fromNanos, long untilMillis) {
 
         /**
-         * Takes the task, unless it is taken already.
+         * Locks the task unless it is already locked.
          *
-         * @param lease of the lock with that name, just granted: its entry has the servers' time
+         * @param lease the newly granted lease of the lock with that name, whose entry provides the servers' time
          */
         static Optional<TakenUntil> take(LockClient client, String name, LockLease lease, Duration atMost)
                 throws InterruptedException {
@@ -208,7 +208,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
                     .filter(each -> each.token().equals(lease.token()))
                     .findFirst();
             if (entry.isEmpty()) {
-                return Optional.empty(); // the lock has been lost already
+                return Optional.empty(); // The lock is already lost.
             }
             long now = entry.get().since().toEpochMilli();
             DCounter node = client.counter(name);
@@ -221,21 +221,21 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
                 return Optional.empty();
             }
             if (!lease
-                    .isValid()) { // This took so long that others may have had the lock meanwhile, with greater tokens.
+                    .isValid()) { // This took so long that other instances may have held the lock, with greater tokens.
                 mine.write(before);
                 return Optional.empty();
             }
             return Optional.of(mine);
         }
 
-        /** Takes the task again, from now on. Empty if its time was over, or somebody else has it. */
+        /** Extends the deadline from now. Returns empty if it has passed or another instance holds the task. */
         Optional<TakenUntil> extended(Duration atMost) {
             long now = nowMillis();
             TakenUntil next = new TakenUntil(node, now, System.nanoTime(), now + atMost.toMillis());
             return now < untilMillis && write(next.untilMillis) ? Optional.of(next) : Optional.empty();
         }
 
-        /** Gives the task back, but not before it was taken for at least this time. */
+        /** Unlocks the task, but not before it has been locked for the given time. */
         void release(Duration atLeast) {
             long earliest = fromMillis + atLeast.toMillis();
             write(nowMillis() < earliest ? earliest : 0);
@@ -245,7 +245,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
             return fromMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNanos);
         }
 
-        /** Also works on an interrupted thread, as an application has them while it stops. */
+        /** Writes the deadline, even on a thread that was interrupted during shutdown. */
         private boolean write(long value) {
             try {
                 return node.compareAndSetAsync(untilMillis, value)

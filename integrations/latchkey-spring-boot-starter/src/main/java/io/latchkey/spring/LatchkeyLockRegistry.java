@@ -85,7 +85,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
         if (mine == null) {
             throw new IllegalStateException("lock " + text(key) + " is not held by this thread");
         }
-        if (mine.view().tryLock()) { // which throws if it was lost
+        if (mine.view().tryLock()) { // Throws if the lock was lost.
             mine.view().unlock();
         }
     }

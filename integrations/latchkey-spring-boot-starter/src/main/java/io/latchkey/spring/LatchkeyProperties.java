@@ -57,7 +57,7 @@ public record LatchkeyProperties(
      * @deprecated does not support newer properties; bind the properties, or use the canonical constructor
      */
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // that would take a library along
+    @SuppressWarnings("InlineMeSuggester") // The suggested annotation would add a dependency.
     public LatchkeyProperties(
             String servers,
             @Nullable String token,

@@ -11,20 +11,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataResource;
 
-/** A namespace, or a part of one, on the servers that the application's properties name. */
+/** A namespace, or part of one, on the servers configured in the application's properties. */
 final class LatchkeyResource extends ConfigDataResource {
-    /** Like {@code orders} or {@code orders/db}. */
+    /** For example {@code orders} or {@code orders/db}. */
     final String prefix;
 
     final ClientOptions options;
 
-    /** Whether the application also starts if the namespace can't be read. */
+    /** Whether the application may start if the namespace cannot be read. */
     final boolean optional;
 
-    /** Whether the profiles of the application are chosen before the namespace is read. */
+    /** Whether the application's profiles are determined before the namespace is read. */
     final boolean late;
 
-    /** What files are called that have others for single profiles beside them: {@code application}, and more. */
+    /** The base names of files that can have profile-specific variants, such as {@code application}. */
     final Set<String> configNames;
 
     LatchkeyResource(String prefix, ClientOptions options, boolean optional, boolean late, Set<String> configNames) {
@@ -36,13 +36,13 @@ final class LatchkeyResource extends ConfigDataResource {
         this.configNames = configNames;
     }
 
-    /** What decrypts the values, also those in files; null leaves them as they are. */
+    /** Returns the cipher for values, including those in files, or null to leave them encrypted. */
     @Nullable
     ConfigCipher cipher() {
         return options.cipher() == null ? null : new LiteralCipher(options.cipher());
     }
 
-    /** How to read the namespace. */
+    /** Returns the options for reading the namespace. */
     ViewOptions view() {
         ConfigCipher cipher = cipher();
         return cipher == null ? ViewOptions.defaults() : ViewOptions.defaults().withCipher(cipher);
@@ -67,8 +67,8 @@ final class LatchkeyResource extends ConfigDataResource {
     }
 
     /**
-     * Decrypts values for Spring, which looks for placeholders in whatever a property has. A backslash keeps it from
-     * taking a part of a password for one, and from showing that in its messages.
+     * Decrypts values and escapes them, so that Spring does not treat part of a password as a placeholder and show it
+     * in messages.
      */
     private record LiteralCipher(ConfigCipher cipher) implements ConfigCipher {
         @Override
@@ -76,7 +76,7 @@ final class LatchkeyResource extends ConfigDataResource {
             return literal(cipher.decrypt(encrypted));
         }
 
-        /** Spring takes the backslash away only where the brace behind it is closed. */
+        /** Escapes placeholders. Spring removes the backslash only if the following brace is closed. */
         static String literal(String text) {
             BitSet closed = new BitSet();
             Deque<Integer> open = new ArrayDeque<>();

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that connects when it is first needed. So an application that does not need it yet starts without a server.
- * Any thread.
+ * A client that connects on first use, so that an application that does not need it yet can start without a server.
+ * Thread-safe.
  */
 final class LazyClient<C> implements AutoCloseable {
     private final String use;
@@ -28,11 +28,11 @@ final class LazyClient<C> implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Does not connect yet.
+     * Creates an unconnected client.
      *
-     * @param use         what it is for, in one word
-     * @param attemptTime how long {@code connect} may take, and how long after its begin it may be called again
-     * @param connect     connects; its result is a client or a failure
+     * @param use its purpose, in one word
+     * @param attemptTime the connect timeout, and the minimum interval between attempts
+     * @param connect starts a connection attempt
      */
     LazyClient(
             String use,
@@ -47,7 +47,7 @@ final class LazyClient<C> implements AutoCloseable {
         this.close = close;
     }
 
-    /** The client, or the present attempt to connect. If the last attempt has failed, this begins another one. */
+    /** Returns the client or the current connection attempt, starting a new one if the last failed. */
     CompletionStage<C> open() {
         lock.lock();
         try {
@@ -67,9 +67,9 @@ final class LazyClient<C> implements AutoCloseable {
     }
 
     /**
-     * The client; waits while it connects.
+     * Returns the client, blocking while it connects.
      *
-     * @throws ServiceUnavailableException when no server opens a session in time
+     * @throws ServiceUnavailableException if no session is established in time
      */
     C client() {
         try {
@@ -85,11 +85,9 @@ final class LazyClient<C> implements AutoCloseable {
         }
     }
 
-    /**
-     * Calls back when there is a connection, however long that takes; but never after the application has closed this.
-     */
+    /** Invokes the callback once connected, however long that takes, but never after this is closed. */
     void onceOpen(Consumer<C> then) {
-        // a server that refuses the sign-in does so at once, and would be asked without end
+        // Rejected credentials fail immediately, which would otherwise cause a busy loop.
         CompletableFuture<Void> over =
                 new CompletableFuture<Void>().completeOnTimeout(null, attemptTime.toMillis(), TimeUnit.MILLISECONDS);
         var unused = open().whenComplete((client, failure) -> {
@@ -101,14 +99,14 @@ final class LazyClient<C> implements AutoCloseable {
         });
     }
 
-    /** The state of the connection; null as long as nobody has needed the client. */
+    /** Returns the connection state, or null if the client has not been used. */
     @Nullable
     ConnectionState state() {
         C client = ifOpen();
         return client != null ? state.apply(client) : attempt == null ? null : ConnectionState.CONNECTING;
     }
 
-    /** The client if it is connected; does not connect it. */
+    /** Returns the client if it is connected, without connecting it. */
     @Nullable
     C ifOpen() {
         CompletableFuture<C> last = attempt;
@@ -120,7 +118,7 @@ final class LazyClient<C> implements AutoCloseable {
     public void close() {
         lock.lock();
         try {
-            closed = true; // no attempt begins from now on
+            closed = true; // No further attempt starts.
         } finally {
             lock.unlock();
         }

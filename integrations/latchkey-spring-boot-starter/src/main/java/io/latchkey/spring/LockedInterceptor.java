@@ -121,7 +121,7 @@ final class LockedInterceptor implements MethodInterceptor {
                     if (!retriesAfterOutage(options)) {
                         throw e;
                     }
-                    lock.inspect(); // returns when a server responds
+                    lock.inspect(); // Returns when a server responds.
                     lease = lock.tryAcquire(options);
                 }
             } catch (InterruptedException e) {
@@ -195,7 +195,7 @@ final class LockedInterceptor implements MethodInterceptor {
                 throw e;
             }
             RuntimeException loss = held.lossException();
-            loss.addSuppressed(e); // most likely the effect of the interrupt
+            loss.addSuppressed(e); // Most likely caused by the interrupt.
             throw loss;
         } finally {
             work.end();

@@ -29,7 +29,7 @@ import org.springframework.util.ClassUtils;
  * inside {@code @Async} and outside all other advice, including transactions. The second runs next to the method body,
  * where it sees the transaction that the body actually uses.
  */
-@SuppressWarnings("serial") // Serializable only through Spring's ProxyConfig
+@SuppressWarnings("serial") // Serializable only through Spring's ProxyConfig.
 final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     private static final Logger LOG = LoggerFactory.getLogger(LockedPostProcessor.class);
@@ -58,7 +58,7 @@ final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
         this.advisor = locking;
         setProxyTargetClass(proxyTargetClass);
         setBeforeExistingAdvisors(true);
-        setOrder(LOWEST_PRECEDENCE - 1); // before the processors of @Async and @Scheduled
+        setOrder(LOWEST_PRECEDENCE - 1); // Before the post-processors of Async and Scheduled methods.
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Meters for locks and for the imported namespaces, where the application has Micrometer. */
+/** Registers meters for locks and imported namespaces if Micrometer is on the class path. */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
 @ConditionalOnClass(MeterRegistry.class)
 public class MetricsAutoConfiguration {

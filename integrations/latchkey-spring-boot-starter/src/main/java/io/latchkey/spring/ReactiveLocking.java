@@ -202,7 +202,7 @@ final class ReactiveLocking {
 
     private static Object toResult(LockedMethod method, Flux<Object> flux) {
         return switch (method.kind()) {
-            case MONO -> flux.singleOrEmpty(); // emits on completion, after the release
+            case MONO -> flux.singleOrEmpty(); // Emits on completion, after the release.
             case KOTLIN_FLOW -> adapter(method).fromPublisher(flux);
             default -> flux;
         };

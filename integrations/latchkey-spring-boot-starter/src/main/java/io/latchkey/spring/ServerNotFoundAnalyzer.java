@@ -4,7 +4,7 @@ import io.latchkey.client.ServiceUnavailableException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** When an application does not start because it finds no server, tells which server it has looked for. */
+/** Reports the configured servers when startup fails because none is reachable. */
 final class ServerNotFoundAnalyzer extends AbstractFailureAnalyzer<ServiceUnavailableException> {
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, ServiceUnavailableException cause) {

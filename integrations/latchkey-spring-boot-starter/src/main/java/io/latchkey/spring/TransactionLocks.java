@@ -55,7 +55,7 @@ final class TransactionLocks implements TransactionExecutionListener {
         }
         Key key = new Key(Thread.currentThread(), lock.name());
         HeldLock share = held.get(key);
-        if (share == null) { // otherwise this transaction or an enclosing one already holds it
+        if (share == null) { // Otherwise this transaction or an enclosing one already holds it.
             share = lock.share();
             held.put(key, share);
             TransactionSynchronizationManager.registerSynchronization(new Release(key, share, lock));

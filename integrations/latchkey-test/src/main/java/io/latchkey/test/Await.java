@@ -8,14 +8,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for things that must happen, for longer than the slowest machine needs. An interrupt ends the wait. */
+/** Waits for expected events, with a timeout that is generous for the slowest machine. Interruptible. */
 final class Await {
     private static final long LIMIT_SECONDS = 60;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private Await() {}
 
-    /** @throws IllegalStateException if the future does not complete, or fails */
+    /** @throws IllegalStateException if the future fails or times out */
     static <T> T await(String what, CompletableFuture<T> future) {
         try {
             return future.get(LIMIT_SECONDS, TimeUnit.SECONDS);
@@ -29,7 +29,7 @@ final class Await {
         }
     }
 
-    /** Waits until a condition is true that no event reports. */
+    /** Polls a condition that no event signals. */
     static void until(String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
@@ -43,7 +43,7 @@ final class Await {
         }
     }
 
-    /** Lets some time pass. */
+    /** Sleeps for the given time. */
     static void pass(Duration time) {
         long start = System.nanoTime();
         until("a pause", () -> System.nanoTime() - start >= time.toNanos());

@@ -17,18 +17,18 @@ import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The servers, one or three, and what concerns all of them. One thread at a time starts and stops; any may ask. */
+/** A cluster of one or three servers. One thread at a time starts and stops it, and any thread may query it. */
 record Ensemble(List<Node> nodes) {
     private static final String HOST = "127.0.0.1";
-    /** Below the ports that the system gives out by itself: one of those could be taken before a server listens. */
+    /** Below the ephemeral port range, whose ports could be taken before a server listens. */
     private static final int PORT_MIN = 15_000;
 
     private static final int PORT_MAX = 32_000;
     private static final int ATTEMPTS = 5;
 
     /**
-     * Starts all servers, and returns when all of them serve. The ports between servers must be chosen before a server
-     * listens there. Another process may take one of them first; then other ports are tried.
+     * Starts all servers and waits until they are serving. Peer ports must be chosen before they are bound, so this
+     * retries with other ports if another process takes one.
      */
     static Ensemble start(Vertx vertx, Setup setup) {
         for (int attempt = 1; ; attempt++) {
@@ -61,7 +61,7 @@ record Ensemble(List<Node> nodes) {
         return List.copyOf(nodes);
     }
 
-    /** @param apart how much higher another one is that has to be free too; 0 for none */
+    /** @param apart the offset of a second port that must also be free, or 0 for none */
     static Set<Integer> freePorts(int count, int apart) {
         Set<Integer> ports = new LinkedHashSet<>();
         while (ports.size() < count) {
@@ -77,7 +77,7 @@ record Ensemble(List<Node> nodes) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
         } catch (IOException e) {
-            return false; // another process has the port
+            return false; // Another process is using the port.
         }
     }
 
@@ -85,7 +85,7 @@ record Ensemble(List<Node> nodes) {
         return e != null && (e instanceof BindException || takenPort(e.getCause()));
     }
 
-    /** Starts the servers that are down, and returns when all serve. */
+    /** Starts the stopped servers and waits until all are serving. */
     void startAll() {
         List<Future<Void>> starts = new ArrayList<>();
         for (Node node : nodes) {
@@ -100,7 +100,7 @@ record Ensemble(List<Node> nodes) {
         });
     }
 
-    /** Stops the servers that are up. Their data are kept. */
+    /** Stops the running servers, retaining their data. */
     void stopAll() {
         await("stopping the server", Future.join(nodes.stream().map(Node::stop).toList()));
     }
@@ -113,7 +113,7 @@ record Ensemble(List<Node> nodes) {
         Await.await(what, future.toCompletionStage().toCompletableFuture());
     }
 
-    /** The leader. Waits until there is one. */
+    /** Waits for a leader and returns it. */
     Node awaitLeader() {
         Await.until("leader election", () -> {
             check();
@@ -130,19 +130,19 @@ record Ensemble(List<Node> nodes) {
         nodes.forEach(node -> node.setFrozen(on));
     }
 
-    /** The ports of one kind, of all servers. */
+    /** Returns one kind of port for every server. */
     List<IntSupplier> ports(ToIntFunction<Node> which) {
         return nodes.stream()
                 .map(node -> (IntSupplier) () -> which.applyAsInt(node))
                 .toList();
     }
 
-    /** That port of the first server that is up; 0 if none is. */
+    /** Returns that port of the first running server, or 0 if none is running. */
     int port(ToIntFunction<Node> which) {
         return nodes.stream().filter(Node::up).mapToInt(which).findFirst().orElse(0);
     }
 
-    /** @throws IllegalStateException if a server had to stop by itself */
+    /** @throws IllegalStateException if a server stopped because of a fatal error */
     void check() {
         for (Node node : nodes) {
             Throwable problem = node.fatal();

@@ -50,7 +50,7 @@ public final class LatchkeyExtension
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final Logger log = LoggerFactory.getLogger(LatchkeyExtension.class);
 
-    /** If a class has several extensions of this kind, each has a server of its own. */
+    /** Gives each of several such extensions on one class its own server. */
     private final Namespace namespace = Namespace.create(LatchkeyExtension.class, this);
 
     private final @Nullable ExtensionOptions given;
@@ -128,7 +128,7 @@ public final class LatchkeyExtension
         return given == null ? ExtensionOptions.of(context) : given;
     }
 
-    // ---- begin and end
+    // Lifecycle.
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -159,7 +159,7 @@ public final class LatchkeyExtension
     @Override
     public void afterEach(ExtensionContext context) {
         if (store(context).get(context.getUniqueId(), Scope.class) == null) {
-            return; // something failed before beforeEach(), so there is nothing to close
+            return; // A failure occurred before beforeEach(), so there is nothing to close.
         }
         try {
             close(context);
@@ -179,7 +179,7 @@ public final class LatchkeyExtension
     private void close(ExtensionContext context) {
         Scope scope = store(context).remove(context.getUniqueId(), Scope.class);
         if (scope == null) {
-            return; // there is nothing to close, as in afterEach()
+            return; // Nothing to close, as in afterEach().
         }
         LatchkeyServer server = scope.own;
         if (server == null) {
@@ -188,7 +188,7 @@ public final class LatchkeyExtension
         }
         store(context).remove(Scope.class);
         try (server) {
-            server.restore(); // first, since clients wait for an answer when they are closed
+            server.restore(); // First, because closing a client waits for a response.
             scope.closeClients();
             checkForLeaks(server, context);
         } finally {
@@ -215,12 +215,12 @@ public final class LatchkeyExtension
         return context.getStore(namespace);
     }
 
-    /** The nearest scope that has a server. */
+    /** Returns the nearest scope that has a server. */
     private @Nullable Scope serverScope(ExtensionContext context) {
         return store(context).get(Scope.class, Scope.class);
     }
 
-    // ---- parameters
+    // Parameter resolution.
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -261,7 +261,7 @@ public final class LatchkeyExtension
     record ExtensionOptions(Setup setup, boolean perMethod, Leaks leaks) {
         static final ExtensionOptions USUAL = new ExtensionOptions(Setup.USUAL, false, Leaks.REPORT);
 
-        /** Reads the annotation of the test class, or of the class around it. */
+        /** Reads the annotation of the test class or its enclosing class. */
         static ExtensionOptions of(ExtensionContext context) {
             Class<?> type = context.getTestClass().orElse(null);
             while (type != null) {
@@ -287,7 +287,7 @@ public final class LatchkeyExtension
         }
     }
 
-    /** What belongs to a test class or to a test: its clients, and perhaps a server of its own. Any thread. */
+    /** The clients, and possibly the server, of a test class or test. Thread-safe. */
     private static final class Scope {
         final @Nullable LatchkeyServer own;
         private final Deque<Runnable> closing = new ConcurrentLinkedDeque<>();
@@ -299,7 +299,7 @@ public final class LatchkeyExtension
             this.own = own;
         }
 
-        /** Adds something to close at the end. The last one is closed first. */
+        /** Registers a cleanup action. Actions run in reverse order. */
         void add(Runnable close) {
             closing.push(close);
         }

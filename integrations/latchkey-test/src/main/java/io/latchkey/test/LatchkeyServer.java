@@ -86,7 +86,7 @@ public final class LatchkeyServer implements AutoCloseable {
         return new LatchkeyServer(setup);
     }
 
-    // ---- clients
+    // Clients.
 
     /** Returns the connect string of the shared line, with one {@code host:port} per server. */
     public String connectString() {
@@ -239,7 +239,7 @@ public final class LatchkeyServer implements AutoCloseable {
         return member;
     }
 
-    // ---- faults
+    // Fault injection.
 
     /**
      * Expires a client's session immediately, with the same order of events as a real timeout. First the client's
@@ -328,7 +328,7 @@ public final class LatchkeyServer implements AutoCloseable {
         return ensemble.awaitLeader().id;
     }
 
-    // ---- life
+    // Lifecycle.
 
     /** Restarts the stopped servers with their data, and waits until all servers are serving. */
     public void start() {
@@ -409,9 +409,10 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * The server needs Netty 4.2, while builds with Spring Boot 3 replace it by 4.1, also where nothing else needs it.
+     * Verifies the Netty version. The server requires 4.2, but Spring Boot 3 builds downgrade it to 4.1 even if nothing
+     * else uses it.
      *
-     * @throws IllegalStateException when the class path has an older one; says what to change in the build
+     * @throws IllegalStateException if the class path has an older version; the message explains the fix
      */
     private static void checkNetty() {
         try {

@@ -81,11 +81,11 @@ public final class LatchkeyServerBuilder {
      * The options of a {@link LatchkeyServer}.
      *
      * @param servers 1 or 3
-     * @param sessionTimeoutMin what clients wish is raised to this
-     * @param sessionTimeoutMax what clients wish is lowered to this
-     * @param tick of the engine, 1 ms to 1 s; a silent session ends up to ten ticks late
-     * @param clientTimeout the session timeout of the clients that the server makes
-     * @param certificate of the port for TLS; null for no such port
+     * @param sessionTimeoutMin the lower bound for requested session timeouts
+     * @param sessionTimeoutMax the upper bound for requested session timeouts
+     * @param tick the engine tick, from 1 ms to 1 s; sessions expire up to ten ticks late
+     * @param clientTimeout the session timeout of clients created by the server
+     * @param certificate the certificate of the TLS port, or null for no TLS port
      */
     record Setup(
             int servers,
@@ -97,13 +97,12 @@ public final class LatchkeyServerBuilder {
         private static final Duration DAY = Duration.ofDays(1);
 
         /**
-         * The timeouts are short, so that a test need not wait long for an expiry. But they are long enough for a pause
-         * of the garbage collector.
+         * The defaults. Timeouts are short so that tests can wait for an expiry, but long enough to survive a GC pause.
          */
         static final Setup USUAL = new Setup(
                 1, Duration.ofMillis(500), Duration.ofMinutes(1), Duration.ofMillis(20), Duration.ofSeconds(2), null);
 
-        /** Files in PEM. */
+        /** PEM files. */
         record Certificate(Path certificate, Path key) {}
 
         Setup {

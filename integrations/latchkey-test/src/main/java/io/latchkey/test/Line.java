@@ -44,18 +44,18 @@ public final class Line {
         this.freezeTimer = new FreezeTimer(network.vertx);
     }
 
-    /** @param serverPorts the present ports of the servers, 0 for a server that is down */
+    /** @param serverPorts the servers' current ports, with 0 for a stopped server */
     static Line open(ServerNetwork network, String name, List<IntSupplier> serverPorts) {
         return open(network, name, serverPorts, Collections.nCopies(serverPorts.size(), 0));
     }
 
-    /** @param own the ports of the line itself, one for each server; 0 for any that is free */
+    /** @param own the line's own ports, one per server, with 0 for any free port */
     static Line open(ServerNetwork network, String name, List<IntSupplier> serverPorts, List<Integer> own) {
         return network.call("opening line " + name, () -> {
             Line line = new Line(network, name);
             network.add(line);
             Future<?> all = Future.succeededFuture();
-            // one after the other, so that the line's ports have the order of the servers
+            // Sequentially, so that the line's ports are in server order.
             for (int i = 0; i < serverPorts.size(); i++) {
                 IntSupplier port = serverPorts.get(i);
                 int at = own.get(i);
@@ -67,11 +67,11 @@ public final class Line {
     }
 
     /**
-     * Opens the line to the HTTP ports of servers, and another one beside it: from version 2 on, clients of Nacos add
-     * 1,000 to the port that they are given.
+     * Opens the line to the servers' HTTP ports, and a second line 1,000 ports higher, where Nacos clients of version 2
+     * or later connect.
      *
-     * @param http  the present ports, 0 for a server that is down
-     * @param nacos the same of those for clients of Nacos
+     * @param http the current HTTP ports, with 0 for a stopped server
+     * @param nacos the corresponding Nacos ports
      */
     static Line openHttp(ServerNetwork network, List<IntSupplier> http, List<IntSupplier> nacos) {
         for (int attempt = 1; ; attempt++) {
@@ -85,7 +85,7 @@ public final class Line {
                         ports.stream().map(port -> port + NACOS_PORTS_APART).toList());
                 return line;
             } catch (IllegalStateException e) {
-                // another process was faster; what is open already closes with the network
+                // Another process took the port. Anything already open is closed with the network.
                 if (!Ensemble.takenPort(e) || attempt == ATTEMPTS) {
                     throw e;
                 }
@@ -112,7 +112,7 @@ public final class Line {
         return freezeTimer.on() || network.isFrozen();
     }
 
-    /** Lets data pass or stops them, according to the present state. Loop. */
+    /** Pauses or resumes traffic according to the current state. Confined to the event loop. */
     void applyState() {
         boolean frozen = isFrozen();
         List.copyOf(connections).forEach(connection -> connection.setFrozen(network.dialer, frozen));
@@ -167,14 +167,14 @@ public final class Line {
         network.run("healing line " + name, this::endFaults);
     }
 
-    /** {@link #heal} on the loop. */
+    /** Performs {@link #heal} on the event loop. */
     void endFaults() {
         refusing = false;
         freezeTimer.end();
         applyState();
     }
 
-    /** Cuts all connections and frees the ports. */
+    /** Closes all connections and releases the ports. */
     void close() {
         network.<Void>call("closing line " + name, () -> {
             network.remove(this);
@@ -190,7 +190,7 @@ public final class Line {
         return "line " + name + " at " + connectString();
     }
 
-    /** One connection of a client through a {@link Line} to a server. One event loop. */
+    /** One client connection proxied through a {@link Line}. Confined to the event loop. */
     private static final class LineConnection {
         private final NetSocket client;
         private final IntSupplier serverPort;
@@ -203,9 +203,9 @@ public final class Line {
         private boolean over;
 
         /**
-         * @param serverPort 0 while the server is down
-         * @param session gets the id of the session
-         * @param ended is called once, when the connection is gone
+         * @param serverPort supplies 0 while the server is stopped
+         * @param session receives the session id
+         * @param ended called once when the connection closes
          */
         LineConnection(NetSocket client, IntSupplier serverPort, LongConsumer session, Consumer<LineConnection> ended) {
             this.client = client;
@@ -213,12 +213,12 @@ public final class Line {
             this.handshake = new HandshakeReader(session);
             this.ended = ended;
             client.pause();
-            // not the close handler, since everything that was sent before the end must pass first
+            // Not the close handler, because data sent before the end must be forwarded first.
             client.endHandler(ignored -> cut());
             client.exceptionHandler(ignored -> cut());
         }
 
-        /** The client has connected. If {@code frozen} is true, nothing else happens yet. */
+        /** Handles a new client connection, which stays paused if {@code frozen} is true. */
         void begin(NetClient dialer, boolean frozen) {
             this.frozen = frozen;
             if (frozen || dialed || over) {
@@ -250,7 +250,7 @@ public final class Line {
             applyState();
         }
 
-        /** Stops all data, or lets them pass again. */
+        /** Pauses or resumes traffic. */
         void setFrozen(NetClient dialer, boolean on) {
             frozen = on;
             begin(dialer, on);
@@ -308,17 +308,13 @@ public final class Line {
         }
 
         /**
-         * Reads the first bytes that a server sends on a connection, to learn which session it serves there. The reply
-         * to the handshake is a length, a version, a timeout, the session's id and its password. Other answers, as to a
-         * four-letter word, tell nothing.
+         * Extracts the session id from a server's first bytes on a connection. A handshake response consists of length,
+         * version, timeout, session id and password. Other responses, such as those to four-letter words, are ignored.
          */
         private static final class HandshakeReader {
             private static final int REPLY_BYTES_MIN = 36;
 
-            /**
-             * Includes the byte that tells whether the server is read-only, and the agreement on the extension of the
-             * protocol.
-             */
+            /** Includes the read-only flag and the negotiated protocol extension. */
             private static final int REPLY_BYTES_MAX = REPLY_BYTES_MIN + 1 + 3 * Integer.BYTES;
 
             private static final int ID_AT = 12;
@@ -327,7 +323,7 @@ public final class Line {
             private final Buffer head = Buffer.buffer(ID_AT + Long.BYTES);
             private boolean done;
 
-            /** @param onSession gets the id of a session that was opened or taken up */
+            /** @param onSession receives the id of a session that was opened or resumed */
             HandshakeReader(LongConsumer onSession) {
                 this.onSession = onSession;
             }

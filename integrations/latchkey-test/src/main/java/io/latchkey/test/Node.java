@@ -26,7 +26,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server, which a test can stop and start again. Its data stay. Any thread may ask; one at a time starts and stops.
+ * One restartable server that retains its data. One thread at a time starts and stops it, and any thread may query it.
  */
 final class Node {
     private static final String HOST = "127.0.0.1";
@@ -40,7 +40,7 @@ final class Node {
 
     private record Life(NodeVerticle verticle, String deployment) {}
 
-    /** @param peers as in {@code peers.servers}; null for a server alone */
+    /** @param peers the value of {@code peers.servers}, or null for a standalone server */
     Node(Vertx vertx, int id, Setup setup, @Nullable String peers) {
         this.vertx = vertx;
         this.id = id;
@@ -54,7 +54,7 @@ final class Node {
     private static Map<Setting<?>, String> settings(int id, Setup setup, @Nullable String peers) {
         Map<Setting<?>, String> settings = new HashMap<>();
         settings.put(Settings.ID, Integer.toString(id));
-        settings.put(Settings.DATA_DIR, "memory"); // this name is only printed; nothing is opened there
+        settings.put(Settings.DATA_DIR, "memory"); // Only displayed; nothing is opened there.
         settings.put(Settings.CLIENT_ADDRESS, HOST);
         settings.put(Settings.CLIENT_PORT, "0");
         settings.put(Settings.CLIENT_MAX_PER_ADDRESS, "0");
@@ -71,7 +71,7 @@ final class Node {
         settings.put(Settings.HTTP_APOLLO_KEY, "known to all, as it protects nothing");
         settings.put(Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS);
         settings.put(Settings.ENGINE_TICK_MS, millis(setup.tick().toMillis()));
-        settings.put(Settings.HTTP_PASSWORD_ROUNDS, "10000"); // tests need no protection against guesses
+        settings.put(Settings.HTTP_PASSWORD_ROUNDS, "10000"); // Tests need no brute-force protection.
         Setup.Certificate certificate = setup.certificate();
         if (certificate != null) {
             settings.put(Settings.CLIENT_TLS_PORT, "0");
@@ -81,7 +81,7 @@ final class Node {
         }
         if (peers != null) {
             settings.put(Settings.PEERS_SERVERS, peers);
-            // all servers share this process: if one is silent, so are the others, on a busy machine or at a breakpoint
+            // All servers share this process, so a busy machine or a breakpoint pauses them together.
             settings.put(Settings.ENGINE_SYNC_LIMIT_MS, "20000");
         }
         return settings;
@@ -91,7 +91,7 @@ final class Node {
         return Long.toString(time);
     }
 
-    /** Starts the server. Completes when its ports are open; {@link #state} tells whether it serves. */
+    /** Starts the server. Completes when its ports are open; {@link #state} reports whether it is serving. */
     Future<Void> start() {
         NodeVerticle verticle = new NodeVerticle(config, machine, problem -> fatal.compareAndSet(null, problem));
         return vertx.deployVerticle(verticle).map(deployment -> {
@@ -100,7 +100,7 @@ final class Node {
         });
     }
 
-    /** Stops the server; does nothing if it is down. */
+    /** Stops the server if it is running. */
     Future<Void> stop() {
         Life current = life;
         life = null;
@@ -116,27 +116,27 @@ final class Node {
         return current == null ? 0 : which.applyAsInt(current.verticle());
     }
 
-    /** 0 while it is down. */
+    /** Returns 0 while stopped. */
     int clientPort() {
         return port(NodeVerticle::clientPort);
     }
 
-    /** 0 while it is down, and if it has no port for TLS. */
+    /** Returns 0 while stopped or if there is no TLS port. */
     int clientTlsPort() {
         return port(NodeVerticle::clientTlsPort);
     }
 
-    /** 0 while it is down. */
+    /** Returns 0 while stopped. */
     int httpPort() {
         return port(NodeVerticle::httpPort);
     }
 
-    /** Where clients of Nacos connect that speak gRPC; 0 while it is down. */
+    /** Returns the port for Nacos gRPC clients, or 0 while stopped. */
     int nacosPort() {
         return port(NodeVerticle::nacosPort);
     }
 
-    /** Null while it is down. */
+    /** Returns null while stopped. */
     @Nullable
     ZabServer engine() {
         Life current = life;
@@ -158,26 +158,23 @@ final class Node {
         return engine == null ? null : engine.status().state();
     }
 
-    /** Lets the server's clock stand still. */
+    /** Pauses or resumes the server's clock. */
     void setFrozen(boolean on) {
         machine.setFrozen(on);
     }
 
-    /** Why the server has stopped by itself; null if it has not. */
+    /** Returns the fatal error that stopped the server, or null. */
     @Nullable
     Throwable fatal() {
         return fatal.get();
     }
 
-    /**
-     * A machine without a disk. It keeps the data of its node from one life of the node to the next, and its clock can
-     * stand still.
-     */
+    /** A diskless environment that retains its data across restarts and whose clock can be paused. */
     private static final class MemoryMachine implements NodeEnvironment {
         private final MemoryStorage storage = MemoryStorage.empty();
         private volatile boolean frozen;
 
-        /** Opens the storage for one life of the node. It has everything that the life before has written. */
+        /** Opens the storage for one run, with everything that the previous run wrote. */
         @Override
         public Storage open(DiskConfig config) {
             return storage;
@@ -190,12 +187,12 @@ final class Node {
             return new EngineEnvironment(usual.storage(), usual.peers(), ticker, usual.wallClockMs());
         }
 
-        /** Lets the clock stand still, in this life and later ones. */
+        /** Pauses or resumes the clock, for this and later runs. */
         void setFrozen(boolean on) {
             frozen = on;
         }
 
-        /** A ticker whose ticks are lost while the machine is frozen. Thread-safe. */
+        /** A ticker that drops ticks while frozen. Thread-safe. */
         private final class FreezableTicker implements Ticker {
             private final Ticker real;
 

@@ -19,10 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lines between clients and servers. All of them live on one event loop; methods say when they may be called
- * elsewhere.
- */
+/** The lines between clients and servers. Confined to one event loop unless a method states otherwise. */
 final class ServerNetwork {
     private static final String HOST = "127.0.0.1";
     private static final int SESSIONS_MAX = 10_000;
@@ -34,12 +31,12 @@ final class ServerNetwork {
     private final Consumer<Boolean> clocks;
     private final FreezeTimer freezeTimer;
     private final Set<Line> lines = new LinkedHashSet<>();
-    /** On which line each session was last opened or taken up. Only the newest sessions are kept. */
+    /** The line on which each recent session was last opened or resumed. */
     private final Map<Long, Line> lineBySession = new LinkedHashMap<>();
 
     private volatile boolean closed;
 
-    /** @param clocks lets the clocks of all servers stand still, or go on; called on the loop */
+    /** @param clocks pauses or resumes the clocks of all servers; called on the event loop */
     ServerNetwork(Vertx vertx, Consumer<Boolean> clocks) {
         this.vertx = vertx;
         this.loop = vertx.getOrCreateContext();
@@ -48,7 +45,7 @@ final class ServerNetwork {
         this.freezeTimer = new FreezeTimer(vertx);
     }
 
-    /** Runs something on the loop and waits for it. Any other thread. */
+    /** Runs a task on the event loop and waits for its result. Must be called from another thread. */
     <T> T call(String what, Supplier<Future<T>> task) {
         if (closed) {
             throw new IllegalStateException(what + ": the server is closed");
@@ -71,7 +68,7 @@ final class ServerNetwork {
         return Await.await(what, done.future().toCompletionStage().toCompletableFuture());
     }
 
-    /** Runs something on the loop and waits for it. Any other thread. */
+    /** Runs a task on the event loop and waits for it. Must be called from another thread. */
     void run(String what, Runnable task) {
         this.<Void>call(what, () -> {
             task.run();
@@ -80,9 +77,9 @@ final class ServerNetwork {
     }
 
     /**
-     * Listens on the loopback. Loop.
+     * Listens on the loopback interface.
      *
-     * @param port 0 for any that is free
+     * @param port 0 for any free port
      */
     Future<NetServer> listen(int port, Consumer<NetSocket> connected) {
         NetServerOptions options =
@@ -90,7 +87,6 @@ final class ServerNetwork {
         return vertx.createNetServer(options).connectHandler(connected::accept).listen();
     }
 
-    /** Loop. */
     void add(Line line) {
         if (lines.size() >= LINES_MAX) {
             throw new IllegalStateException(
@@ -99,12 +95,10 @@ final class ServerNetwork {
         lines.add(line);
     }
 
-    /** Loop. */
     void remove(Line line) {
         lines.remove(line);
     }
 
-    /** Loop. */
     void sessionSeen(long id, Line line) {
         lineBySession.remove(id);
         lineBySession.put(id, line);
@@ -113,17 +107,16 @@ final class ServerNetwork {
         }
     }
 
-    /** Any other thread. */
+    /** Must be called off the event loop. */
     Map<Long, Line> lineBySession() {
         return call("listing sessions", () -> Future.succeededFuture(Map.copyOf(lineBySession)));
     }
 
-    /** Loop. */
     boolean isFrozen() {
         return freezeTimer.on();
     }
 
-    /** Stops all data on all lines, and the clocks of the servers. Any other thread. */
+    /** Pauses all lines and the servers' clocks. Must be called off the event loop. */
     void freeze(@Nullable Duration time) {
         run("freezing the server", () -> {
             clocks.accept(true);
@@ -132,7 +125,7 @@ final class ServerNetwork {
         });
     }
 
-    /** Any other thread. */
+    /** Must be called off the event loop. */
     void thaw() {
         run("thawing the server", this::endFreeze);
     }
@@ -143,7 +136,7 @@ final class ServerNetwork {
         lines.forEach(Line::applyState);
     }
 
-    /** Ends all faults. Any other thread. */
+    /** Clears all faults. Must be called off the event loop. */
     void heal() {
         run("healing", () -> {
             endFreeze();
@@ -151,12 +144,12 @@ final class ServerNetwork {
         });
     }
 
-    /** Accepts no more tasks. Vert.x closes what is open, when it is closed after this. */
+    /** Rejects further tasks. Closing Vert.x afterwards closes any open sockets. */
     void close() {
         closed = true;
     }
 
-    /** Whether something is frozen, and until when. One event loop. */
+    /** Tracks a freeze and its deadline. Confined to the event loop. */
     static final class FreezeTimer {
         private static final long NO_TIMER = -1;
 
@@ -173,10 +166,10 @@ final class ServerNetwork {
         }
 
         /**
-         * Freezes. If it is frozen already, the time begins anew.
+         * Starts a freeze, or restarts its timer.
          *
-         * @param time how long; null until {@link #end}
-         * @param over runs after that time, unless the freeze was ended or begun anew before
+         * @param time the duration, or null to last until {@link #end}
+         * @param over runs after that time, unless the freeze was ended or restarted
          */
         void begin(@Nullable Duration time, Runnable over) {
             end();

@@ -16,17 +16,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that a server has made, each with a line and a clock of its own. Any thread. */
+/** The clients that a server has created, each with a dedicated line and clock. Thread-safe. */
 final class TestClients {
     private final Function<String, Line> lines;
     private final Setup setup;
-    /** By client object: clients are compared by identity. */
+    /** Keyed by client identity. */
     private final Map<Object, Member> members = new ConcurrentHashMap<>();
 
-    /** What both kinds of clients have in common. */
+    /** The state common to both client types. */
     record Member(String name, Line line, SkippingClock clock, Supplier<ConnectionState> state, AutoCloseable client) {}
 
-    /** @param lines opens a line with that name */
+    /** @param lines opens a line with the given name */
     TestClients(Function<String, Line> lines, Setup setup) {
         this.lines = lines;
         this.setup = setup;
@@ -61,13 +61,13 @@ final class TestClients {
         return client;
     }
 
-    /** Null if the client was not made here. */
+    /** Returns null if the client was not created here. */
     @Nullable
     Member find(Object client) {
         return members.get(client);
     }
 
-    /** Closes a client and its line. Does nothing if the client was not made here, or is closed. */
+    /** Closes a client and its line. Ignores unknown and closed clients. */
     void close(Object client) {
         Member member = members.remove(client);
         if (member != null) {
@@ -85,7 +85,7 @@ final class TestClients {
         }
     }
 
-    /** Closes all clients. If some can't be closed, throws the first failure at the end. */
+    /** Closes all clients, then throws the first failure, if any. */
     void closeAll() {
         @Nullable RuntimeException first = null;
         for (Object client : List.copyOf(members.keySet())) {
@@ -104,7 +104,7 @@ final class TestClients {
         }
     }
 
-    /** The machine's clock, which can be put forward. Thread-safe. */
+    /** A system clock that can be advanced. Thread-safe. */
     static final class SkippingClock implements MonotonicClock {
         private final AtomicLong skipped = new AtomicLong();
 

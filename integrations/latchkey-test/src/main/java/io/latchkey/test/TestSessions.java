@@ -22,9 +22,9 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions that the servers have, as the leader sees them. Any thread but event loops. */
+/** The cluster's sessions, as the leader sees them. Thread-safe, but must not be called on an event loop. */
 record TestSessions(Ensemble ensemble) {
-    /** Clients give up a session this part of the timeout before the server does. */
+    /** Clients expire a session this fraction of the timeout before the server does. */
     private static final int MARGIN_PARTS = 6;
 
     private static final Duration MARGIN_MAX = Duration.ofMillis(500);
@@ -32,8 +32,8 @@ record TestSessions(Ensemble ensemble) {
     private static final int DATA_BYTES_MAX = 100;
 
     /**
-     * Lets things happen in the same order as in a real expiry: silence, the client's own deadline, a margin, the
-     * server's deadline.
+     * Reproduces the order of a real expiry: lost heartbeats, the client's deadline, a margin, and the server's
+     * deadline.
      */
     void expire(TestClients.Member client) {
         OptionalLong id = client.line().sessionId();
@@ -62,9 +62,9 @@ record TestSessions(Ensemble ensemble) {
     }
 
     /**
-     * Ends a session, as the leader does after too long a silence. Returns when that is committed.
+     * Expires a session as the leader does on a timeout, and waits for the commit.
      *
-     * @throws IllegalStateException if there is no such session
+     * @throws IllegalStateException if the session does not exist
      */
     void expire(long id) {
         String what = "expiring session 0x" + Long.toHexString(id);
@@ -85,9 +85,9 @@ record TestSessions(Ensemble ensemble) {
     }
 
     /**
-     * Describes those that are open, so that people find out who has opened them.
+     * Describes the open sessions, to help identify their owners.
      *
-     * @param line the line of a session, by its id; null for a session to leave out
+     * @param line returns the line of a session id, or null to omit the session
      */
     List<String> describe(LongFunction<@Nullable String> line) {
         DataTree tree = tree();
@@ -113,7 +113,7 @@ record TestSessions(Ensemble ensemble) {
                         + (more > 0 ? " and " + more + " more" : "");
     }
 
-    /** The owner's text, which a lock client writes into its entry. */
+    /** Returns the owner description that a lock client stores in its entry. */
     private static String owner(@Nullable ZNode node) {
         byte[] data = node == null ? new byte[0] : node.data();
         return data == null || data.length == 0 || data.length > DATA_BYTES_MAX
@@ -121,7 +121,7 @@ record TestSessions(Ensemble ensemble) {
                 : " (\"" + new String(data, StandardCharsets.UTF_8) + "\")";
     }
 
-    /** The committed tree. */
+    /** Returns the committed tree. */
     private DataTree tree() {
         return tree(leader());
     }
@@ -142,7 +142,7 @@ record TestSessions(Ensemble ensemble) {
         }
     }
 
-    /** Waits for the answer to the submission of this class. */
+    /** Waits for the result of this class's submission. */
     private static final class AnswerListener implements Subscriber {
         private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 

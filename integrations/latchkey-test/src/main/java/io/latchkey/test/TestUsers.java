@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-/** Makes users, tokens and roles by the HTTP API, in the name of an administrator of its own. One thread at a time. */
+/** Creates users, tokens and roles through the HTTP API, as a dedicated administrator. Not thread-safe. */
 final class TestUsers {
     private static final String ADMINISTRATOR = "latchkey-test";
 
@@ -23,7 +23,7 @@ final class TestUsers {
     private final String password = UUID.randomUUID().toString();
     private boolean begun;
 
-    /** @param url of a server of its own */
+    /** @param url the URL of one of the test servers */
     TestUsers(String url) {
         this.api = url + "/api/v1/access/";
     }
@@ -44,7 +44,7 @@ final class TestUsers {
         ask("PUT", "roles/" + name, new JsonObject().put("rules", new JsonArray(rules)));
     }
 
-    /** The first user makes all others. */
+    /** Creates the administrator, who must be the first user. */
     private void begin() {
         if (!begun) {
             ask("PUT", "users/" + ADMINISTRATOR, user(password, List.of("admin")));

@@ -63,7 +63,7 @@ public final class ConfigViewMetrics implements MeterBinder {
                 .description("Version of a key that the application has received")
                 .tags(prefix)
                 .register(registry);
-        ReentrantLock turn = new ReentrantLock(); // so that the last update to end has the newest keys
+        ReentrantLock turn = new ReentrantLock(); // Ensures that the last update to finish has the newest keys.
         Runnable update = () -> {
             turn.lock();
             try {
@@ -109,7 +109,7 @@ public final class ConfigViewMetrics implements MeterBinder {
                     .map(Integer::doubleValue)
                     .orElse(Double.NaN);
         } catch (ConfigFormatException e) {
-            return Double.NaN; // it is no text
+            return Double.NaN; // The value is not text.
         }
     }
 }

@@ -49,7 +49,7 @@ public final class LockClientMetrics implements MeterBinder {
         Gauge.builder("latchkey.client.locks.held", usage, f -> f.get().held())
                 .description("Locks that the application holds")
                 .tags(tags)
-                .strongReference(true) // the others live as long as this one
+                .strongReference(true) // Keeps the other meters alive too.
                 .register(registry);
         Gauge.builder("latchkey.client.locks.waiting", usage, f -> f.get().waiting())
                 .description("Locks that the application is waiting for")

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link BinaryWriter} wrote. Every length and count is held against the bytes that are left before anything of
- * that size is allocated; what does not fit is a {@link FormatException} that says where.
+ * Reads the encoding of {@link BinaryWriter}. Every length and count is checked against the remaining bytes before
+ * allocating. Violations throw a {@link FormatException} with the position.
  */
 public final class BinaryReader {
     private final byte[] bytes;
@@ -23,18 +23,21 @@ public final class BinaryReader {
         this(bytes, 0);
     }
 
-    /** @param from where reading begins, as {@link #at} said before */
+    /** @param from the start position, as previously returned by {@link #at} */
     BinaryReader(byte[] bytes, int from) {
         this.bytes = bytes;
         this.at = from;
     }
 
-    /** These bytes are in memory: if they come, they are given again, and no copy. */
+    /**
+     * Registers an array that is already in memory. If the input contains equal bytes, that array is returned instead
+     * of a copy.
+     */
     void know(byte @Nullable [] some) {
         known = some;
     }
 
-    /** Where the next value begins. */
+    /** Returns the position of the next value. */
     int at() {
         return at;
     }
@@ -43,7 +46,7 @@ public final class BinaryReader {
         return at < bytes.length;
     }
 
-    /** Nothing may follow. */
+    /** Verifies that no bytes remain. */
     public void end() {
         if (hasMore()) {
             throw bad(bytes.length - at + " trailing bytes");
@@ -109,7 +112,7 @@ public final class BinaryReader {
         return value == 1;
     }
 
-    /** The number of things that follow, each of at least one byte. */
+    /** Reads a count of elements that occupy at least one byte each. */
     public int count() {
         return length(varint());
     }
@@ -119,7 +122,7 @@ public final class BinaryReader {
         return length == 0 ? null : raw(length(length - 1));
     }
 
-    /** Skips the bytes that {@link #nullableBytes} would return, and returns their number; -1 for null. */
+    /** Skips the bytes that {@link #nullableBytes} would return, and returns their length, or -1 for null. */
     int skipNullableBytes() {
         long length = varint();
         if (length == 0) {
@@ -155,7 +158,7 @@ public final class BinaryReader {
     private String utf8(int length) {
         String fast = new String(bytes, at, length, StandardCharsets.UTF_8);
         if (fast.indexOf('\ufffd') >= 0) {
-            // the replacement character: sent as such, or put there for what is no UTF-8
+            // The replacement character is either genuine or the result of invalid UTF-8.
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, at, length));
             } catch (CharacterCodingException e) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A growing array that values are written to; {@link BinaryReader} reads them back. */
+/** Writes values to a growable byte array. {@link BinaryReader} reads them. */
 public final class BinaryWriter {
     private byte[] bytes = new byte[256];
     private int size;
@@ -23,12 +23,12 @@ public final class BinaryWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Forgets all that was written; keeps the array for what comes. */
+    /** Discards the content but keeps the array. */
     public void clear() {
         size = 0;
     }
 
-    /** The same, and leaves room for so many bytes, which others fill. */
+    /** Discards the content and reserves {@code room} bytes at the start for a header. */
     void begin(int room) {
         clear();
         room(room);
@@ -47,7 +47,7 @@ public final class BinaryWriter {
         }
     }
 
-    /** Seven bits a byte, the low ones first; short for small values that are not negative. */
+    /** Writes seven bits per byte, least significant first. Compact for small non-negative values. */
     public void varint(long value) {
         room(10);
         long rest = value;
@@ -58,7 +58,7 @@ public final class BinaryWriter {
         bytes[size++] = (byte) rest;
     }
 
-    /** Short for values near 0, negative ones too. */
+    /** Writes a value that is compact when close to 0, positive or negative. */
     public void signed(long value) {
         varint((value << 1) ^ (value >> 63));
     }
@@ -67,7 +67,7 @@ public final class BinaryWriter {
         u8(value ? 1 : 0);
     }
 
-    /** Length plus one, so that null is 0. */
+    /** Writes the length plus one, so that 0 encodes null. */
     public void nullableBytes(byte @Nullable [] value) {
         if (value == null) {
             varint(0);
@@ -77,7 +77,7 @@ public final class BinaryWriter {
         }
     }
 
-    /** UTF-8, or UTF-16 for text that UTF-8 can't carry (half a surrogate pair): what arrives is what was sent. */
+    /** Writes UTF-8, or UTF-16 if the text contains an unpaired surrogate, so that every string round-trips. */
     public void string(String value) {
         if (isAscii(value)) {
             varint((long) value.length() << 1);

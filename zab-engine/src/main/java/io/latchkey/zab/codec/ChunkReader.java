@@ -11,11 +11,13 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ChunkWriter} wrote, and what its version 1 did; {@link TreeAssembler} makes a tree of it. */
+/**
+ * Reads the format of {@link ChunkWriter}, including version 1. {@link TreeAssembler} builds a tree from the chunks.
+ */
 public final class ChunkReader {
     private static final int OLDEST_VERSION = 1;
 
-    /** LZ4 never compresses better than this. A chunk that claims to be longer was not made by it. */
+    /** The maximum LZ4 compression ratio. A chunk that declares a greater length is invalid. */
     private static final int EXPANSION_MAX = 255;
 
     private static final int PLAIN_BYTES_MAX = 128 << 20;
@@ -26,7 +28,7 @@ public final class ChunkReader {
     private final int version;
 
     /**
-     * @throws FormatException if the bytes don't begin as a tree does, or are of a later version
+     * @throws FormatException if the header is invalid or has a later version
      * @throws IOException if {@code in} fails or ends early
      */
     public ChunkReader(InputStream in) throws IOException {
@@ -45,9 +47,9 @@ public final class ChunkReader {
     }
 
     /**
-     * The items of the next chunk, null at the end; the stream is then just behind the tree.
+     * Returns the items of the next chunk, or null at the end, with the stream positioned just after the tree.
      *
-     * @throws FormatException if the chunk is damaged
+     * @throws FormatException if the chunk is corrupt
      * @throws IOException if the stream fails or ends early
      */
     public byte @Nullable [] next() throws IOException {
@@ -105,7 +107,10 @@ public final class ChunkReader {
         }
     }
 
-    /** What is long is allocated as it comes in, so that a wrong length costs nothing. */
+    /**
+     * Reads exactly {@code length} bytes. Large buffers grow as data arrives, so that a corrupt length cannot cause a
+     * large allocation.
+     */
     private byte[] exactly(int length) throws IOException {
         byte[] bytes;
         int got;

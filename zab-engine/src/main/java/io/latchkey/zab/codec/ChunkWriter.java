@@ -9,8 +9,8 @@ import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
 
 /**
- * A stream of items in chunks: magic and version, then chunks, then a chunk head of zeros. An item never spans two
- * chunks. So a reader checks before it parses, and never reads past the end.
+ * Writes a stream of items: magic and version, the chunks, and an all-zero chunk header. An item never spans chunks, so
+ * a reader can verify before parsing and never reads past the end.
  *
  * <pre>
  *  0 int  how many bytes of the chunk are stored
@@ -19,7 +19,7 @@ import net.jpountz.lz4.LZ4Factory;
  * 12      the chunk
  * </pre>
  *
- * <p>Version 1 had no compression and no second number.
+ * <p>Version 1 had no compression and no second length field.
  */
 final class ChunkWriter {
     static final byte[] MAGIC = "LKTREE".getBytes(StandardCharsets.US_ASCII);
@@ -27,28 +27,28 @@ final class ChunkWriter {
     static final int HEAD_BYTES = 12;
 
     /**
-     * A chunk ends with the item that makes it this long. Chunks stay in memory as they are read, and Java's collector
-     * does not copy an array that fills a region: of 1 or 2 MiB each, with a heap of up to 8 GiB.
+     * A chunk ends with the item that reaches this size. Chunks stay in memory after being read, and the garbage
+     * collector does not copy an array that fills a region (1 or 2 MiB for heaps up to 8 GiB).
      */
     private static final int CHUNK_BYTES = (2 << 20) - (64 << 10);
 
-    /** The size of one write. It is small, so that other writers to the same disk need not wait long. */
+    /** The size of one write, kept small so that other writers to the disk are not delayed. */
     private static final int WRITE_BYTES = 1 << 16;
 
-    /** Compression must save a quarter. If it saves less, a server that starts loses more time by it than it gains. */
+    /** Compression must save a quarter. Otherwise it costs more startup time than it saves. */
     private static final int WORTH = 4;
 
     private static final int RETRY_CHUNKS = 3;
 
     private final OutputStream out;
     final BinaryWriter items = new BinaryWriter();
-    /** In Java alone: native code would have to be unpacked at each start, and gains little. */
+    /** The pure Java implementation. Native code would have to be extracted at every start, for little gain. */
     private final LZ4Compressor lz4 = LZ4Factory.safeInstance().fastCompressor();
 
     private byte[] compressed = new byte[0];
     /**
-     * After a chunk that compressed badly, this many chunks are not compressed. It depends on the content alone, so
-     * equal trees give equal bytes.
+     * Chunks left to write uncompressed after one that compressed poorly. Depends only on the content, so equal trees
+     * produce equal bytes.
      */
     private int plainChunks;
 

@@ -4,23 +4,23 @@ import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 
 /**
- * Encodes one thing after the other in the same array, so that each takes only its own bytes. Before them it leaves
- * room, for the head of a frame. One thread.
+ * Encodes objects through a reused buffer, so that each allocates only its own bytes plus space for a frame header. Not
+ * thread-safe.
  */
 public final class Encoder {
-    /** A larger array is not kept. */
+    /** A larger buffer is not reused. */
     private static final int KEPT_BYTES_MAX = 64 << 10;
 
     private BinaryWriter out = new BinaryWriter();
 
-    /** @param room so many bytes stay free before it */
+    /** @param room the number of bytes to reserve at the start */
     public byte[] encode(int room, TxnRecord txn) {
         out.begin(room);
         TxnFormat.write(out, txn);
         return end();
     }
 
-    /** @param room so many bytes stay free before it */
+    /** @param room the number of bytes to reserve at the start */
     public byte[] encode(int room, Submission submission) {
         out.begin(room);
         SubmissionFormat.write(out, submission);

@@ -4,7 +4,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.NodeKind;
 
-/** The numbers of enum values in stored data. They never change, even if the order of the values does. */
+/** The stored codes of enum constants. They never change, even if the constants are reordered. */
 final class EnumCodes {
     private static final NodeKind[] KINDS = NodeKind.values();
     private static final CreateMode[] MODES = CreateMode.values();

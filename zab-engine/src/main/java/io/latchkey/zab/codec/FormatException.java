@@ -1,6 +1,6 @@
 package io.latchkey.zab.codec;
 
-/** Bytes that are not what they should be; the message says where and what. */
+/** Thrown for malformed data. The message gives the position and the cause. */
 public final class FormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

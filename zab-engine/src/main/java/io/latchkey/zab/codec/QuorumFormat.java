@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A configuration as text, one line for each server:
+ * The text format of a configuration, with one line per server:
  *
  * <pre>
  * members 1
@@ -16,7 +16,7 @@ import java.util.List;
  * outgoing 3 voter weight 1 disk 77 at 10.0.0.3:2888
  * </pre>
  *
- * <p>The first line has the version of the format. {@code outgoing} lines are there while a change is under way.
+ * <p>The first line holds the format version. {@code outgoing} lines are present only during a membership change.
  */
 public final class QuorumFormat {
     private static final String HEAD = "members 1";
@@ -47,7 +47,7 @@ public final class QuorumFormat {
                 .append('\n');
     }
 
-    /** @throws FormatException if the bytes are no configuration of a version that is known here */
+    /** @throws FormatException if the bytes are malformed or have an unsupported version */
     public static QuorumConfig decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         if (!lines[0].equals(HEAD)) {

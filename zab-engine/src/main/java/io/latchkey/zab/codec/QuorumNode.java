@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the tree keeps the configuration: whole in {@link Request.StoreMembers#PATH}, and for ZooKeeper's clients, in
- * the text of its dynamic configuration file, in {@link Request.StoreMembers#ZOOKEEPER_PATH}.
+ * Stores the configuration in the tree: in full at {@link Request.StoreMembers#PATH}, and in ZooKeeper's dynamic
+ * configuration format at {@link Request.StoreMembers#ZOOKEEPER_PATH}.
  */
 public final class QuorumNode {
     private QuorumNode() {}
 
-    /** The configuration in this tree, null if it never changed. */
+    /** Returns the configuration stored in the tree, or null if it never changed. */
     public static @Nullable QuorumConfig of(DataTree tree) {
         ZNode node = tree.node(Request.StoreMembers.PATH);
         byte[] data = node == null ? null : node.data();
@@ -23,16 +23,16 @@ public final class QuorumNode {
     }
 
     /**
-     * What puts it there.
+     * Returns the request that stores a configuration.
      *
-     * @param zxid of the transaction that it will be
+     * @param zxid the zxid of the resulting transaction
      */
     public static Request.StoreMembers store(QuorumConfig config, long zxid) {
-        boolean begins = config.isJoint(); // when it settles, the members stay the same
+        boolean begins = config.isJoint(); // The members do not change when a joint configuration is finalized.
         return new Request.StoreMembers(QuorumFormat.encode(config), begins ? zooKeeperText(config, zxid) : null);
     }
 
-    /** The text of ZooKeeper's dynamic configuration; its version is {@code zxid}. */
+    /** Returns the configuration in ZooKeeper's dynamic configuration format, with {@code zxid} as its version. */
     public static byte[] zooKeeperText(QuorumConfig config, long zxid) {
         StringBuilder text = new StringBuilder();
         for (Member m : config.members()) {
@@ -45,7 +45,7 @@ public final class QuorumNode {
         return text.append("version=").append(Long.toHexString(zxid)).toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** In ZooKeeper's text the role stands between the addresses for peers and the one for clients. */
+    /** Inserts the role between the peer addresses and the client address, as ZooKeeper's format requires. */
     private static String withRole(Member m) {
         String role = m.isVoter() ? ":participant" : ":observer";
         int clients = m.address().indexOf(';');

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Submission} to bytes and back, for a follower that forwards it to the leader. */
+/** Encodes and decodes a {@link Submission} that a follower forwards to the leader. */
 public final class SubmissionFormat {
     private static final int VERSION = 1;
 
-    /** A multi and its ops. */
+    /** Maximum nesting depth: a multi and its operations. */
     private static final int LEVELS_MAX = 2;
 
     private static final int SYNC = 0;
@@ -31,9 +31,9 @@ public final class SubmissionFormat {
     private static final int REAP_CONTAINER = 12;
     private static final int RECONFIGURE = 13;
     private static final int TRANSFER_LEADERSHIP = 14;
-    /** Not understood before version 3 of the peer protocol. */
+    /** Requires peer protocol version 3 or later. */
     private static final int ACQUIRE = 15;
-    /** Nor that. */
+    /** Requires peer protocol version 3 or later. */
     private static final int TAKE_PERMITS = 16;
 
     private SubmissionFormat() {}
@@ -57,12 +57,12 @@ public final class SubmissionFormat {
         write(out, submission.request());
     }
 
-    /** @throws FormatException if the bytes are not a submission */
+    /** @throws FormatException if the bytes are not a valid submission */
     public static Submission decode(byte[] bytes) {
         return decode(bytes, 0);
     }
 
-    /** @param from where in the bytes it begins; it goes to their end */
+    /** @param from the offset of the submission, which extends to the end of the array */
     public static Submission decode(byte[] bytes, int from) {
         BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Puts one tree together from its chunks. It keeps the chunks, and makes a leaf only when somebody asks for it. */
+/** Assembles a tree from its chunks. The chunks are retained, and leaves are materialized on first access. */
 public final class TreeAssembler {
     private static final int PASSWORD_BYTES = 16;
 
@@ -24,8 +24,8 @@ public final class TreeAssembler {
     private long sessionsLeft;
 
     /**
-     * @param chunk the next one, see {@link ChunkReader}; not to be changed any more
-     * @throws FormatException if it does not go on where the last one ended, or what is in it has no such form
+     * @param chunk the next chunk from {@link ChunkReader}, which must not be modified afterwards
+     * @throws FormatException if the chunk is malformed or does not continue the previous one
      */
     public void add(byte[] chunk) {
         BinaryReader in = new BinaryReader(chunk);
@@ -66,7 +66,7 @@ public final class TreeAssembler {
         return new Session(id, password, in.signedInt(), in.signed());
     }
 
-    /** @throws FormatException if something is missing, or the digest is not the one of the tree that was written */
+    /** @throws FormatException if the tree is incomplete or its digest does not match */
     public DataTree finish() {
         if (loader == null) {
             throw new FormatException("the tree has no header");
@@ -82,7 +82,7 @@ public final class TreeAssembler {
         return new FormatException("invalid tree: " + e.getMessage());
     }
 
-    /** @param like reads what has been read once before; keeps no chunk */
+    /** @param like a reader for nodes that were already read once; it retains no chunk */
     private record Again(NodeInput like) implements StoredNodes {
         @Override
         public void read(List<byte[]> chunks, int offset, int count, Consumer<StoredNode> each) {
@@ -99,14 +99,10 @@ public final class TreeAssembler {
         }
     }
 
-    /**
-     * Reads nodes as {@link TreeFormat.TreeWriter} writes them, one after the other. It makes no objects except their
-     * names.
-     */
+    /** Sequentially reads the nodes written by {@link TreeFormat.TreeWriter}, allocating only their names. */
     private static final class NodeInput implements StoredNode {
         /**
-         * All ACLs that were read so far, in their order. A node with a new ACL brings it along; later nodes refer to
-         * it.
+         * The ACLs read so far, in order. The first node with an ACL defines it, and later nodes refer to it by index.
          */
         private final List<List<Acl>> acls;
 
@@ -137,16 +133,16 @@ public final class TreeAssembler {
             this.acls = acls;
         }
 
-        /** One that reads what this one has read before. */
+        /** Returns a reader for nodes that this one has already read. */
         NodeInput again() {
             return new NodeInput(acls);
         }
 
         /**
-         * Goes on to the next node.
+         * Advances to the next node.
          *
-         * @param in of that chunk
-         * @throws FormatException if there is none, or none of this form
+         * @param in a reader over that chunk
+         * @throws FormatException if the node is missing or malformed
          */
         void read(byte[] from, BinaryReader in) {
             chunk = from;
@@ -183,7 +179,9 @@ public final class TreeAssembler {
             acl = acls.get((int) number);
         }
 
-        /** Whether it can't be read {@link #again}, since others refer to its ACL. */
+        /**
+         * Returns whether the node defines an ACL that other nodes refer to, and so cannot be read with {@link #again}.
+         */
         boolean bringsAcl() {
             return bringsAcl;
         }

@@ -19,24 +19,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole {@link DataTree} to bytes and back: the body of a snapshot file and of a snapshot sent to a peer.
+ * Encodes and decodes a whole {@link DataTree}, as the body of a snapshot file or snapshot transfer.
  *
- * <p>Compressed chunks with a checksum each ({@link ChunkWriter}): a head (zxid, digest, number of sessions), the
- * sessions by id, then the nodes, each followed by its children by name. An ACL is written where it first occurs and
- * referred to by number from then on.
+ * <p>The compressed, checksummed chunks ({@link ChunkWriter}) contain a header (zxid, digest, session count), the
+ * sessions by id, and the nodes, each followed by its children by name. An ACL is written on first use and referenced
+ * by index afterwards.
  */
 public final class TreeFormat {
     private TreeFormat() {}
 
-    /** Writes iteratively, parents before children, siblings sorted by name: equal trees give equal bytes. */
+    /**
+     * Writes the tree iteratively, parents first and siblings sorted by name, so that equal trees produce equal bytes.
+     */
     public static void write(DataTree tree, OutputStream out) throws IOException {
         new TreeWriter(new ChunkWriter(out)).write(tree);
     }
 
     /**
-     * Reads exactly what {@link #write} wrote and nothing behind it.
+     * Reads exactly the bytes that {@link #write} produced.
      *
-     * @throws FormatException if the bytes are not a tree (bad magic, version, count, order, duplicate or orphan)
+     * @throws FormatException if the bytes are malformed (bad magic, version, count or order, or a duplicate or orphan)
      * @throws IOException if {@code in} fails or ends early
      */
     public static DataTree read(InputStream in) throws IOException {
@@ -48,7 +50,7 @@ public final class TreeFormat {
         return assembly.finish();
     }
 
-    /** The writing half of {@link TreeFormat}; for one tree. */
+    /** Writes one tree for {@link TreeFormat}. */
     private static final class TreeWriter {
         private static final String[] NO_NAMES = {};
 
@@ -101,7 +103,7 @@ public final class TreeFormat {
         }
 
         /**
-         * Allocates hardly any memory. Otherwise a snapshot of many nodes would cause garbage collections, which delay
+         * Writes a node with almost no allocation, because a large snapshot would otherwise cause GC pauses that delay
          * writes.
          */
         private void writeNode(String name, ZNode node) throws IOException {
@@ -122,9 +124,9 @@ public final class TreeFormat {
             chunks.endItem();
         }
 
-        @SuppressWarnings("ReferenceEquality") // equal lists that are not the same one are found in the map
+        @SuppressWarnings("ReferenceEquality") // Equal but distinct lists are found in the map.
         private void writeAcl(List<Acl> acl) {
-            if (acl == lastAcl) { // most nodes share one list
+            if (acl == lastAcl) { // Most nodes share one list.
                 out.varint(lastAclNumber);
                 return;
             }
@@ -137,7 +139,7 @@ public final class TreeFormat {
             }
         }
 
-        /** The children of a node, those before {@code next} written already. */
+        /** A cursor over a node's children. Those before {@code next} have been written. */
         private static final class Siblings {
             private final ZNode parent;
             private final String[] names;

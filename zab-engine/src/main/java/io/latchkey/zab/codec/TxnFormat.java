@@ -7,12 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@link TxnRecord} to bytes and back; versioned by its first byte. */
+/** Encodes and decodes a {@link TxnRecord}. The first byte is the format version. */
 public final class TxnFormat {
-    /** For all but the data, mostly. */
     private static final int VERSION = 1;
 
-    /** A multi whose op is extended by a create: three levels. */
+    /** Maximum nesting depth: a multi whose operation is extended by a create. */
     private static final int LEVELS_MAX = 3;
 
     private static final int NOOP = 0;
@@ -26,16 +25,16 @@ public final class TxnFormat {
     private static final int ATTACH_SESSION = 8;
     private static final int CLOSE_SESSION = 9;
     private static final int FAILED = 10;
-    /** As {@link #CLOSE_SESSION}, and what leaves a tombstone; written only then. */
+    /** Like {@link #CLOSE_SESSION}, plus the entries that leave a tombstone. Used only if there are any. */
     private static final int CLOSE_SESSION_DELAYED = 11;
 
     private static final int CLOSE_CROWDED_SESSION = 12;
-    /** Changes that the end of such a session makes, at the least. */
+    /** The minimum number of changes that closing a crowded session makes. */
     private static final int CROWD = 1 << 10;
 
-    /** What a server still has of requests that its own clients made. */
+    /** Looks up the pending requests of this server's own clients. */
     public interface Origins {
-        /** The data of a node that this request sets; null if it isn't known here. */
+        /** Returns the znode data that the request sets, or null if the request is unknown. */
         byte @Nullable [] data(int server, long number);
     }
 
@@ -55,12 +54,14 @@ public final class TxnFormat {
         write(out, txn.txn());
     }
 
-    /** @throws FormatException if the bytes are not a transaction record */
+    /** @throws FormatException if the bytes are not a valid transaction record */
     public static TxnRecord decode(byte[] bytes) {
         return decode(bytes, 0, (server, number) -> null);
     }
 
-    /** The same from there to the end, sharing data with a request that is still here. */
+    /**
+     * Decodes from an offset to the end of the array, sharing data with the original request if it is still pending.
+     */
     public static TxnRecord decode(byte[] bytes, int from, Origins origins) {
         BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
@@ -76,10 +77,10 @@ public final class TxnFormat {
     }
 
     /**
-     * How many changes to the tree an encoded transaction makes, about, without decoding them.
+     * Estimates the number of tree changes in an encoded transaction without decoding them.
      *
-     * @param from where in the bytes it begins
-     * @throws FormatException if the bytes are not a transaction record
+     * @param from the offset of the transaction
+     * @throws FormatException if the bytes are not a valid transaction record
      */
     public static int changes(byte[] bytes, int from) {
         BinaryReader in = new BinaryReader(bytes, from);
@@ -95,7 +96,7 @@ public final class TxnFormat {
     private static int changes(BinaryReader in) {
         return switch (in.u8()) {
             case MULTI -> in.count();
-            case EXTENDED -> 2 * changes(in); // write rules add about as many changes as there are
+            case EXTENDED -> 2 * changes(in); // Write rules roughly double the number of changes.
             case CLOSE_SESSION, CLOSE_SESSION_DELAYED -> {
                 in.fixed64();
                 yield 1 + in.count();

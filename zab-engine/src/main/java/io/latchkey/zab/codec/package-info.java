@@ -1,8 +1,8 @@
 /**
- * Byte forms of submissions, transactions and trees, for journal, snapshot and peers.
+ * Binary formats of submissions, transactions and trees, for the journal, snapshots and peers.
  *
- * <p>Pure functions, for any thread. Each form begins with its version, and every later release reads every earlier
- * one. Bytes that are wrong are a {@link FormatException}.
+ * <p>The codecs are pure functions and thread-safe. Each format starts with a version, and every release reads all
+ * earlier versions. Malformed input causes a {@link FormatException}.
  */
 @NullMarked
 package io.latchkey.zab.codec;

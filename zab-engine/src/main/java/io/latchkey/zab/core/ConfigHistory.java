@@ -5,19 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configurations in a history, in order. A server uses the latest one, committed or not. Two quorums always have a
- * server in common only because of this.
+ * The ordered configurations in a history. A server uses the latest one, committed or not, which is what guarantees
+ * that any two quorums intersect.
  */
 final class ConfigHistory {
     private record Entry(long zxid, QuorumConfig config) {}
 
     private final QuorumConfig initial;
-    private final ArrayList<Entry> entries = new ArrayList<>(); // of the history, by zxid
-    private QuorumConfig base; // before the first of them
+    private final ArrayList<Entry> entries = new ArrayList<>(); // Ordered by zxid.
+    private QuorumConfig base; // In effect before the first entry.
 
     /**
-     * @param initial the one that the server was started with: it holds as long as no history says otherwise
-     * @param ofSnapshot the configuration as of the snapshot that the history starts with, null if it never changed
+     * @param initial the startup configuration, used until the history overrides it
+     * @param ofSnapshot the configuration as of the snapshot that the history starts from, or null if it never changed
      */
     ConfigHistory(QuorumConfig initial, @Nullable QuorumConfig ofSnapshot) {
         this.initial = initial;
@@ -28,12 +28,11 @@ final class ConfigHistory {
         return entries.isEmpty() ? base : entries.get(entries.size() - 1).config;
     }
 
-    /** Whether the latest one is committed. */
     boolean isLatestCommitted(long committed) {
         return entries.isEmpty() || entries.get(entries.size() - 1).zxid <= committed;
     }
 
-    /** The last one that is committed, and those after it: any of them may be the one that holds in the end. */
+    /** Returns the last committed configuration and all later ones. Any of them may end up in effect. */
     List<QuorumConfig> possible(long committed) {
         List<QuorumConfig> possible = new ArrayList<>();
         possible.add(base);
@@ -57,7 +56,7 @@ final class ConfigHistory {
         entries.removeIf(e -> e.zxid > zxid);
     }
 
-    /** The history up to {@code zxid} is dropped. */
+    /** Discards the entries up to {@code zxid}. */
     void dropUpTo(long zxid) {
         while (!entries.isEmpty() && entries.get(0).zxid <= zxid) {
             base = entries.remove(0).config;

@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the disk held when the server started.
+ * The persistent state recovered at startup.
  *
- * @param disk label of the disk: 0 if its server has had a vote since the ensemble began, otherwise a positive number
- *     that no other disk has had; {@link #UNLABELLED} if the disk never held anything
- * @param snapshotZxid zxid of the newest usable snapshot, or {@link Zxid#NONE}
- * @param snapshotConfig the configuration as of that snapshot; null if it never changed until there
+ * @param disk the disk label: 0 for an initial voter, otherwise a unique positive number; {@link #UNLABELLED} for a
+ *     disk that was never written
+ * @param snapshotZxid the zxid of the newest usable snapshot, or {@link Zxid#NONE}
+ * @param snapshotConfig the configuration as of that snapshot, or null if it never changed
  * @param log the accepted proposals above {@code floor}, in zxid order
- * @param floor the history starts after it; at most {@code snapshotZxid}: proposals between the two are covered
- *     by the snapshot and kept only so that followers a little behind can be brought up by DIFF
+ * @param floor the zxid after which the history starts, at most {@code snapshotZxid}. Proposals between the two are
+ *     retained only so that slightly lagging followers can be synchronized with DIFF
  */
 public record DurableState(
         long acceptedEpoch,
@@ -24,16 +24,16 @@ public record DurableState(
         List<Proposal> log) {
     public static final long UNLABELLED = -1;
 
-    /** A disk that never held anything. */
+    /** The state of a disk that was never written. */
     public static final DurableState EMPTY = new DurableState(0, 0, UNLABELLED, Zxid.NONE, null, Zxid.NONE, List.of());
 
-    /** The same, with that label if there is none yet. */
+    /** Returns a copy with the given label, unless this state already has one. */
     public DurableState labelled(long freshLabel) {
         long label = disk == UNLABELLED ? freshLabel : disk;
         return new DurableState(acceptedEpoch, currentEpoch, label, snapshotZxid, snapshotConfig, floor, log);
     }
 
-    /** The same, with that configuration as of the snapshot. */
+    /** Returns a copy with the given snapshot configuration. */
     public DurableState withConfig(@Nullable QuorumConfig config) {
         return new DurableState(acceptedEpoch, currentEpoch, disk, snapshotZxid, config, floor, log);
     }

@@ -1,15 +1,12 @@
 package io.latchkey.zab.core;
 
-/**
- * The two epochs of a server (the last one that it has promised, and the last one in which it has taken part), and the
- * label of its disk. They are always written together.
- */
+/** A server's accepted epoch, current epoch and disk label, which are always persisted together. */
 final class Epochs {
     private final Outbox out;
     private long accepted;
     private long current;
     private long disk;
-    private long writtenDisk; // the label that the disk has when all writes are durable
+    private long writtenDisk; // The label once all pending writes are durable.
     private long newEnsembleTicket;
     private long ticket;
 
@@ -35,8 +32,8 @@ final class Epochs {
     }
 
     /**
-     * The ensemble is new, so this disk can't have forgotten a promise. The server becomes a voter as soon as its disk
-     * has the label that says so.
+     * Adopts the label of an initial voter, which is safe because there is no promise to forget in a new cluster. The
+     * server becomes a voter once the label is durable.
      */
     void joinNewEnsemble() {
         Invariants.that(accepted == 0 && writtenDisk != 0, "a server that joins a new cluster has no accepted epoch");
@@ -49,7 +46,7 @@ final class Epochs {
         return disk != writtenDisk;
     }
 
-    /** True if the disk has just become a voter's. */
+    /** Returns true if the voter label has just become durable. */
     boolean onDurable(long durableTicket) {
         if (!isJoiningNewEnsemble() || durableTicket < newEnsembleTicket) {
             return false;
@@ -58,13 +55,13 @@ final class Epochs {
         return true;
     }
 
-    /** When this ticket is durable, the disk has the same epochs as this object. */
+    /** Returns the ticket that makes the epochs in this object durable. */
     long ticket() {
         return ticket;
     }
 
     /**
-     * Promises never to follow an epoch below {@code epoch} again. The promise counts when the returned ticket is
+     * Promises never to follow an epoch below {@code epoch}. The promise takes effect when the returned ticket is
      * durable.
      */
     long promise(long epoch) {
@@ -75,8 +72,8 @@ final class Epochs {
     }
 
     /**
-     * The history is now the one that {@code epoch} starts from. The ticket also covers the history, which was written
-     * before.
+     * Records that the history is now the initial history of {@code epoch}. The returned ticket also covers the
+     * history, which was written earlier.
      */
     long enter(long epoch) {
         Invariants.that(epoch == accepted, "the epoch being entered is the last accepted epoch");

@@ -17,7 +17,7 @@ import io.latchkey.zab.core.Message.UpToDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Phases 1 to 3 on a follower: one bond with one leader, from FOLLOWERINFO until one of them gives up the other. */
+/** Phases 1 to 3 on a follower: one follower session with one leader, from FOLLOWERINFO until either side ends it. */
 final class Follower extends RoleState {
     private static final int REPEAT_TICKS = 2;
     private static final int SUCCESSOR_LIMIT_TICKS = 10;
@@ -27,10 +27,10 @@ final class Follower extends RoleState {
     private Phase phase = Phase.DISCOVERY;
     private int ticks;
     private int quietTicks;
-    private boolean synced; // NEWLEADER taken: from here on, proposals are acknowledged
-    private long durable; // the last zxid that this server has acknowledged in this bond
-    private long durableAtLeader; // and that with which it makes a quorum
-    private final boolean isSuccessor; // the last leader has named this one, which may not know yet that it leads
+    private boolean synced; // NEWLEADER was received, so proposals are now acknowledged.
+    private long durable; // The last zxid acknowledged in this session.
+    private long durableAtLeader; // Durable on the leader, with which this server forms a quorum.
+    private final boolean isSuccessor; // The leader is a designated successor and may not know yet that it leads.
 
     Follower(Zab zab, int leader) {
         this(zab, leader, false);
@@ -43,7 +43,7 @@ final class Follower extends RoleState {
         bond = zab.newBond();
     }
 
-    /** Follows the server that the last leader has named as its successor. */
+    /** Creates a follower of the successor designated by the previous leader. */
     static Follower ofSuccessor(Zab zab, int successor) {
         return new Follower(zab, successor, true);
     }
@@ -81,7 +81,7 @@ final class Follower extends RoleState {
         if (++quietTicks > leaderLimitTicks()) {
             zab.become(phase == Phase.DISCOVERY ? Looking.afterLostLeader(zab) : new Looking(zab));
         } else if (phase == Phase.DISCOVERY && ticks % REPEAT_TICKS == 0) {
-            askForEpoch(); // it may not have known yet that it leads
+            askForEpoch(); // It may not have known yet that it leads.
         }
     }
 
@@ -95,7 +95,7 @@ final class Follower extends RoleState {
 
     @Override
     void onLabelled() {
-        zab.look(); // this bond began while the disk had its old label
+        zab.look(); // This session started with the old disk label.
     }
 
     @Override
@@ -131,7 +131,7 @@ final class Follower extends RoleState {
             tellLeader(from);
         }
         if (from != leader || (phase == Phase.DISCOVERY && n.role() == Role.LOOKING)) {
-            return; // in discovery, it may not have counted the votes yet that made it leader
+            return; // During discovery, it may not have counted the votes that elected it yet.
         }
         if (n.role() == Role.FOLLOWING && leaderMayNotKnowYet()) {
             return;
@@ -149,7 +149,7 @@ final class Follower extends RoleState {
 
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
-        zab.out.send(from, new Abdicate(m.bond())); // I lead nobody
+        zab.out.send(from, new Abdicate(m.bond())); // This server is not a leader.
     }
 
     @Override
@@ -157,7 +157,7 @@ final class Follower extends RoleState {
         ignore(m, "addressed to a previous role");
     }
 
-    /** This server's own, which now may leave. */
+    /** Sends this server's own ack, now that the write is durable. */
     @Override
     public void onAck(int from, Ack m) {
         if (from != zab.config.self()) {
@@ -178,8 +178,8 @@ final class Follower extends RoleState {
     }
 
     /**
-     * This server's message may reach the successor before the one that makes it the leader. Then this server has to
-     * ask again.
+     * Returns whether FOLLOWERINFO may have reached the successor before the message that makes it leader, and so must
+     * be resent.
      */
     private boolean leaderMayNotKnowYet() {
         return isSuccessor && phase == Phase.DISCOVERY && ticks <= SUCCESSOR_LIMIT_TICKS;
@@ -194,7 +194,7 @@ final class Follower extends RoleState {
         return false;
     }
 
-    // Phase 1, discovery: promise the new epoch, and never again follow an older one.
+    // Phase 1, discovery: accept the new epoch and never follow an older one.
 
     private void askForEpoch() {
         zab.out.send(leader, new FollowerInfo(bond, zab.epochs.accepted(), zab.epochs.disk()));
@@ -216,13 +216,13 @@ final class Follower extends RoleState {
         }
         History history = zab.history;
         zab.out.sendAfter(
-                zab.epochs.ticket(), // the promise may be from an earlier bond, and not durable yet
+                zab.epochs.ticket(), // The promise may stem from an earlier session and not be durable yet.
                 leader,
                 new AckEpoch(bond, zab.epochs.current(), history.epochEnds(), history.committed(), promised));
         enterPhase(Phase.SYNCHRONIZATION);
     }
 
-    // Phase 2, synchronization: make the history the leader's, durably, before entering its epoch.
+    // Phase 2, synchronization: durably adopt the leader's history before entering its epoch.
 
     @Override
     public void onTrunc(int from, Trunc m) {
@@ -254,7 +254,7 @@ final class Follower extends RoleState {
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER is the last synchronization message");
         synced = true;
-        long ticket = zab.epochs.enter(m.epoch()); // a later ticket than that of the history synchronized
+        long ticket = zab.epochs.enter(m.epoch()); // Ordered after the ticket of the synchronized history.
         long all = Math.max(zab.history.last(), Zxid.of(m.epoch(), 0));
         zab.out.sendAfter(ticket, zab.config.self(), new Ack(bond, all));
     }
@@ -265,7 +265,7 @@ final class Follower extends RoleState {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && synced, "UPTODATE follows NEWLEADER");
-        commitTo(m.committed()); // before anybody hears that this server serves
+        commitTo(m.committed()); // Must precede the announcement that this server is serving.
         enterPhase(Phase.BROADCAST);
     }
 
@@ -308,7 +308,7 @@ final class Follower extends RoleState {
         commitWhatQuorumHas();
     }
 
-    /** The leader learns of it by this server's ack, but nobody here has to wait for that. */
+    /** Commits what is durable both here and on the leader, without waiting for the leader's COMMIT. */
     private void commitWhatQuorumHas() {
         commitTo(Math.min(durable, durableAtLeader));
     }
@@ -321,7 +321,7 @@ final class Follower extends RoleState {
     @Override
     public void onPing(int from, Ping m) {
         if (phase == Phase.DISCOVERY) {
-            // Both servers number their bonds, so this may be the number of a bond in which the other one followed.
+            // Both servers number their sessions, so the number may belong to one in which the peer was the follower.
             ignore(m, "a ping response from a previous term as leader");
         } else if (isOfThisBond(from, m.bond(), m)) {
             zab.out.send(leader, m);

@@ -12,27 +12,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accepted proposals in zxid order that follow {@link #floor}, how many of them are committed, and the
- * configurations that they bring. Whatever is committed here has been delivered; nothing else has.
+ * The accepted proposals after {@link #floor} in zxid order, with the commit point and the configurations they carry.
+ * Exactly the committed proposals have been delivered.
  */
 public final class History {
     private final PackedProposals committed = new PackedProposals();
-    /** Those that follow, which are not committed yet: few, and soon gone. */
+    /** The uncommitted tail, which is small and short-lived. */
     private final List<Proposal> open = new ArrayList<>();
 
     private long floor;
     private final ConfigHistory configs;
 
     /**
-     * @param snapshotZxid everything up to here is committed, and delivered by way of the snapshot
-     * @param configs told of each configuration that comes and goes; has that of the snapshot
+     * @param snapshotZxid everything up to this zxid is committed and was delivered through the snapshot
+     * @param configs tracks added and removed configurations; initialized with that of the snapshot
      */
     History(long floor, List<Proposal> log, long snapshotZxid, ConfigHistory configs) {
         Invariants.that(floor <= snapshotZxid, "the history starts at or below the snapshot");
         this.floor = floor;
         this.configs = configs;
         log.forEach(this::append);
-        if (last() < snapshotZxid) { // the snapshot outlived the end of the log, which it covers
+        if (last() < snapshotZxid) { // The snapshot extends beyond the end of the log.
             open.clear();
             configs.truncateAfter(Zxid.NONE);
             this.floor = snapshotZxid;
@@ -41,7 +41,7 @@ public final class History {
         Invariants.that(committed() == snapshotZxid, "the log holds the proposal that the snapshot was taken at");
     }
 
-    /** The history starts after this zxid. */
+    /** Returns the zxid after which the history starts. */
     public long floor() {
         return floor;
     }
@@ -54,7 +54,7 @@ public final class History {
         return committed.size() == 0 ? floor : committed.zxid(committed.size() - 1);
     }
 
-    /** Proposals held, committed or not. */
+    /** Returns the number of proposals, committed or not. */
     public int size() {
         return committed.size() + open.size();
     }
@@ -65,7 +65,7 @@ public final class History {
         configs.add(p);
     }
 
-    /** The largest zxid here that is not above {@code zxid}, or -1 if {@code zxid} lies below the floor. */
+    /** Returns the largest zxid that is at most {@code zxid}, or -1 if {@code zxid} is below the floor. */
     long floorOf(long zxid) {
         if (zxid < floor) {
             return -1;
@@ -78,7 +78,7 @@ public final class History {
         return upTo == 0 ? floor : committed.zxid(upTo - 1);
     }
 
-    /** The last zxid of each epoch above {@link #committed}, falling. */
+    /** Returns the last zxid of each epoch above {@link #committed}, in descending order. */
     List<Long> epochEnds() {
         List<Long> ends = new ArrayList<>();
         long epoch = -1;
@@ -92,7 +92,10 @@ public final class History {
         return ends;
     }
 
-    /** The proposals after {@code zxid}, which is not below the floor, up to {@code end}. To be read at once. */
+    /**
+     * Returns the proposals after {@code zxid}, which must not be below the floor, up to {@code end}. The stream must
+     * be consumed immediately.
+     */
     public Stream<Proposal> between(long zxid, long end) {
         Invariants.that(zxid >= floor, "only proposals above the floor are retained");
         Stream<Proposal> old =
@@ -108,7 +111,7 @@ public final class History {
         configs.truncateAfter(keepTo);
     }
 
-    /** The history is now the one that led to a snapshot at {@code zxid}, with that configuration. */
+    /** Replaces the history with a snapshot at {@code zxid} and its configuration. */
     void reset(long zxid, @Nullable QuorumConfig config) {
         Invariants.that(zxid >= committed(), "a snapshot is never older than the previous one");
         committed.clear();
@@ -117,7 +120,7 @@ public final class History {
         floor = zxid;
     }
 
-    /** Commits everything up to {@code zxid}; each proposal that was not yet committed goes to {@code out}. */
+    /** Commits up to {@code zxid}, passing each newly committed proposal to {@code out}. */
     void commitTo(long zxid, Consumer<Proposal> out) {
         int count = openUpTo(zxid);
         for (Proposal p : open.subList(0, count)) {
@@ -127,14 +130,17 @@ public final class History {
         open.subList(0, count).clear();
     }
 
-    /** Whether the committed proposals above {@code zxid}, which is not below the floor, have more bytes than this. */
+    /**
+     * Returns whether the committed proposals above {@code zxid}, which must not be below the floor, exceed {@code
+     * bytesMax}.
+     */
     boolean committedExceeds(long bytesMax, long zxid) {
         return committed.bytes(committed.upTo(zxid), committed.size()) > bytesMax;
     }
 
     /**
-     * A snapshot at {@code zxid} is durable: drops what it covers, but for the last {@code keep} proposals, or as many
-     * of them as have {@code bytesMax} bytes.
+     * Discards what a durable snapshot at {@code zxid} covers, except for the last {@code keep} proposals, limited to
+     * {@code bytesMax} bytes.
      */
     void compact(long zxid, int keep, long bytesMax) {
         Invariants.that(zxid <= committed(), "a snapshot covers committed proposals only");
@@ -142,7 +148,10 @@ public final class History {
         drop(Math.max(covered - keep, committed.firstWithin(bytesMax, covered)));
     }
 
-    /** Drops the oldest committed ones until the others take no more memory than that, covered by a snapshot or not. */
+    /**
+     * Evicts the oldest committed proposals until the rest fit in {@code bytesMax}, whether or not a snapshot covers
+     * them.
+     */
     void limitMemory(long bytesMax) {
         drop(committed.beyondMemory(bytesMax));
     }
@@ -155,7 +164,7 @@ public final class History {
         }
     }
 
-    /** How many that are not committed have a zxid that is not above this one. */
+    /** Returns the number of uncommitted proposals up to {@code zxid}. */
     private int openUpTo(long zxid) {
         int low = 0;
         int high = open.size();
@@ -171,31 +180,27 @@ public final class History {
     }
 
     /**
-     * Proposals in the order of their zxids, packed into a few large arrays. Very many of them are kept for seconds or
-     * minutes. As objects, the garbage collector would move each of them several times, while all writes wait. Those
-     * whose transactions are elsewhere stay there.
+     * Proposals in zxid order, packed into a few large arrays. Many are retained for seconds or minutes; as individual
+     * objects, each would be copied several times in GC pauses that block all writes. Transactions that are stored
+     * externally are not copied.
      */
     static final class PackedProposals {
-        /** The first array is small, as most histories are. Each further one is twice as large, up to the largest. */
+        /** Size of the first array, which is small because most histories are. Sizes double up to the maximum. */
         private static final int ARRAY_BYTES_MIN = 4 << 10;
-        /** So that the sum of their lengths stays an int, with room for the longest. */
+        /** Keeps the sum of the lengths within an int, with headroom for the longest transaction. */
         private static final int ELSEWHERE_MAX = 64;
 
-        /**
-         * Less than half of the collector's regions, which have a megabyte at least: larger ones cost it a whole cycle.
-         */
+        /** Less than half of the smallest GC region (1 MB), because humongous allocations trigger a whole GC cycle. */
         private static final int ARRAY_BYTES_MAX = 256 << 10;
-        /** As many as a busy server drops between two ticks. */
+        /** About as many as a busy server discards between two ticks. */
         private static final int SPARE_MAX = 8;
 
         private final List<Part> parts = new ArrayList<>();
-        /**
-         * Dropped ones, which nobody but this class has seen. Under load each new part takes the place of an old one.
-         */
+        /** Discarded parts, which never escape this class. Under load, every new part reuses one. */
         private final ArrayDeque<Part> spare = new ArrayDeque<>();
-        /** By the zxids of the few proposals that bring one. */
+        /** The few configuration changes, by zxid. */
         private final NavigableMap<Long, QuorumConfig> configs = new TreeMap<>();
-        /** How many proposals were dropped since the start. Parts count from the start too. */
+        /** Number of proposals discarded so far. Part indexes are absolute and include them. */
         private long dropped;
 
         private long memoryBytes;
@@ -204,7 +209,7 @@ public final class History {
             private long first;
             private long bytesBefore;
             private final byte[] txns;
-            private final @Nullable List<Proposal> elsewhere; // in place of their bytes
+            private final @Nullable List<Proposal> elsewhere; // Held instead of their bytes.
             private long[] zxids = new long[16];
             private int[] ends = new int[16];
             private int count;
@@ -288,7 +293,7 @@ public final class History {
             }
         }
 
-        /** With a copy of the transaction. */
+        /** Returns the proposal with a copy of its transaction. */
         Proposal get(int index) {
             Part part = partOf(index);
             int i = (int) (dropped + index - part.first);
@@ -315,7 +320,7 @@ public final class History {
             return parts.get(low);
         }
 
-        /** How many have a zxid that is not above this one. */
+        /** Returns the number of proposals up to {@code zxid}. */
         int upTo(long zxid) {
             int low = 0;
             int high = size();
@@ -330,12 +335,12 @@ public final class History {
             return low;
         }
 
-        /** The bytes of the transactions from one index to before another. */
+        /** Returns the total transaction size from index {@code from} (inclusive) to {@code to} (exclusive). */
         long bytes(int from, int to) {
             return bytesBefore(to) - bytesBefore(from);
         }
 
-        /** The first index from which the transactions to before {@code end} have no more bytes than this. */
+        /** Returns the first index from which the transactions before {@code end} fit in {@code bytesMax}. */
         int firstWithin(long bytesMax, int end) {
             int low = 0;
             int high = end;
@@ -372,12 +377,12 @@ public final class History {
             }
         }
 
-        /** What the arrays take. */
+        /** Returns the memory used by the arrays. */
         long memoryBytes() {
             return memoryBytes;
         }
 
-        /** How many of the first ones are to go until the arrays take no more than that. */
+        /** Returns how many leading proposals must be evicted for the arrays to fit in {@code bytesMax}. */
         int beyondMemory(long bytesMax) {
             long left = memoryBytes;
             long end = dropped;

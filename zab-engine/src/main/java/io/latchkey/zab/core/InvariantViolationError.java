@@ -1,6 +1,6 @@
 package io.latchkey.zab.core;
 
-/** Something that must always hold does not: this server has to stop before it says anything wrong. */
+/** Thrown when an invariant is violated. The server must stop before it sends an incorrect message. */
 public final class InvariantViolationError extends Error {
     private static final long serialVersionUID = 1;
 

@@ -1,12 +1,12 @@
 package io.latchkey.zab.core;
 
-/** Invariants that stay on in production. Not for mistakes that a user or the network can make. */
+/** Invariant checks that stay enabled in production. Not for validating user or network input. */
 public final class Invariants {
     private Invariants() {}
 
     /**
-     * @param invariant what must be true, in words
-     * @throws InvariantViolationError if it is not
+     * @param invariant a description of the condition
+     * @throws InvariantViolationError if the condition is false
      */
     public static void that(boolean holds, String invariant) {
         if (!holds) {

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phases 1 to 3 on the leader. A learner that comes late goes through phases 1 and 2 while the others are in phase 3.
- * The leader promises, synchronizes and acknowledges like everybody else, and waits for its own disk in the same way.
+ * Phases 1 to 3 on the leader. A late learner completes phases 1 and 2 while the others are in phase 3. The leader
+ * promises, synchronizes and acknowledges like any other server, including waiting for its own disk.
  */
 final class Leader extends NonFollowerState {
     private static final long UNKNOWN = -1;
@@ -27,7 +27,7 @@ final class Leader extends NonFollowerState {
     private long epoch = UNKNOWN;
     private Phase phase = Phase.DISCOVERY;
     private int ticks;
-    private int overtakenTicks; // since my disk made something durable, while a quorum of others has more
+    private int overtakenTicks; // Ticks without local disk progress while a quorum of other servers is ahead.
     private final ProposalSender feed;
     private final QuorumConfirmation confirmation;
     private final ReconfigurationRules change;
@@ -37,7 +37,7 @@ final class Leader extends NonFollowerState {
         this(zab, 0);
     }
 
-    /** @param epochAbove an epoch that some server has promised: the new one is to be later */
+    /** @param epochAbove an epoch accepted by some server, which the new epoch must exceed */
     private Leader(Zab zab, long epochAbove) {
         super(zab);
         this.epochAbove = epochAbove;
@@ -146,7 +146,7 @@ final class Leader extends NonFollowerState {
             zab.out.send(from, notification());
         } else if (n.vote().currentEpoch() > zab.epochs.accepted()
                 && zab.quorum().isVoter(from, n.disk())) {
-            zab.look(); // the others have moved on without me
+            zab.look(); // The other servers have moved on.
         }
     }
 
@@ -154,7 +154,7 @@ final class Leader extends NonFollowerState {
         return zab.notification(new Vote(zab.epochs.current(), Zxid.NONE, self), Role.LEADING);
     }
 
-    /** The learner that a message is from, or null if the message is of a bond that is no more. */
+    /** Returns the sender of a message, or null if the message belongs to a stale session. */
     private @Nullable Learner learnerInBond(int from, long bond, Message m) {
         Learner l = learners.of(from);
         if (!l.isBonded(bond)) {
@@ -165,14 +165,14 @@ final class Leader extends NonFollowerState {
         return l;
     }
 
-    // Phase 1, discovery: a new epoch above every epoch that a quorum has promised.
+    // Phase 1, discovery: choose an epoch above every epoch accepted by a quorum.
 
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
         Learner l = learners.of(from);
         if (l.isBonded(m.bond())) {
             l.heard();
-            return; // it asked again before it had the answer
+            return; // A retransmission that crossed the response.
         }
         if (from != self && !zab.isNewBond(from, m.bond())) {
             ignore(m, "sent during a previous term as leader");
@@ -190,8 +190,8 @@ final class Leader extends NonFollowerState {
     }
 
     /**
-     * The server has promised a later epoch and can never follow this one. If it is a member, the leader begins an
-     * epoch that it can follow.
+     * Handles a server that has accepted a later epoch and can never follow this one. If it is a member, the leader
+     * starts a higher epoch.
      */
     private void onLaterPromise(Learner l) {
         long promised = l.acceptedEpoch();
@@ -240,7 +240,7 @@ final class Leader extends NonFollowerState {
         if (phase != Phase.DISCOVERY) {
             synchronize(l, m);
         } else if (l.isVoter() && isNewerThanMine(m)) {
-            zab.look(); // whoever leads must have the most recent history of a quorum
+            zab.look(); // The leader must have the most recent history in a quorum.
         } else if (learners.havePromised()) {
             startSynchronization();
         } else {
@@ -263,7 +263,7 @@ final class Leader extends NonFollowerState {
         return phase == Phase.DISCOVERY && epoch != UNKNOWN && !learners.mayGetQuorum(zab::isLinked);
     }
 
-    // Phase 2, synchronization: give a learner my history, then the epoch that goes with it.
+    // Phase 2, synchronization: send each learner the history, then the epoch.
 
     private void startSynchronization() {
         enterPhase(Phase.SYNCHRONIZATION);
@@ -281,17 +281,17 @@ final class Leader extends NonFollowerState {
 
     private void synchronize(Learner l, AckEpoch ack) {
         if (l.id == self) {
-            long ticket = zab.epochs.enter(epoch); // a later ticket than that of the history
+            long ticket = zab.epochs.enter(epoch); // Ordered after the ticket of the history.
             zab.out.sendAfter(ticket, self, new Ack(l.bond(), historyEnd()));
             return;
         }
         if (!l.isVoter() && phase != Phase.BROADCAST) {
-            return; // it gets what is committed, and nothing is known to be yet
+            return; // It only receives committed proposals, and none is known to be committed yet.
         }
         feed.begin(l, ack, epoch);
     }
 
-    /** The last zxid of the history, at least that of an epoch without a proposal. */
+    /** Returns the last zxid of the history, or the start of the epoch if that is higher. */
     private long historyEnd() {
         return Math.max(zab.history.last(), Zxid.of(epoch, 0));
     }
@@ -304,14 +304,13 @@ final class Leader extends NonFollowerState {
         return phase == Phase.BROADCAST && !closing ? Math.max(zab.history.last(), epochStart()) + 1 : Zxid.NONE;
     }
 
-    /** Before the epoch's first transaction. */
+    /** Returns the zxid that precedes the epoch's first transaction. */
     private long epochStart() {
         return Zxid.of(epoch, zab.config.epochStart());
     }
 
     /**
-     * Whether the epoch has all the transactions that it may have, at the latest when no zxid is left. A new epoch then
-     * has room.
+     * Returns whether the epoch has reached its transaction limit or run out of zxids, so that a new epoch is required.
      */
     private boolean isExhausted() {
         return phase == Phase.BROADCAST && zab.history.last() >= epochStart() + zab.config.epochTxnsMax();
@@ -376,7 +375,7 @@ final class Leader extends NonFollowerState {
         return feed.committedAnywhere();
     }
 
-    /** The epoch begins once a quorum, this leader among them, has its history durably. */
+    /** Establishes the epoch once its history is durable on a quorum that includes this leader. */
     private void establishIfQuorumFollows() {
         long start = Zxid.of(epoch, 0);
         if (tracker.point() < start || tracker.acked(self) < start) {
@@ -421,7 +420,7 @@ final class Leader extends NonFollowerState {
         return nextZxid() == Zxid.NONE ? null : change.towards(members);
     }
 
-    // Hand-over: the end of this leader's epoch, and another one without an election.
+    // Leadership transfer: end this epoch and start the next without an election.
 
     @Override
     boolean onTransfer(int to) {
@@ -435,8 +434,8 @@ final class Leader extends NonFollowerState {
     }
 
     /**
-     * My disk hangs, and others' don't: they have had for long what it has not. If others are as slow, nobody overtakes
-     * me for long, and leadership does not go round and round.
+     * Transfers leadership if the local disk has stalled and other servers have long been ahead of it. If they are
+     * equally slow, none stays ahead for long, so leadership does not flap.
      */
     private void giveWayIfOvertaken() {
         overtakenTicks = tracker.point() > tracker.acked(self) ? overtakenTicks + 1 : 0;
@@ -508,8 +507,8 @@ final class Leader extends NonFollowerState {
     }
 
     /**
-     * Knows how much of the leader's history each server has on disk, and so how much a quorum has. Servers without a
-     * vote are noted too, but don't count.
+     * Tracks how much of the leader's history is durable on each server, and thus on a quorum. Non-voters are tracked
+     * but not counted.
      */
     static final class CommitTracker {
         private static final long NOTHING = -1;
@@ -524,15 +523,15 @@ final class Leader extends NonFollowerState {
             Arrays.fill(acked, NOTHING);
         }
 
-        /** Uses these quorums from now on. What is committed stays committed. */
+        /** Switches to a new configuration. The commit point never moves back. */
         void changeTo(QuorumConfig next) {
             quorum = next;
         }
 
         /**
-         * Notes a cumulative ack. Returns true if a quorum now has more of the history than before.
+         * Records a cumulative ack and returns true if the commit point advanced.
          *
-         * @param disk label of the disk that has it
+         * @param disk the label of the acknowledging disk
          */
         boolean ack(int server, long disk, long zxid) {
             if (disks[server] != disk) {
@@ -540,7 +539,7 @@ final class Leader extends NonFollowerState {
                 disks[server] = disk;
             }
             if (zxid <= acked[server]) {
-                return false; // acks are cumulative: a late one says nothing new
+                return false; // Acks are cumulative, so a late one adds nothing.
             }
             acked[server] = zxid;
             if (zxid <= point) {
@@ -554,17 +553,17 @@ final class Leader extends NonFollowerState {
             return true;
         }
 
-        /** The server is gone, and its acks no longer count. What is committed stays committed. */
+        /** Discards the acks of a lost server. The commit point never moves back. */
         void forget(int server) {
             acked[server] = NOTHING;
         }
 
-        /** A quorum has everything up to this zxid. Negative before the first ack. */
+        /** Returns the highest zxid that is durable on a quorum, or a negative value before the first ack. */
         long point() {
             return point;
         }
 
-        /** The last zxid that the server has acked; negative if there is none. */
+        /** Returns the server's last acknowledged zxid, or a negative value if there is none. */
         long acked(int server) {
             return acked[server];
         }

@@ -3,26 +3,25 @@ package io.latchkey.zab.core;
 import io.latchkey.zab.core.Message.Abdicate;
 
 /**
- * Why a leader is about to end its epoch before it has to, and who leads next.
+ * The state of a leadership transfer: why the leader ends its epoch early, and who succeeds it.
  *
- * <p>An election only gives advice, so leadership can change without one:
+ * <p>Elections are only advisory, so leadership can change without one:
  * <ol>
- *   <li>The leader stops proposing: {@code Leader.nextZxid} is {@link Zxid#NONE}. Clients' submissions wait.
- *   <li>It waits until everything is committed and the successor has all of it ({@code Leader.handOverIfDue}). If that
- *       takes longer than {@code syncLimitTicks}, it gives up the hand-over and goes on leading.
+ *   <li>The leader stops proposing: {@code Leader.nextZxid} returns {@link Zxid#NONE} and client submissions wait.
+ *   <li>It waits until everything is committed and the successor has caught up ({@code Leader.handOverIfDue}). After
+ *       {@code syncLimitTicks}, it aborts the transfer and continues to lead.
  *   <li>It sends ABDICATE with the successor's id to all servers.
- *   <li>Everybody goes to phase 1 with the successor, which leads at once. It still needs the promises of a quorum. So
- *       a wrong successor costs time, and nothing else.
+ *   <li>All servers enter phase 1 with the successor, which leads immediately. The successor still needs promises from
+ *       a quorum, so a wrong choice only costs time.
  * </ol>
  *
- * <p>There are five reasons for it:
+ * <p>A transfer starts in five cases:
  * <ul>
- *   <li>Somebody has asked for it: an operator, or the leader itself because its disk is nearly full.
- *   <li>The leader's disk hangs, and those of a quorum don't. Any voter that has everything takes over.
- *   <li>The epoch is full, that is, no zxid is left in it. The leader names itself as successor.
- *   <li>A member has promised a later epoch than this one, and can't follow. The leader names itself, and takes an
- *       epoch above that.
- *   <li>The leader is no longer a member. It names any voter that has everything.
+ *   <li>It is requested by an operator, or by the leader because its disk is nearly full.
+ *   <li>The leader's disk stalls while those of a quorum do not. Any caught-up voter takes over.
+ *   <li>The epoch's zxids are exhausted. The leader succeeds itself.
+ *   <li>A member has accepted a later epoch and cannot follow. The leader succeeds itself with a higher epoch.
+ *   <li>The leader is no longer a member. Any caught-up voter takes over.
  * </ul>
  */
 final class LeadershipTransfer {
@@ -31,27 +30,25 @@ final class LeadershipTransfer {
     private long laterPromise;
     private int limit;
 
-    /** This server takes over; given up after the tick {@code until}. */
+    /** Starts a transfer to {@code server} that is aborted after tick {@code until}. */
     void to(int server, int until) {
         successor = server;
         limit = until;
     }
 
-    /** Whoever has everything takes over; given up after the tick {@code until}. */
+    /** Starts a transfer to any caught-up voter that is aborted after tick {@code until}. */
     void toAnybody(int until) {
         toAnybody = true;
         limit = until;
     }
 
-    /**
-     * A member has promised a later epoch, and can follow only one above that; given up after the tick {@code until}.
-     */
+    /** Starts a transfer to an epoch above one that a member has accepted. It is aborted after tick {@code until}. */
     void above(long promised, int until) {
         laterPromise = Math.max(laterPromise, promised);
         limit = until;
     }
 
-    /** Gives it up if it takes too long: this leader goes on, and whoever can't follow it asks again. */
+    /** Aborts an overdue transfer. The leader continues, and members that cannot follow it retry. */
     void onTick(int tick) {
         if (tick > limit) {
             successor = Abdicate.NOBODY;
@@ -64,7 +61,7 @@ final class LeadershipTransfer {
         return successor != Abdicate.NOBODY || toAnybody || laterPromise > 0;
     }
 
-    /** Who takes over, or {@link Abdicate#NOBODY}. */
+    /** Returns the successor's id, or {@link Abdicate#NOBODY}. */
     int successor() {
         return successor;
     }
@@ -73,7 +70,7 @@ final class LeadershipTransfer {
         return toAnybody;
     }
 
-    /** The epoch that the next one is to be above, or 0. */
+    /** Returns the epoch that the next one must exceed, or 0. */
     long laterPromise() {
         return laterPromise;
     }

@@ -4,9 +4,9 @@ import io.latchkey.zab.core.Message.AckEpoch;
 import io.latchkey.zab.core.Message.FollowerInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The leader's view of one server, itself included. */
+/** The leader's view of one server, which may be the leader itself. */
 final class Learner {
-    /** The leader's bond with itself. */
+    /** The leader's session with itself. */
     static final long OWN_BOND = 0;
 
     private static final long NO_BOND = -1;
@@ -50,29 +50,29 @@ final class Learner {
         bond = info.bond();
         acceptedEpoch = info.acceptedEpoch();
         if (disk != info.disk()) {
-            promised = false; // by a disk that is no more
+            promised = false; // The promise was made by a disk that has been replaced.
             disk = info.disk();
         }
         findVote(quorum);
         heard();
     }
 
-    /** Whether it is a voter may change with the configuration. */
+    /** Recomputes whether the server is a voter in the given configuration. */
     void findVote(QuorumConfig quorum) {
         voter = quorum.isVoter(id, disk);
     }
 
-    /** It has a vote: it gets proposals at once, others get what is committed. */
+    /** Returns whether the server votes. Voters receive proposals immediately, others only after the commit. */
     boolean isVoter() {
         return voter;
     }
 
-    /** Label of the disk that it has named last; negative if it has named none. */
+    /** Returns the last reported disk label, or a negative value if there is none. */
     long disk() {
         return disk;
     }
 
-    /** Whether it is that voter, with the same disk: only then does what it says count. */
+    /** Returns whether this is the given voter with the same disk. Only then do its messages count toward a quorum. */
     boolean is(Member m) {
         return disk == m.disk();
     }
@@ -106,25 +106,25 @@ final class Learner {
         return epochAck != null;
     }
 
-    /** Whether it has promised this leader's epoch to this leader. The promise outlives the bond. */
+    /** Returns whether the server has promised this epoch to this leader. The promise outlives the session. */
     boolean hasPromised() {
         return promised;
     }
 
     /**
-     * Whether it had promised the epoch before, perhaps to another leader. Then it may follow, but its promise doesn't
-     * count for this leader.
+     * Returns whether the server had already promised this epoch, possibly to another leader. It may then follow, but
+     * its promise does not count for this leader.
      */
     boolean hasRefused() {
         return refused;
     }
 
-    /** It has been sent the history, and gets what follows. */
+    /** Returns whether the history has been sent and new proposals are being forwarded. */
     boolean isForwarding() {
         return forwarding;
     }
 
-    /** @param due it is up to date once it has everything up to here, committed */
+    /** @param due the zxid that the learner must have committed to be up to date */
     void startForwarding(long sentUpTo, long due) {
         forwarding = true;
         sent = sentUpTo;
@@ -135,7 +135,7 @@ final class Learner {
         return upToDateAt;
     }
 
-    /** The last proposal that it was sent or has. */
+    /** Returns the last zxid that the learner has or was sent. */
     long sent() {
         return sent;
     }
@@ -144,7 +144,7 @@ final class Learner {
         sent = zxid;
     }
 
-    /** What it has durably up to here, it knows to be committed. */
+    /** Returns the zxid up to which the learner knows that its durable proposals are committed. */
     long told() {
         return told;
     }
@@ -153,7 +153,7 @@ final class Learner {
         told = zxid;
     }
 
-    /** In answer to a question of that round or a later one, it has said that it still follows. */
+    /** Returns the latest confirmation round in which the learner confirmed that it still follows. */
     long confirmedRound() {
         return confirmedRound;
     }
@@ -162,7 +162,7 @@ final class Learner {
         confirmedRound = Math.max(confirmedRound, round);
     }
 
-    /** It has acknowledged the epoch's history, and gets commits. */
+    /** Returns whether the learner has acknowledged the epoch's history and receives commits. */
     boolean isUpToDate() {
         return upToDate;
     }
@@ -175,12 +175,12 @@ final class Learner {
         quietTicks = 0;
     }
 
-    /** A tick has passed without a message from it. */
+    /** Counts a tick without a message from the learner. */
     void quietTick() {
         quietTicks = Math.min(quietTicks + 1, NEVER_HEARD_TICKS);
     }
 
-    /** Ticks since its last message, in this bond or an earlier one. */
+    /** Returns the ticks since the last message, in this session or an earlier one. */
     int quietTicks() {
         return quietTicks;
     }

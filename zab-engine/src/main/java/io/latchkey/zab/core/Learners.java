@@ -8,13 +8,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's view of all servers, itself included, and what it may conclude from it. Only voters count, each by its
- * weight and for the disk that the configuration names; observers and strangers don't.
+ * The leader's view of all servers, including itself, and the quorum checks based on it. Only voters count, by weight
+ * and with the disk label in the configuration. Observers and non-members do not.
  */
 final class Learners implements Iterable<Learner> {
     private final ZabConfig config;
     private final @Nullable Learner[] byId = new Learner[Member.ID_MAX + 1];
-    private final List<Learner> inOrder = new ArrayList<>(); // of ids
+    private final List<Learner> inOrder = new ArrayList<>(); // Ordered by id.
     private QuorumConfig quorum;
 
     Learners(ZabConfig config, QuorumConfig quorum) {
@@ -24,7 +24,7 @@ final class Learners implements Iterable<Learner> {
         of(config.self());
     }
 
-    /** From now on this configuration says who counts. */
+    /** Switches to a new configuration. */
     void changeTo(QuorumConfig next) {
         quorum = next;
         quorum.ids().forEach(this::of);
@@ -36,7 +36,7 @@ final class Learners implements Iterable<Learner> {
         return inOrder.iterator();
     }
 
-    /** The view of that server; a new one if it was never heard of. */
+    /** Returns the learner with this id, creating it if necessary. */
     Learner of(int id) {
         Learner known = byId[id];
         if (known != null) {
@@ -60,7 +60,9 @@ final class Learners implements Iterable<Learner> {
         return isQuorum(Learner::isBonded);
     }
 
-    /** The highest epoch that any bonded server has promised, members or not: the next epoch must be above it. */
+    /**
+     * Returns the highest epoch accepted by any server with a session, member or not. The next epoch must exceed it.
+     */
     long highestAcceptedEpoch() {
         long highest = 0;
         for (Learner l : inOrder) {
@@ -72,14 +74,14 @@ final class Learners implements Iterable<Learner> {
     }
 
     /**
-     * Whether a quorum has promised the leader's epoch, and the leader's own promise is on its disk. Otherwise it could
-     * deliver and snapshot transactions of an epoch that it forgets in a crash.
+     * Returns whether a quorum has promised the leader's epoch and the leader's own promise is durable. Without the
+     * latter, it could deliver and snapshot transactions of an epoch that it forgets in a crash.
      */
     boolean havePromised() {
         return of(config.self()).hasPromised() && isQuorum(Learner::hasPromised);
     }
 
-    /** Whether a quorum can still promise this leader's epoch; if not, waiting is of no use. */
+    /** Returns whether a quorum can still promise this epoch. If not, waiting is pointless. */
     boolean mayGetQuorum(IntPredicate isLinked) {
         return quorum.isQuorum(m -> {
             Learner l = of(m.id());
@@ -89,17 +91,17 @@ final class Learners implements Iterable<Learner> {
         });
     }
 
-    /** Whether what this leader and that server have durably is committed. */
+    /** Returns whether the leader and the given server form a quorum. */
     boolean isQuorumWith(Learner one) {
         return isQuorum(l -> l == one || l.id == config.self());
     }
 
-    /** Whether the voters that are up to date are a quorum of {@code next}. */
+    /** Returns whether the up-to-date voters form a quorum of {@code next}. */
     boolean isQuorumUpToDate(QuorumConfig next) {
         return next.isQuorum(m -> of(m.id()).is(m) && isCurrent(of(m.id())));
     }
 
-    /** Whether that voter, with that disk, is up to date. */
+    /** Returns whether the given voter, with that disk, is up to date. */
     boolean isCurrent(Member m) {
         return of(m.id()).is(m) && isCurrent(of(m.id()));
     }
@@ -109,20 +111,20 @@ final class Learners implements Iterable<Learner> {
     }
 
     /**
-     * Whether a quorum has been silent for too long, bonded or not. A server that lost the link for a moment finds this
-     * leader again, and no new epoch is needed.
+     * Returns whether contact with a quorum has timed out, regardless of sessions. A server that briefly loses its link
+     * can thus rejoin without a new epoch.
      */
     boolean isQuorumSilent() {
         return !isQuorum(l -> l.id == config.self() || !isSilent(l));
     }
 
-    /** A bonded learner that is not up to date may be busy with a whole snapshot. */
+    /** Returns whether the learner has timed out. One that is still synchronizing may be busy with a full snapshot. */
     boolean isSilent(Learner l) {
         boolean synchronizing = l.isBonded() && !l.isUpToDate();
         return l.quietTicks() > (synchronizing ? config.initLimitTicks() : config.syncLimitTicks());
     }
 
-    /** A quorum, the leader among them, has answered this round of questions or a later one. */
+    /** Returns the latest round confirmed by a quorum that includes the leader. */
     long confirmedRound(long asked) {
         return quorum.reachedByQuorum(m -> {
             Learner l = of(m.id());
@@ -133,7 +135,7 @@ final class Learners implements Iterable<Learner> {
         });
     }
 
-    /** The members, each voter with the disk that it has now, or had as far as the configuration knows. */
+    /** Returns the members with each voter's current disk label, falling back to the label in the configuration. */
     List<Member> withPresentDisks(List<Member> members) {
         List<Member> present = new ArrayList<>();
         for (Member m : members) {

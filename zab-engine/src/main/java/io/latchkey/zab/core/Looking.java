@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 0, election: exchange votes until a quorum supports the server with the most recent history. An election only
- * gives advice. Phase 1 makes sure that the leader is fit to lead.
+ * Phase 0, election: exchanges votes until a quorum supports the server with the most recent history. The result is
+ * only advisory; phase 1 verifies that the leader is eligible.
  */
 final class Looking extends NonFollowerState {
     private static final int REPEAT_TICKS = 4;
 
-    private final Map<Integer, Notification> votes = new TreeMap<>(); // of this round, by looking servers
-    private final Map<Integer, Notification> settled = new TreeMap<>(); // by servers that have a leader
+    private final Map<Integer, Notification> votes = new TreeMap<>(); // Votes of looking servers in this round.
+    private final Map<Integer, Notification> settled = new TreeMap<>(); // From servers that have a leader.
     private Vote ownVote;
     private int ticks;
-    private int quietTicks; // since a quorum agreed on my vote
-    private int ticksWithoutQuorum; // without a quorum that agrees on my vote
+    private int quietTicks; // Since a quorum agreed with this server's vote.
+    private int ticksWithoutQuorum; // While no quorum agrees with this server's vote.
     private boolean acceptsNonVoters;
 
     Looking(Zab zab) {
@@ -36,7 +36,10 @@ final class Looking extends NonFollowerState {
         this.acceptsNonVoters = acceptsNonVoters;
     }
 
-    /** For a server that followed the one it had elected, and was not led: the others may use a later configuration. */
+    /**
+     * Creates the state for a server whose elected candidate failed to lead it. The other servers may be using a later
+     * configuration.
+     */
     static Looking afterLostLeader(Zab zab) {
         return new Looking(zab, true);
     }
@@ -88,14 +91,13 @@ final class Looking extends NonFollowerState {
 
     @Override
     void onDiskChanged() {
-        zab.look(); // in a new round, so that nobody goes by my old vote
+        zab.look(); // Start a new round to invalidate the old vote.
     }
 
     /**
-     * Gives up a candidate that takes too long to lead. Perhaps other servers can't reach it, and if it has fallen
-     * silent it would keep this server's vote for ever. So a new round begins, in which only servers that still speak
-     * have votes. If the candidate is this server itself, perhaps its configuration is an old one. Then it listens to
-     * servers that have no vote in that configuration.
+     * Abandons a candidate that takes too long to become leader. It may be unreachable for other servers, and a failed
+     * candidate would hold this vote indefinitely. The new round contains only votes of live servers. If the candidate
+     * is this server, its configuration may be stale, so it starts to consider votes of non-voters.
      */
     private void reconsiderCandidate() {
         if (ownVote.equals(Vote.NOBODY) || ++ticksWithoutQuorum <= zab.config.discoveryLimitTicks()) {
@@ -118,7 +120,7 @@ final class Looking extends NonFollowerState {
         votes.remove(peer);
         settled.remove(peer);
         if (ownVote.server() == peer) {
-            zab.look(); // in a new round, so that nobody takes my old vote for a present one
+            zab.look(); // Start a new round to invalidate the old vote.
         }
     }
 
@@ -173,10 +175,10 @@ final class Looking extends NonFollowerState {
     }
 
     /**
-     * Takes the vote of a server that has no vote in this server's configuration. Mostly it is ignored, since that
-     * server learns from the others' votes. But if its history is more recent, it may use a later configuration, in
-     * which it has a vote and needs this server's. Not at once: that configuration may never have been agreed on, and
-     * may need servers that are not there.
+     * Handles the vote of a server that is not a voter in the local configuration. It is usually ignored, since that
+     * server learns from the other votes. If its history is more recent, however, it may be a voter in a later
+     * configuration and need this server's vote. That is granted only after a delay, because the later configuration
+     * may never have been committed and may require servers that are down.
      */
     private void onVoteOfNonVoter(int from, Notification n) {
         int better = n.vote().compareTo(ownVote);
@@ -195,7 +197,10 @@ final class Looking extends NonFollowerState {
         vote(n.vote());
     }
 
-    /** A vote for a server that I can't reach, or with a disk that hangs, would elect a leader that I can't follow. */
+    /**
+     * Returns whether this server could follow the candidate, which it cannot if the candidate is unreachable or the
+     * local disk has stalled.
+     */
     private boolean canFollow(Vote vote) {
         return vote.server() == zab.config.self() || (zab.isLinked(vote.server()) && !zab.diskHangs());
     }
@@ -220,7 +225,7 @@ final class Looking extends NonFollowerState {
                 && !ownVote.equals(Vote.NOBODY);
     }
 
-    /** When every voter agrees there is nobody to wait for, unless others may have a vote too. */
+    /** Ends the election immediately if all voters agree, unless other servers may be voters too. */
     private void electIfUnanimous() {
         if (!acceptsNonVoters && zab.quorum().isUnanimous(this::agrees)) {
             elect();
@@ -232,9 +237,9 @@ final class Looking extends NonFollowerState {
     }
 
     /**
-     * The others have a leader. Join it if it says so itself and has a quorum with this server. A server that may not
-     * lead need not wait for that quorum. Nor need one that voted for this leader, since the leader counts by its own
-     * configuration, nor one that has looked for long, since its own configuration may be outdated.
+     * Joins an established leader if that leader confirms its role and has a quorum including this server. The quorum
+     * is not required if this server cannot lead, if it voted for that leader (which counts by its own configuration),
+     * or if it has been looking for so long that its configuration may be stale.
      */
     private void joinIfSettled(int leader) {
         Notification said = settled.get(leader);

@@ -1,22 +1,22 @@
 package io.latchkey.zab.core;
 
 /**
- * One server of the ensemble, as the configuration names it.
+ * A cluster member as listed in the configuration.
  *
  * @param id 1 to {@link #ID_MAX}
- * @param weight how much its vote counts, 0 to {@link #WEIGHT_MAX}; an observer's never does
- * @param disk label of the disk that the vote belongs to: 0 if its server has had a vote since the ensemble began. A
- *     server whose disk was lost comes back with another label, and what it said before counts no more
- * @param address where the others reach it, empty if that is known otherwise; no matter of the core's
+ * @param weight the voting weight, 0 to {@link #WEIGHT_MAX}; ignored for observers
+ * @param disk the label of the disk that owns the vote, 0 for an initial voter. A server that loses its disk returns
+ *     with a different label, which voids its earlier promises and acks
+ * @param address the peer address, or empty if it is known by other means; opaque to the core
  */
 public record Member(int id, Kind kind, int weight, long disk, String address) {
     public static final int ID_MAX = 254;
     public static final int WEIGHT_MAX = 1_000;
 
-    /** Whether a member has a vote. */
+    /** Whether a member votes. */
     public enum Kind {
         VOTER,
-        /** Follows, and is fed what is committed. */
+        /** A non-voting member that receives only committed proposals. */
         OBSERVER
     }
 
@@ -30,7 +30,7 @@ public record Member(int id, Kind kind, int weight, long disk, String address) {
         }
     }
 
-    /** A voter with one vote, as an ensemble has them when it begins. */
+    /** Creates an initial voter with weight 1. */
     public static Member voter(int id, String address) {
         return new Member(id, Kind.VOTER, 1, 0, address);
     }

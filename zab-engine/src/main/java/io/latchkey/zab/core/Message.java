@@ -4,21 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages between the servers of an ensemble. In brackets: the name in the ZAB paper.
+ * The messages exchanged between servers. Names from the ZAB paper are in brackets.
  *
- * <p>All but the first belong to a bond, that is, one period in which one server follows one leader. The follower
- * numbers its bonds from 1. A message with another number than the present bond's is old, and is ignored.
+ * <p>All but the first belong to a follower session: one period in which a server follows one leader. The follower
+ * numbers its sessions from 1. A message with any other number than the current one is stale and is ignored.
  */
 public sealed interface Message {
-    /** Double dispatch, so that whoever handles messages has to handle each. */
+    /** Dispatches to the receiver. Double dispatch forces every receiver to handle every message type. */
     void deliverTo(Receiver receiver, int from);
 
     /**
-     * Phase 0. A looking server's vote; or, from one that has found its leader, who that is.
+     * Phase 0: the vote of a looking server, or the leader of a server that has one.
      *
-     * @param vote of a settled server, only {@code currentEpoch} and {@code server}, the leader, mean anything
-     * @param disk label of the sender's disk: a vote belongs to a disk
-     * @param acceptedEpoch the sender's; 0 tells a fresh server that the ensemble is new
+     * @param vote for a server that has a leader, only {@code currentEpoch} and {@code server} (the leader) are
+     *     meaningful
+     * @param disk the sender's disk label, since a vote belongs to a disk
+     * @param acceptedEpoch the sender's accepted epoch; 0 indicates to a fresh server that the cluster is new
      */
     record Notification(long round, Vote vote, Role role, long disk, long acceptedEpoch) implements Message {
         @Override
@@ -28,9 +29,9 @@ public sealed interface Message {
     }
 
     /**
-     * Phase 1, follower to leader [CEPOCH]; repeated until answered.
+     * Phase 1, follower to leader [CEPOCH]. Resent until the leader responds.
      *
-     * @param disk label of the follower's disk: its promises and acks belong to that disk
+     * @param disk the label of the disk to which the follower's promises and acks belong
      */
     record FollowerInfo(long bond, long acceptedEpoch, long disk) implements Message {
         @Override
@@ -50,14 +51,14 @@ public sealed interface Message {
     /**
      * Phase 1, follower to leader [ACK-E].
      *
-     * @param epochEnds the last zxid of each epoch in the follower's history above {@code committed}, falling: with
-     *     them, the leader finds where the histories part
-     * @param committed everything up to here the follower knows to be committed
-     * @param promised this message stands for a promise made now; false if the follower had promised this epoch before
+     * @param epochEnds the last zxid of each epoch in the follower's history above {@code committed}, in descending
+     *     order; lets the leader find where the histories diverge
+     * @param committed the highest zxid that the follower knows to be committed
+     * @param promised true for a new promise, false if the follower had already promised this epoch
      */
     record AckEpoch(long bond, long currentEpoch, List<Long> epochEnds, long committed, boolean promised)
             implements Message {
-        /** The last zxid of the follower's history. */
+        /** Returns the last zxid of the follower's history. */
         public long lastZxid() {
             return epochEnds.isEmpty() ? committed : epochEnds.get(0);
         }
@@ -68,7 +69,7 @@ public sealed interface Message {
         }
     }
 
-    /** Phase 2: keep the history up to {@code keepTo} and drop what follows, if anything does. */
+    /** Phase 2: truncates the history after {@code keepTo}. */
     record Trunc(long bond, long keepTo) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
@@ -77,9 +78,9 @@ public sealed interface Message {
     }
 
     /**
-     * Phase 2: forget the history; {@code image} is the tree at {@code zxid}, with all that led to it.
+     * Phase 2: replaces the history with {@code image}, the tree at {@code zxid}.
      *
-     * @param config the configuration as of that zxid; null if it never changed until there
+     * @param config the configuration as of that zxid, or null if it never changed
      */
     record Snap(
             long bond,
@@ -92,7 +93,7 @@ public sealed interface Message {
         }
     }
 
-    /** Phase 2, its end: the history sent so far is the one that {@code epoch} starts from [NEWLEADER]. */
+    /** End of phase 2: the history sent so far is the initial history of {@code epoch} [NEWLEADER]. */
     record NewLeader(long bond, long epoch) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
@@ -100,7 +101,7 @@ public sealed interface Message {
         }
     }
 
-    /** Phase 3 begins for this follower; everything up to {@code committed} is committed [COMMIT-LD]. */
+    /** Starts phase 3 on the follower. Everything up to {@code committed} is committed [COMMIT-LD]. */
     record UpToDate(long bond, long committed) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
@@ -116,7 +117,10 @@ public sealed interface Message {
         }
     }
 
-    /** Cumulative: everything up to {@code zxid} is durable here; (e,0) acknowledges NEWLEADER(e) [ACK, ACK-LD]. */
+    /**
+     * Cumulative: everything up to {@code zxid} is durable on the sender. (e,0) acknowledges NEWLEADER(e) [ACK,
+     * ACK-LD].
+     */
     record Ack(long bond, long zxid) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
@@ -133,8 +137,8 @@ public sealed interface Message {
     }
 
     /**
-     * Leader to follower, cumulative: everything up to {@code zxid} is durable at the leader. With the follower's disk
-     * that is a quorum, so what the follower has of it durably is committed.
+     * Leader to follower, cumulative: everything up to {@code zxid} is durable on the leader. The two form a quorum, so
+     * whatever part of it is also durable on the follower is committed.
      */
     record CommitIfDurable(long bond, long zxid) implements Message {
         @Override
@@ -144,10 +148,10 @@ public sealed interface Message {
     }
 
     /**
-     * The sender does not lead the receiver, or not any more. The receiver goes straight to phase 1 with the successor,
-     * or looks for another leader if there is none.
+     * The sender does not lead the receiver, or no longer does. The receiver enters phase 1 with the successor, or
+     * starts an election if there is none.
      *
-     * @param successor who leads next, or {@link #NOBODY}; like an election, this is only advice
+     * @param successor the next leader, or {@link #NOBODY}; only advisory, like an election result
      */
     record Abdicate(long bond, int successor) implements Message {
         public static final int NOBODY = 0;
@@ -163,9 +167,9 @@ public sealed interface Message {
     }
 
     /**
-     * Leader to follower, and back: still here.
+     * A heartbeat from the leader, echoed by the follower.
      *
-     * @param round of the leader's questions whether it still leads; the follower answers with the same
+     * @param round the leader's confirmation round, which the follower echoes
      */
     record Ping(long bond, long round) implements Message {
         @Override
@@ -174,7 +178,7 @@ public sealed interface Message {
         }
     }
 
-    /** One method for each message. None has a default, so a class that ignores a message has to say so. */
+    /** Handles each message type. There are no default methods, so a message can only be ignored explicitly. */
     interface Receiver {
         void onNotification(int from, Notification m);
 

@@ -10,8 +10,8 @@ import io.latchkey.zab.core.Message.Trunc;
 import io.latchkey.zab.core.Message.UpToDate;
 
 /**
- * A role that follows nobody. It ignores messages that only a leader sends: they belong to a bond that this server has
- * left.
+ * Base class of the roles that follow no leader. Ignores messages that only a leader sends, since they belong to an
+ * ended follower session.
  */
 abstract class NonFollowerState extends RoleState {
     private static final String WHY = "from a previous follower session";

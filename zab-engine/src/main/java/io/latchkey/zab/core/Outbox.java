@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Effects asked for by steps since the last drain, and messages that must wait for the disk.
+ * The effects produced since the last drain, and the messages that are waiting for the disk.
  *
- * <p>A message given to {@link #sendAfter} leaves only when {@link #onDurable} says that its ticket, and so every
- * earlier write, is on disk. No driver can break that rule, because no driver sees the message before.
+ * <p>A message passed to {@link #sendAfter} is released only when {@link #onDurable} reports that its ticket, and thus
+ * every earlier write, is durable. A driver cannot break this rule because it never sees the message earlier.
  *
- * <p>Acks and commits are cumulative, so of several that would leave together only the last does.
+ * <p>Acks and commits are cumulative, so those released together are coalesced into the last one.
  */
 public final class Outbox {
     private record Gated(long ticket, int to, Message message) {}
@@ -22,10 +22,11 @@ public final class Outbox {
 
     private final int self;
     private final ArrayList<@Nullable Effect> outputs = new ArrayList<>();
-    private final ArrayDeque<Gated> gated = new ArrayDeque<>(); // by rising ticket
-    private final ArrayDeque<Message> loopback = new ArrayDeque<>(); // gated messages to oneself, now due
-    private final int[] commitAt = new int[Member.ID_MAX + 1]; // for each server, where in outputs its commit stands
-    private int drained; // of outputs
+    private final ArrayDeque<Gated> gated = new ArrayDeque<>(); // In ascending ticket order.
+    private final ArrayDeque<Message> loopback = new ArrayDeque<>(); // Released messages addressed to this server.
+    private final int[] commitAt =
+            new int[Member.ID_MAX + 1]; // Per server, the index of its pending commit in outputs.
+    private int drained; // Number of outputs already drained.
     private long lastTicket;
     private long durableTicket;
 
@@ -34,14 +35,14 @@ public final class Outbox {
         Arrays.fill(commitAt, NONE);
     }
 
-    /** Hands everything over, in the order in which the steps asked for it, and forgets it. */
+    /** Passes all effects to the driver in the order they were produced, and clears them. */
     public void drainTo(Effects effects) {
         drainTo(effects, committed -> true);
     }
 
     /**
-     * As the other one, but ends before a delivery that is not wanted now. The next call goes on with it; until one has
-     * come to the end, there must be no step.
+     * Drains effects, but stops before a delivery that {@code wanted} rejects. The next call resumes there. No step may
+     * run until a call has drained everything.
      */
     public void drainTo(Effects effects, Predicate<Proposal> wanted) {
         if (outputs.isEmpty()) {
@@ -73,8 +74,10 @@ public final class Outbox {
         }
     }
 
-    /** Sends a commit in place of one that has not left yet: it says all that the other did, and must not precede
-     * the proposals that it names. */
+    /**
+     * Sends a commit, replacing any unsent one. The new commit subsumes the old one, and must not precede the proposals
+     * it covers.
+     */
     void sendCommit(int to, Message.Commit commit) {
         if (commitAt[to] != NONE) {
             outputs.set(commitAt[to], null);
@@ -99,7 +102,7 @@ public final class Outbox {
         gated.add(new Gated(ticket, to, message));
     }
 
-    /** Whether all that was to be written is on disk. */
+    /** Returns whether all requested writes are durable. */
     boolean isDurable() {
         return durableTicket == lastTicket;
     }
@@ -148,7 +151,7 @@ public final class Outbox {
         outputs.add(new Effect.RoleChanged(role, phase, epoch, leader));
     }
 
-    /** Every write up to {@code ticket} is on disk: sends the messages that have waited for it. */
+    /** Releases the messages that were waiting for writes up to {@code ticket}. */
     void onDurable(long ticket) {
         Invariants.that(
                 ticket > durableTicket && ticket <= lastTicket, "writes become durable in ticket order, each once");
@@ -162,7 +165,7 @@ public final class Outbox {
         }
     }
 
-    /** Whether {@code later} makes {@code earlier} unnecessary: both are acks, and of the same bond. */
+    /** Returns whether {@code later} subsumes {@code earlier}, which is the case for acks of the same session. */
     private static boolean includes(Gated later, Gated earlier) {
         return later.to == earlier.to
                 && later.message instanceof Message.Ack a
@@ -170,13 +173,13 @@ public final class Outbox {
                 && a.bond() == b.bond();
     }
 
-    /** A role has ended: drops its messages that wait for the disk, since they are no longer true. */
+    /** Discards the messages waiting for the disk, which are invalid once their role has ended. */
     void dropGated() {
         gated.clear();
         loopback.clear();
     }
 
-    /** What the next drain will do. */
+    /** Returns the effects of the next drain. */
     List<Effect> pending() {
         List<Effect> pending = new ArrayList<>();
         for (Effect output : outputs.subList(drained, outputs.size())) {
@@ -187,7 +190,7 @@ public final class Outbox {
         return pending;
     }
 
-    /** One effect as data, so that it can be recorded, printed and compared. */
+    /** An effect as data, so that it can be recorded, printed and compared. */
     sealed interface Effect {
         void performOn(Effects effects);
 
@@ -270,11 +273,11 @@ public final class Outbox {
     }
 
     /**
-     * What the core asks its driver to do. Called only from {@code Outbox.drainTo}, on the caller's thread, never
-     * inside a step, in the order in which the steps asked.
+     * The actions that the core requests from its driver. Called only from {@code Outbox.drainTo}, on the caller's
+     * thread, in the order requested and never during a step.
      *
-     * <p>A ticket numbers a durable write, from 1, rising by one. The driver makes the writes durable in ticket order
-     * and says so with {@code Zab.onDurable(ticket)}, which covers every smaller ticket.
+     * <p>Tickets number durable writes consecutively from 1. The driver makes writes durable in ticket order and
+     * reports this with {@code Zab.onDurable(ticket)}, which covers all smaller tickets.
      */
     public interface Effects {
         void send(int to, Message message);
@@ -283,25 +286,25 @@ public final class Outbox {
 
         void truncate(long ticket, long keepTo);
 
-        /** Make {@code image} the durable history up to {@code zxid}; everything the journal held before is void. */
+        /** Persists {@code image} as the history up to {@code zxid}, invalidating the previous journal contents. */
         void install(long ticket, long zxid, SnapshotHandle image);
 
-        /** @param disk the label that this server's disk has from now on */
+        /** @param disk the disk label to store */
         void storeEpochs(long ticket, long acceptedEpoch, long currentEpoch, long disk);
 
-        /** {@code committed} is committed: apply it. */
+        /** Applies a committed proposal. */
         void deliver(Proposal committed);
 
-        /** The committed state is now {@code image}, at {@code zxid}: forget the tree and take this one. */
+        /** Replaces the committed tree with {@code image}, at {@code zxid}. */
         void restore(long zxid, SnapshotHandle image);
 
-        /** Send the tree as it is now, that is with exactly the delivered proposals, to {@code to} as a Snap. */
+        /** Sends the current tree, which reflects exactly the delivered proposals, to {@code to} as a Snap. */
         void sendSnapshot(int to, long bond);
 
-        /** The latest configuration in this server's history, committed or not, is now this one. */
+        /** Reports the latest configuration in the history, committed or not. */
         void reconfigured(QuorumConfig config);
 
-        /** A quorum has said, after {@code Zab.confirm} returned this round, that this server still leads it. */
+        /** Reports that a quorum confirmed this server's leadership after {@code Zab.confirm} returned this round. */
         void confirmed(long round);
 
         void roleChanged(Role role, Phase phase, long epoch, int leader);

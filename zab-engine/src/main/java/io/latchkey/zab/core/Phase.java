@@ -1,6 +1,6 @@
 package io.latchkey.zab.core;
 
-/** The phases of ZAB; a server serves clients in {@link #BROADCAST} only. */
+/** The phases of ZAB. A server serves clients only in {@link #BROADCAST}. */
 public enum Phase {
     ELECTION,
     DISCOVERY,

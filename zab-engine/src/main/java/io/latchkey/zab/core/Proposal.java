@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the history: a transaction, opaque here, and the zxid that the leader of its epoch gave it. Two with the
- * same zxid say the same.
+ * A history entry: an opaque transaction and the zxid that the epoch's leader assigned to it. Proposals with the same
+ * zxid have the same content.
  */
 public class Proposal {
     private final long zxid;
@@ -14,10 +14,11 @@ public class Proposal {
     private final @Nullable QuorumConfig config;
 
     /**
-     * @param bytes end with the transaction, which is never changed: journal, links and history share it
-     * @param from where in them it begins; what is before it belongs to the links
-     * @param config the configuration that holds from this proposal on, for whoever has it in its history, committed
-     *     or not; null if it stays as it was
+     * @param bytes an array that ends with the transaction; shared by the journal, peer links and history, so the
+     *     transaction must not be modified
+     * @param from the offset of the transaction; the bytes before it are reserved for the peer links
+     * @param config the configuration in effect from this proposal for any server that has it, committed or not; null
+     *     if unchanged
      */
     public Proposal(long zxid, byte[] bytes, int from, @Nullable QuorumConfig config) {
         this.zxid = zxid;
@@ -30,7 +31,7 @@ public class Proposal {
         this(zxid, txn, 0, config);
     }
 
-    /** One that leaves the configuration as it is. */
+    /** Creates a proposal without a configuration change. */
     public Proposal(long zxid, byte[] txn) {
         this(zxid, txn, null);
     }
@@ -39,18 +40,18 @@ public class Proposal {
         return zxid;
     }
 
-    /** The transaction alone, which may be a copy. */
+    /** Returns only the transaction, possibly as a copy. */
     public final byte[] txn() {
         byte[] all = bytes();
         return from == 0 ? all : Arrays.copyOfRange(all, from, all.length);
     }
 
-    /** They end with the transaction. Those of one that {@link #isElsewhere} are fetched for each call. */
+    /** Returns an array that ends with the transaction. If {@link #isElsewhere}, it is fetched on every call. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** Where in {@link #bytes} the transaction begins. */
+    /** Returns the offset of the transaction in {@link #bytes}. */
     public final int from() {
         return from;
     }
@@ -60,7 +61,9 @@ public class Proposal {
         return bytes.length - from;
     }
 
-    /** Whether the transaction takes no memory here, since it can be fetched as long as the history has it. */
+    /**
+     * Returns whether the transaction is stored externally. It can then be fetched for as long as it is in the history.
+     */
     public boolean isElsewhere() {
         return false;
     }

@@ -10,14 +10,14 @@ import io.latchkey.zab.core.Message.UpToDate;
 import java.util.List;
 
 /**
- * Sends the leader's history to its learners. Voters get each proposal at once. Others have nothing to decide, and get
- * only what is committed.
+ * Sends the leader's history to its learners. Voters receive each proposal immediately, non-voters only after it is
+ * committed.
  */
 final class ProposalSender {
     private final Zab zab;
     private final History history;
     private final Outbox out;
-    private long told; // up to here, a learner may commit before the leader does
+    private long told; // Learners may commit up to this zxid before the leader does.
 
     ProposalSender(Zab zab) {
         this.zab = zab;
@@ -25,7 +25,7 @@ final class ProposalSender {
         out = zab.out;
     }
 
-    /** Makes the learner's history equal to the leader's, then sends NEWLEADER. */
+    /** Synchronizes the learner's history with the leader's, then sends NEWLEADER. */
     void begin(Learner l, AckEpoch ack, long epoch) {
         SyncPlan plan = SyncPlan.of(ack.epochEnds(), ack.committed(), history, zab.config.diffBytesMax());
         long common;
@@ -36,15 +36,15 @@ final class ProposalSender {
             common = history.committed();
             out.sendSnapshot(l.id, l.bond());
         }
-        // A server that lost this leader sends its open requests again when it is up to date. By then it must know
-        // which of them have been proposed already. A voter sees that in its history. Other servers only get what is
-        // committed, so they have to wait until all of the present history is.
+        // A reconnecting server resubmits its pending requests once it is up to date, so by then it must know which
+        // were already proposed. A voter sees that in its history. Non-voters receive only committed proposals, so they
+        // must wait until the entire current history is committed.
         l.startForwarding(common, l.isVoter() ? Zxid.NONE : history.last());
         catchUp(l);
         out.send(l.id, new NewLeader(l.bond(), epoch));
     }
 
-    /** Sends the proposals that the learner may have and does not have yet. */
+    /** Sends the proposals that the learner is eligible for and still lacks. */
     private void catchUp(Learner l) {
         long end = l.isVoter() ? history.last() : history.committed();
         if (end > l.sent()) {
@@ -53,12 +53,12 @@ final class ProposalSender {
         }
     }
 
-    /** The last proposal of the history is new. */
+    /** Forwards a proposal that was just appended to the history. */
     void onProposed(Learner l, Proposal p) {
         if (!l.isForwarding() || !l.isVoter()) {
             return;
         }
-        // a server that becomes a voter by this proposal also lacks earlier ones
+        // A server that this proposal promotes to voter also lacks earlier ones.
         if (p.config() != null || l.sent() < p.zxid() - 1) {
             catchUp(l);
         } else {
@@ -68,9 +68,9 @@ final class ProposalSender {
     }
 
     /**
-     * More of the history is committed.
+     * Notifies the learner that the commit point advanced.
      *
-     * @param acked what the learner has durably
+     * @param acked the learner's last durable zxid
      */
     void onCommitted(Learner l, long zxid, long acked) {
         if (l.isForwarding() && !l.isVoter()) {
@@ -82,8 +82,8 @@ final class ProposalSender {
     }
 
     /**
-     * The leader has everything up to {@code zxid} durably. A learner that makes a quorum with it commits what both
-     * have. Its clients need not wait until its ack is here and COMMIT is there.
+     * Announces that everything up to {@code zxid} is durable on the leader. A learner that forms a quorum with the
+     * leader commits what both have, which saves its clients the ACK and COMMIT round trip.
      */
     void tellWhatIsDurable(Learners learners, long zxid) {
         for (Learner l : learners) {
@@ -95,12 +95,12 @@ final class ProposalSender {
         }
     }
 
-    /** The last zxid that the leader or any learner can have committed. */
+    /** Returns the highest zxid that the leader or any learner may have committed. */
     long committedAnywhere() {
         return Math.max(told, history.committed());
     }
 
-    /** Sends UPTODATE when the learner has acknowledged the epoch's history and has enough of it committed. */
+    /** Sends UPTODATE once the learner has acknowledged the epoch's history and enough of it is committed. */
     void bringUpToDateIfReady(Learner l, boolean acked) {
         if (acked && l.isForwarding() && !l.isUpToDate() && history.committed() >= l.upToDateAt()) {
             l.bringUpToDate();
@@ -108,25 +108,26 @@ final class ProposalSender {
         }
     }
 
-    /** How to bring one learner's history to the leader's: a pure function of both. */
+    /** How to synchronize a learner's history with the leader's. A pure function of the two. */
     sealed interface SyncPlan {
-        /** Drop what follows {@code keepTo}, if anything does, then take the proposals after it: TRUNC and DIFF. */
+        /** TRUNC and DIFF: truncate after {@code keepTo}, then receive the later proposals. */
         record Truncate(long keepTo) implements SyncPlan {}
 
-        /** What the learner lacks is no longer in the leader's history, or too much to send one by one: SNAP. */
+        /** SNAP: the missing proposals are no longer in the leader's history, or are too large to send individually. */
         record Snapshot() implements SyncPlan {}
 
         /**
-         * Keeps exactly what the histories have in common. Within one epoch they differ only in length, and who has a
-         * proposal of an epoch has all that the epoch started from; so they part in the highest epoch that both have.
+         * Returns a plan that retains exactly the common prefix of the histories. Within an epoch, histories differ
+         * only in length, and a server with any proposal of an epoch has that epoch's entire initial history. They
+         * therefore diverge in the highest epoch that both contain.
          *
-         * <p>To drop more and send it again would be simpler and wrong: the learner may be one of those few that hold a
-         * committed proposal durably, and it may crash halfway.
+         * <p>Truncating further and resending would be unsafe: the learner may hold one of the few durable copies of a
+         * committed proposal, and may crash midway.
          *
-         * <p>A snapshot is of what the leader knows to be committed. It takes the place of a long DIFF only if the
-         * learner has nothing beyond that, for the same reason.
+         * <p>A snapshot covers only what the leader knows to be committed. For the same reason, it replaces a long DIFF
+         * only if the learner has nothing beyond that point.
          *
-         * @param epochEnds the last zxid of each epoch of the learner's above {@code committed}, falling
+         * @param epochEnds the last zxid of each of the learner's epochs above {@code committed}, in descending order
          * @param diffBytesMax {@link ZabConfig#diffBytesMax}
          */
         static SyncPlan of(List<Long> epochEnds, long committed, History leader, long diffBytesMax) {

@@ -11,30 +11,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who belongs to the ensemble, who has a vote, and which sets of voters are quorums: those with more than half of the
- * weight. The one place that knows.
+ * The cluster's members and voters, and the only definition of a quorum: a set of voters with more than half of the
+ * total weight.
  *
- * <p>While the ensemble changes from one set of members to the next, the configuration is <em>joint</em>: a quorum is
- * then one of the outgoing members and one of the new ones (Ongaro, Ousterhout: Raft, section 6). So no two quorums of
- * adjacent configurations can miss each other, however many members change at once.
+ * <p>During a membership change the configuration is <em>joint</em>, and requires a quorum of both the outgoing and the
+ * new members (Ongaro, Ousterhout: Raft, section 6). Quorums of adjacent configurations therefore always intersect,
+ * however many members change.
  *
- * <p>Immutable; members are in order of their ids.
+ * <p>Immutable. Members are ordered by id.
  */
 public final class QuorumConfig {
     private final List<Member> members;
-    private final List<Member> outgoing; // empty unless joint
+    private final List<Member> outgoing; // Empty unless joint.
 
     private QuorumConfig(List<Member> members, List<Member> outgoing) {
         this.members = members;
         this.outgoing = outgoing;
     }
 
-    /** @throws IllegalArgumentException if there is no voter with a weight, or an id twice */
+    /** @throws IllegalArgumentException if no voter has a positive weight, or an id is duplicated */
     public static QuorumConfig of(List<Member> members) {
         return new QuorumConfig(sound(members), List.of());
     }
 
-    /** The first configuration of an ensemble: voters with one vote each. */
+    /** Returns an initial configuration of voters with weight 1. */
     public static QuorumConfig majorityOf(int... ids) {
         List<Member> voters = new ArrayList<>();
         for (int id : ids) {
@@ -43,7 +43,7 @@ public final class QuorumConfig {
         return of(voters);
     }
 
-    /** A joint configuration as it was written down. */
+    /** Reconstructs a stored joint configuration. */
     public static QuorumConfig joint(List<Member> members, List<Member> outgoing) {
         return new QuorumConfig(sound(members), sound(outgoing));
     }
@@ -63,13 +63,13 @@ public final class QuorumConfig {
         return sorted;
     }
 
-    /** On the way from this configuration, which is not joint, to these members. */
+    /** Returns the joint configuration from this one, which must not be joint, to the given members. */
     public QuorumConfig towards(List<Member> next) {
         Invariants.that(!isJoint(), "only one membership change is in progress");
         return joint(next, members);
     }
 
-    /** The change is done: the outgoing members count no more. */
+    /** Returns the final configuration, without the outgoing members. */
     public QuorumConfig settled() {
         return new QuorumConfig(members, List.of());
     }
@@ -78,17 +78,17 @@ public final class QuorumConfig {
         return !outgoing.isEmpty();
     }
 
-    /** The members; of a joint configuration, those that it leads to. */
+    /** Returns the members, or the new members of a joint configuration. */
     public List<Member> members() {
         return members;
     }
 
-    /** Of a joint configuration, the members that it comes from; otherwise empty. */
+    /** Returns the outgoing members of a joint configuration, otherwise an empty list. */
     public List<Member> outgoing() {
         return outgoing;
     }
 
-    /** The member with this id; of two, the new one. */
+    /** Returns the member with this id, preferring the new entry over the outgoing one. */
     public @Nullable Member member(int id) {
         Member member = find(members, id);
         return member != null ? member : find(outgoing, id);
@@ -103,7 +103,7 @@ public final class QuorumConfig {
         return null;
     }
 
-    /** Whether the server with this id and this disk has a vote, in either set of members. */
+    /** Returns whether the server with this id and disk label is a voter in either member set. */
     public boolean isVoter(int id, long disk) {
         return isVoter(find(members, id), disk) || isVoter(find(outgoing, id), disk);
     }
@@ -112,12 +112,12 @@ public final class QuorumConfig {
         return m != null && m.isVoter() && m.disk() == disk;
     }
 
-    /** Whether the server with this id has a vote, if it has the right disk. */
+    /** Returns whether the server with this id is a voter, ignoring the disk label. */
     public boolean isVoter(int id) {
         return all().anyMatch(m -> m.isVoter() && m.id() == id);
     }
 
-    /** Ids of all members, outgoing ones too, rising. */
+    /** Returns the ids of all members, including outgoing ones, in ascending order. */
     public List<Integer> ids() {
         return List.copyOf(new TreeSet<>(all().map(Member::id).toList()));
     }
@@ -126,7 +126,7 @@ public final class QuorumConfig {
         return Stream.concat(members.stream(), outgoing.stream());
     }
 
-    /** Whether the voters that {@code in} accepts are a quorum. */
+    /** Returns whether the voters that match {@code in} form a quorum. */
     boolean isQuorum(Predicate<Member> in) {
         return isMajority(members, in) && (outgoing.isEmpty() || isMajority(outgoing, in));
     }
@@ -134,7 +134,7 @@ public final class QuorumConfig {
     private static boolean isMajority(List<Member> members, Predicate<Member> in) {
         int all = 0;
         int accepted = 0;
-        for (int i = 0; i < members.size(); i++) { // without an iterator, since each ack asks here
+        for (int i = 0; i < members.size(); i++) { // Avoids an iterator because this runs for every ack.
             Member m = members.get(i);
             if (m.isVoter()) {
                 all += m.weight();
@@ -146,12 +146,15 @@ public final class QuorumConfig {
         return 2 * accepted > all;
     }
 
-    /** Whether {@code in} accepts every voter. */
+    /** Returns whether every voter matches {@code in}. */
     boolean isUnanimous(Predicate<Member> in) {
         return all().filter(Member::isVoter).allMatch(in);
     }
 
-    /** The highest value that a quorum has reached. Ensembles are small: looking at each pair beats sorting. */
+    /**
+     * Returns the highest value that a quorum has reached. Clusters are small, so pairwise comparison is faster than
+     * sorting.
+     */
     long reachedByQuorum(ToLongFunction<Member> value) {
         long reached = reachedByMajority(members, value);
         return outgoing.isEmpty() ? reached : Math.min(reached, reachedByMajority(outgoing, value));

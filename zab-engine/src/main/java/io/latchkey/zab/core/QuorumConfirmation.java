@@ -3,8 +3,8 @@ package io.latchkey.zab.core;
 import io.latchkey.zab.core.Message.Ping;
 
 /**
- * Finds out whether a quorum still follows this leader. A server that answers has not promised a later epoch yet, so
- * whatever a later leader commits is committed after the question. One round of questions serves all who wait for it.
+ * Confirms that a quorum still follows this leader. A server that responds has not yet promised a later epoch, so
+ * anything a later leader commits is committed after the request. One round serves all waiting callers.
  */
 final class QuorumConfirmation {
     private final Zab zab;
@@ -17,12 +17,12 @@ final class QuorumConfirmation {
         this.learners = learners;
     }
 
-    /** The round that pings of now belong to. */
+    /** Returns the round to include in pings. */
     long round() {
         return asked;
     }
 
-    /** Asks all voters; the number of the round. */
+    /** Starts a round by pinging all voters, and returns its number. */
     long ask() {
         asked++;
         for (Learner l : learners) {

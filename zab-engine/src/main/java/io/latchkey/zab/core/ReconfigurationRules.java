@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which configuration may follow the present one. Each quorum of a configuration must have a server in common with
- * each quorum of the next one, and a change begins only when the one before is committed.
+ * Determines which configuration may follow the current one. Quorums of consecutive configurations must intersect, and
+ * a change starts only after the previous one is committed.
  */
 final class ReconfigurationRules {
     private final Zab zab;
@@ -17,8 +17,8 @@ final class ReconfigurationRules {
     }
 
     /**
-     * The configuration to propose next: the end of a change, or one that gives a vote back to a voter with a new disk.
-     * Null if there is nothing to do.
+     * Returns the configuration to propose next, which completes a change or readmits a voter with a new disk, or null
+     * if there is none.
      */
     @Nullable
     QuorumConfig due() {
@@ -34,8 +34,8 @@ final class ReconfigurationRules {
     }
 
     /**
-     * The next configuration on the way to these members, with the disks that they have now; null if it is not possible
-     * now.
+     * Returns the next configuration toward the given members with their current disk labels, or null if the change is
+     * not possible now.
      */
     @Nullable
     QuorumConfig towards(List<Member> members) {
@@ -49,7 +49,7 @@ final class ReconfigurationRules {
         return newcomersReady && learners.isQuorumUpToDate(next) ? next : null;
     }
 
-    /** Checks that {@code next}, which is about to be proposed, is allowed. */
+    /** Asserts that {@code next} may be proposed. */
     void check(QuorumConfig next) {
         QuorumConfig present = zab.quorum();
         Invariants.that(zab.isConfigCommitted(), "only one membership change is in progress");

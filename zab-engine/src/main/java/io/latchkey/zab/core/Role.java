@@ -1,6 +1,6 @@
 package io.latchkey.zab.core;
 
-/** What a server is to its ensemble. */
+/** A server's role in the cluster. */
 public enum Role {
     LOOKING,
     FOLLOWING,

@@ -3,7 +3,7 @@ package io.latchkey.zab.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a server does depends on its role; each role is one subclass, and lives as long as the role lasts. */
+/** Role-specific behavior. Each role is a subclass, and an instance lives as long as the role. */
 abstract class RoleState implements Message.Receiver {
     final Zab zab;
 
@@ -15,21 +15,21 @@ abstract class RoleState implements Message.Receiver {
 
     abstract Phase phase();
 
-    /** Id of the leader, or -1. */
+    /** Returns the leader's id, or -1. */
     abstract int leader();
 
-    /** The role begins; it may end within this call. */
+    /** Starts the role, which may end before this call returns. */
     abstract void enter();
 
-    /** The role ends. */
+    /** Called when the role ends. */
     abstract void leave();
 
     abstract void onTick();
 
-    /** This server's disk has become a voter's. */
+    /** Called when this server's disk has acquired a voter label. */
     void onLabelled() {}
 
-    /** This server's disk has begun to hang, or goes on again, see {@link Zab#diskHangs}. */
+    /** Called when the local disk stalls or recovers; see {@link Zab#diskHangs}. */
     void onDiskChanged() {}
 
     abstract void onLinkUp(int peer);
@@ -38,12 +38,12 @@ abstract class RoleState implements Message.Receiver {
 
     abstract boolean onPropose(byte[] bytes, int from, @Nullable QuorumConfig config);
 
-    /** The zxid of the next proposal, {@link Zxid#NONE} if there can be none. */
+    /** Returns the zxid of the next proposal, or {@link Zxid#NONE} if this server cannot propose. */
     abstract long nextZxid();
 
     abstract List<ZabStatus.LearnerStatus> learners();
 
-    // What only a leader does.
+    // Leader-only operations.
 
     long committedAnywhere() {
         return zab.history.committed();
@@ -67,7 +67,7 @@ abstract class RoleState implements Message.Receiver {
         return 0;
     }
 
-    /** Says in the code that, and why, a message has no meaning here. */
+    /** Ignores a message explicitly, documenting the reason at the call site. */
     final void ignore(Message m, String why) {
         zab.ignored(m, why);
     }

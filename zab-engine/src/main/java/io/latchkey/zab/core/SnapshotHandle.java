@@ -1,4 +1,4 @@
 package io.latchkey.zab.core;
 
-/** A whole tree at one zxid, sent from the leader to a follower. Only the driver knows what is in it. */
+/** A handle to the whole tree at one zxid, sent from the leader to a follower. Opaque to everything but the driver. */
 public interface SnapshotHandle {}

@@ -1,8 +1,8 @@
 package io.latchkey.zab.core;
 
-/** A vote for a server, ordered by how recent that server's history is; of equals, the higher id wins. */
+/** A vote for a server, ordered by the recency of its history. The higher id breaks ties. */
 public record Vote(long currentEpoch, long lastZxid, int server) implements Comparable<Vote> {
-    /** The vote of a server that may not lead, and knows of no other that may. */
+    /** The vote of a server that cannot lead and knows no other candidate. */
     static final Vote NOBODY = new Vote(0, Zxid.NONE, 0);
 
     @Override

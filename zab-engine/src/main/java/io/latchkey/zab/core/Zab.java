@@ -5,14 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server of the ensemble as a deterministic state machine: no clock, no thread, no I/O, no random numbers of its
- * own.
+ * One server as a deterministic state machine, without clocks, threads, I/O or randomness.
  *
- * <p>Every {@code on...} method is one step. A step changes memory and puts effects into the {@link Outbox}; the
- * driver drains the outbox when it likes, usually after many steps, and reports finished writes with
- * {@link #onDurable}. The same inputs in the same order give the same outputs. One thread at a time.
+ * <p>Each {@code on...} method is one step, which updates memory and adds effects to the {@link Outbox}. The driver
+ * drains the outbox at any time, usually after many steps, and reports completed writes with {@link #onDurable}. The
+ * same input sequence produces the same outputs. Not thread-safe.
  *
- * <p>An {@link InvariantViolationError} out of any method means that this server must stop.
+ * <p>If any method throws {@link InvariantViolationError}, the server must stop.
  */
 public final class Zab {
     final ZabConfig config;
@@ -21,19 +20,21 @@ public final class Zab {
     final History history;
     private final ConfigHistory configs;
     private final boolean[] linked = new boolean[Member.ID_MAX + 1];
-    private final boolean[] commitsIfDurable = new boolean[Member.ID_MAX + 1]; // what onLinkUp said
-    // servers that have said that they never promised an epoch
+    private final boolean[] commitsIfDurable = new boolean[Member.ID_MAX + 1]; // As reported by onLinkUp.
+    /** The servers that reported never having promised an epoch. */
     private final boolean[] promisedNothing = new boolean[Member.ID_MAX + 1];
-    private boolean hasOlderEnsemble; // there are servers of an older ensemble than the one in the settings
-    private final long[] lastBonds = new long[Member.ID_MAX + 1]; // of each peer, on its present link, with this server
+
+    private boolean hasOlderEnsemble; // Some servers belong to an older cluster than the configured one.
+    private final long[] lastBonds =
+            new long[Member.ID_MAX + 1]; // Per peer, its last session with this server on the current link.
     private QuorumConfig announcedConfig;
     private RoleState state;
     private long round;
     private long bonds;
     private long ignored;
-    private int diskQuietTicks; // since the disk made something durable, as long as it has something to write
+    private int diskQuietTicks; // Ticks without disk progress while writes are pending.
 
-    /** Starts looking for a leader; the outbox has the first effects. No link is up. */
+    /** Starts an election with all links down. The outbox contains the initial effects. */
     public Zab(ZabConfig config, DurableState disk) {
         this.config = config;
         out = new Outbox(config.self());
@@ -48,7 +49,7 @@ public final class Zab {
         start();
     }
 
-    /** Time passes; all ticks of an ensemble should be about equally long. */
+    /** Advances time by one tick. Ticks should be about equally long on all servers. */
     public void onTick() {
         diskQuietTicks = out.isDurable() ? 0 : diskQuietTicks + 1;
         if (diskQuietTicks == config.syncLimitTicks() + 1) {
@@ -58,9 +59,9 @@ public final class Zab {
     }
 
     /**
-     * Messages can go to {@code peer}, member or not, and come from it; they keep their order.
+     * Reports an ordered, bidirectional link to {@code peer}, which need not be a member.
      *
-     * @param understandsIfDurable whether it may be sent a {@link Message.CommitIfDurable}
+     * @param understandsIfDurable whether the peer supports {@link Message.CommitIfDurable}
      */
     public void onLinkUp(int peer, boolean understandsIfDurable) {
         Invariants.that(!linked[peer], "a link comes up once before it goes down");
@@ -69,7 +70,7 @@ public final class Zab {
         state.onLinkUp(peer);
     }
 
-    /** The link is lost, and with it what was under way; a new one may come. */
+    /** Reports that the link and its in-flight messages are lost. It may be re-established later. */
     public void onLinkDown(int peer) {
         Invariants.that(linked[peer], "a link goes down once after it came up");
         linked[peer] = false;
@@ -86,7 +87,10 @@ public final class Zab {
         }
     }
 
-    /** All writes up to {@code ticket} are durable. Tickets may be skipped: the last of a batch speaks for all. */
+    /**
+     * Reports that all writes up to {@code ticket} are durable. Tickets may be skipped, since the last of a batch
+     * covers the rest.
+     */
     public void onDurable(long ticket) {
         boolean hung = diskHangs();
         diskQuietTicks = 0;
@@ -104,17 +108,16 @@ public final class Zab {
     }
 
     /**
-     * A snapshot at {@code zxid}, which was committed, is durable. Afterwards the floor of {@link #history} says what
-     * the journal need no longer hold.
+     * Reports a durable snapshot at the committed {@code zxid}. Afterwards, the journal no longer needs anything up to
+     * the floor of {@link #history}.
      */
     public void onSnapshotTaken(long zxid) {
         history.compact(zxid, config.historyKeep(), config.diffBytesMax());
     }
 
     /**
-     * From now on the committed part of {@link #history} takes at most so much memory, and never more than
-     * {@link ZabConfig#diffBytesMax}. As long as there is no quorum, all of it is kept: others may need it to repair
-     * their journals.
+     * Limits the memory of the committed part of {@link #history}, capped at {@link ZabConfig#diffBytesMax}. Nothing is
+     * evicted while there is no quorum, because peers may need it to repair their journals.
      */
     public void limitHistory(long bytes) {
         if (phase() == Phase.BROADCAST) {
@@ -122,16 +125,16 @@ public final class Zab {
         }
     }
 
-    /** Proposes a transaction under {@link #nextZxid}; false, and nothing happens, unless this server can lead it. */
+    /** Proposes a transaction with {@link #nextZxid}. Returns false, with no effect, if this server cannot propose. */
     public boolean onPropose(byte[] txn) {
         return onPropose(txn, 0, null);
     }
 
     /**
-     * The same.
+     * Proposes a transaction that may carry a configuration.
      *
-     * @param bytes end with the transaction, which begins at {@code from}; see {@link Proposal#bytes}
-     * @param next the configuration that it brings: {@link #nextConfig}, or one that it allows
+     * @param bytes an array that ends with the transaction, which starts at {@code from}; see {@link Proposal#bytes}
+     * @param next the new configuration: {@link #nextConfig}, or one that it allows
      */
     public boolean onPropose(byte[] bytes, int from, @Nullable QuorumConfig next) {
         boolean proposed = state.onPropose(bytes, from, next);
@@ -142,66 +145,67 @@ public final class Zab {
     }
 
     /**
-     * The configuration that this leader should propose next, or null if the present one is as it should be: the end
-     * of a change that is under way, or a change that readmits voters who have lost their disk.
+     * Returns the configuration that this leader should propose next, or null if there is none. It either completes a
+     * change in progress or readmits voters that lost their disks.
      */
     public @Nullable QuorumConfig nextConfig() {
         return state.nextConfig();
     }
 
     /**
-     * The next configuration on the way to these members, with the disks that they have now.
+     * Returns the next configuration toward the given members, with their current disk labels.
      *
-     * @return null if that is not possible now: this server doesn't lead, a change is under way, or too few of the
-     *     members, or not all of the new voters, are up to date
+     * @return null if this server is not the leader, a change is in progress, too few members are up to date, or a new
+     *     voter is not up to date
      */
     public @Nullable QuorumConfig towards(List<Member> members) {
         return state.towards(members);
     }
 
     /**
-     * Starts to hand leadership over: nothing more can be proposed; once all is committed and the successor has it,
-     * everybody goes straight to phase 1 with the successor. Given up if that takes longer than syncLimitTicks.
+     * Starts a leadership transfer. Proposals stop, and once everything is committed and the successor has caught up,
+     * all servers enter phase 1 with the successor. The transfer is aborted after {@code syncLimitTicks}.
      *
-     * @return false if this server doesn't lead, or the successor is no voter that is up to date
+     * @return false if this server is not the leader or the successor is not an up-to-date voter
      */
     public boolean onTransfer(int successor) {
         return state.onTransfer(successor);
     }
 
     /**
-     * Asks a quorum whether this server still leads it; {@link Outbox.Effects#confirmed} tells when it has said so.
+     * Requests confirmation of this server's leadership from a quorum. {@link Outbox.Effects#confirmed} reports
+     * success.
      *
-     * @return the number of the round, rising while this server leads; 0 if it doesn't
+     * @return the round number, which increases while this server leads, or 0 if it is not the leader
      */
     public long confirm() {
         return state.confirm();
     }
 
     /**
-     * On the leader: nothing beyond this zxid can be committed anywhere yet. It may be above what is committed here,
-     * since a follower can know first.
+     * Returns, on the leader, the highest zxid that may be committed on any server. It can exceed the local commit
+     * point because a follower may commit first.
      */
     public long committedAnywhere() {
         return state.committedAnywhere();
     }
 
-    /** The latest configuration in this server's history, committed or not. */
+    /** Returns the latest configuration in the history, committed or not. */
     public QuorumConfig quorum() {
         return configs.latest();
     }
 
-    /** Whether a change of membership is under way here. */
+    /** Returns whether a membership change is in progress on this server. */
     public boolean isReconfiguring() {
         return quorum().isJoint() || !isConfigCommitted();
     }
 
-    /** Label of this server's disk, see {@link DurableState#disk}. */
+    /** Returns the disk label; see {@link DurableState#disk}. */
     public long disk() {
         return epochs.disk();
     }
 
-    /** The zxid of the next transaction proposed here, or {@link Zxid#NONE} if this server can't propose now. */
+    /** Returns the zxid of the next proposal, or {@link Zxid#NONE} if this server cannot propose now. */
     public long nextZxid() {
         return state.nextZxid();
     }
@@ -218,7 +222,7 @@ public final class Zab {
         return state.phase();
     }
 
-    /** Id of the leader, which may be this server; -1 if there is none. */
+    /** Returns the leader's id, which may be this server's, or -1 if there is no leader. */
     public int leader() {
         return state.leader();
     }
@@ -231,12 +235,12 @@ public final class Zab {
         return epochs.current();
     }
 
-    /** To be read only. */
+    /** Returns the history, which the caller must not modify. */
     public History history() {
         return history;
     }
 
-    /** Allocates: for monitoring. */
+    /** Returns a newly allocated status for monitoring. */
     public ZabStatus status() {
         return new ZabStatus(
                 config.self(),
@@ -259,7 +263,7 @@ public final class Zab {
         return linked[peer];
     }
 
-    /** Whether that server understands {@link Message.CommitIfDurable}. */
+    /** Returns whether the peer supports {@link Message.CommitIfDurable}. */
     boolean commitsIfDurable(int peer) {
         return commitsIfDurable[peer];
     }
@@ -271,23 +275,22 @@ public final class Zab {
         }
     }
 
-    /** Whether the latest configuration is committed. */
     boolean isConfigCommitted() {
         return configs.isLatestCommitted(history.committed());
     }
 
     /**
-     * Whether this server may lead: it has a vote in a configuration that may hold in the end. One that has a change in
-     * its history which removes it may be needed to commit that change.
+     * Returns whether this server is a voter in any configuration that may end up in effect. A server may be needed to
+     * commit the change that removes it.
      */
     boolean mayLead() {
         return configs.possible(history.committed()).stream().anyMatch(c -> c.isVoter(config.self(), epochs.disk()));
     }
 
     /**
-     * Whether a write has taken longer than a leader may be silent. Until it ends, this server can promise and
-     * acknowledge nothing. So it stands for no election and supports nobody: a leader that counted on it would wait in
-     * vain.
+     * Returns whether a write has been pending for longer than the leader timeout. Until it completes, this server
+     * cannot promise or acknowledge anything, so it neither runs as a candidate nor votes: a leader that relied on it
+     * would wait in vain.
      */
     public boolean diskHangs() {
         return diskQuietTicks > config.syncLimitTicks();
@@ -297,17 +300,17 @@ public final class Zab {
         return mayLead() && !diskHangs();
     }
 
-    /** Takes note that a server told of an epoch that it has promised. */
+    /** Records the accepted epoch that a server reported. */
     void onAcceptedEpoch(int server, long acceptedEpoch) {
         promisedNothing[server] |= acceptedEpoch == 0;
         hasOlderEnsemble |= acceptedEpoch > 0 && quorum().member(server) == null;
     }
 
     /**
-     * A server with a fresh disk may have had another disk before, and have forgotten what it promised. So it becomes a
-     * voter by itself only when every other voter has said, since this server started, that it has promised nothing.
-     * Then no quorum ever promised an epoch, and there is nothing to forget. The server votes once this is on its disk,
-     * so nobody who elects the first leader can come back as a fresh one.
+     * Becomes an initial voter if the cluster is new. A server with a fresh disk may have lost promises with an earlier
+     * disk, so it does this only after every other voter has reported, since this server started, that it has promised
+     * nothing. No quorum can then have promised an epoch. The server votes only once its label is durable, so no server
+     * that elects the first leader can return as a fresh one.
      */
     void joinEnsembleIfNew() {
         boolean fresh = epochs.disk() != 0 && epochs.accepted() == 0 && history.last() == Zxid.NONE;
@@ -318,10 +321,7 @@ public final class Zab {
         }
     }
 
-    /**
-     * The voters that have not yet said whether they have promised anything, as long as this server has a fresh disk
-     * and waits for that; empty if it doesn't.
-     */
+    /** Returns the voters whose reports a server with a fresh disk is still waiting for, otherwise an empty list. */
     public List<Integer> awaitedVoters() {
         boolean waits = role() == Role.LOOKING && epochs.disk() != 0 && quorum().isVoter(config.self(), 0);
         return waits ? quorum().ids().stream().filter(this::isAwaited).toList() : List.of();
@@ -331,7 +331,7 @@ public final class Zab {
         return id != config.self() && quorum().isVoter(id) && !promisedNothing[id];
     }
 
-    /** A leader has given up; the one that it names takes over, if it can. */
+    /** Switches to the successor designated by an abdicating leader, if that server can take over. */
     void followSuccessor(int successor) {
         if (successor == config.self() && isFitToLead()) {
             become(new Leader(this));
@@ -349,12 +349,12 @@ public final class Zab {
         start();
     }
 
-    /** The leader is lost, or this role is: back to phase 0. */
+    /** Ends the current role and returns to phase 0. */
     void look() {
         become(new Looking(this));
     }
 
-    /** Tells the driver where this server stands. */
+    /** Reports the current role and phase to the driver. */
     void report() {
         out.roleChanged(state.role(), state.phase(), epochs.accepted(), state.leader());
     }
@@ -364,7 +364,7 @@ public final class Zab {
         state.enter();
     }
 
-    /** The logical clock of elections. */
+    /** Returns the logical clock of elections. */
     long round() {
         return round;
     }
@@ -375,8 +375,8 @@ public final class Zab {
     }
 
     /**
-     * Takes note of a bond that a peer asks for; false if it asked for that one, or a later one, before. Links keep
-     * their order, so what comes with an old number was said to this server when it led an earlier epoch.
+     * Records a session requested by a peer, and returns false if the peer already requested that or a later one. Links
+     * are ordered, so a message with an old number was addressed to an earlier epoch of this server.
      */
     boolean isNewBond(int peer, long number) {
         boolean isNew = number > lastBonds[peer];
@@ -384,12 +384,12 @@ public final class Zab {
         return isNew;
     }
 
-    /** A number for a bond between this server, as a follower, and a leader. */
+    /** Allocates a number for a new session with a leader. */
     long newBond() {
         return ++bonds;
     }
 
-    /** This server's vote for itself, or for nobody if it can't lead. */
+    /** Returns this server's vote for itself, or an empty vote if it cannot lead. */
     Vote ownVote() {
         return isFitToLead() ? new Vote(epochs.current(), history.last(), config.self()) : Vote.NOBODY;
     }

@@ -1,19 +1,22 @@
 package io.latchkey.zab.core;
 
 /**
- * The settings of the core: the ensemble and the time limits. Limits count ticks: the core knows no clock.
+ * The core's settings. Timeouts are in ticks because the core has no clock.
  *
- * @param self this server's id; one that the configuration does not name follows without a vote
- * @param quorum the configuration to start with; it holds until the history brings another
- * @param electionQuietTicks how long a quorum must agree on a candidate, when some voter is silent, before it counts
- * @param discoveryLimitTicks how long a new leader and its followers try to agree on an epoch before they look again
- * @param initLimitTicks how long synchronization may take, a whole snapshot included
- * @param syncLimitTicks silence after which leader and follower give each other up
- * @param historyKeep proposals to keep below a snapshot, so that a follower a little behind needs no snapshot
- * @param diffBytesMax bytes of them: no more are kept below a snapshot, and who lacks more gets a snapshot
- * @param epochTxnsMax transactions after which a leader makes way for a new epoch, at most as many as have a counter
- * @param epochStart the counter of an epoch's first transaction is one more: 0, or {@link Zxid#LATE_START}. Each leader
- *     goes by its own, so servers may differ
+ * @param self this server's id; a server that is not in the configuration follows without voting
+ * @param quorum the initial configuration, used until the history overrides it
+ * @param electionQuietTicks how long a quorum must agree on a candidate before the election ends without the remaining
+ *     voters
+ * @param discoveryLimitTicks how long a new leader and its followers try to agree on an epoch before starting a new
+ *     election
+ * @param initLimitTicks the synchronization timeout, including a full snapshot transfer
+ * @param syncLimitTicks the heartbeat timeout between leader and follower
+ * @param historyKeep the number of proposals retained below a snapshot, so that a slightly lagging follower needs no
+ *     snapshot
+ * @param diffBytesMax the size limit of those proposals; a follower that lacks more receives a snapshot
+ * @param epochTxnsMax the number of transactions after which a leader starts a new epoch, at most the counter range
+ * @param epochStart the counter that precedes an epoch's first transaction: 0 or {@link Zxid#LATE_START}. Each leader
+ *     uses its own value, so servers may differ
  */
 public record ZabConfig(
         int self,
@@ -28,7 +31,7 @@ public record ZabConfig(
         long epochStart) {
     private static final long DIFF_BYTES_MAX = 64L << 20;
 
-    /** With a hundred bytes of data each, some 25 MB of memory; never much more than {@link #DIFF_BYTES_MAX}. */
+    /** About 25 MB of memory at 100 bytes of data each, and never much more than {@link #DIFF_BYTES_MAX}. */
     private static final int HISTORY_KEEP = 1 << 17;
 
     public ZabConfig {
@@ -50,7 +53,7 @@ public record ZabConfig(
         }
     }
 
-    /** Limits that suit ticks of some 20 ms on a local network. */
+    /** Returns defaults for ticks of about 20 ms on a local network. */
     public static ZabConfig of(int self, QuorumConfig quorum) {
         return new ZabConfig(self, quorum, 3, 50, 500, 75, HISTORY_KEEP, DIFF_BYTES_MAX, Zxid.COUNTER_MAX, 0);
     }

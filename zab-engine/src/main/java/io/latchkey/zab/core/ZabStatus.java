@@ -3,15 +3,15 @@ package io.latchkey.zab.core;
 import java.util.List;
 
 /**
- * The state of one server, for people and for monitoring.
+ * A server's state, for diagnostics and monitoring.
  *
- * @param leader its id, or -1
- * @param ignored number of messages that had no meaning for the role of this server
- * @param voting whether it has a vote, as far as it knows: an observer, a server that is no member, or one that has
- *     lost its disk and is not yet readmitted has none
- * @param diskQuietTicks for how long the present write to disk has taken; 0 if there is none
- * @param config the latest configuration in its history, committed or not
- * @param learners on the leader, one for each other server that it knows; else empty
+ * @param leader the leader's id, or -1
+ * @param ignored the number of messages that did not apply to the server's role
+ * @param voting whether the server considers itself a voter; false for observers, non-members, and servers that lost
+ *     their disk and are not yet readmitted
+ * @param diskQuietTicks how long the current disk write has been pending, or 0 if there is none
+ * @param config the latest configuration in the history, committed or not
+ * @param learners on the leader, every other known server; otherwise empty
  */
 public record ZabStatus(
         int self,
@@ -29,8 +29,8 @@ public record ZabStatus(
         QuorumConfig config,
         List<LearnerStatus> learners) {
     /**
-     * @param voter whether what it acks counts
-     * @param ackedZxid everything up to here is durable there as far as the leader knows; 0 if it knows nothing
+     * @param voter whether its acks count toward a quorum
+     * @param ackedZxid the last zxid that the leader knows to be durable there, or 0 if unknown
      */
     public record LearnerStatus(int id, boolean voter, boolean linked, boolean upToDate, long ackedZxid) {}
 }

@@ -1,10 +1,10 @@
 /**
- * The ZAB protocol as a deterministic state machine: no clock, no thread, no I/O, and no random numbers of its own.
+ * The ZAB protocol as a deterministic state machine, without clocks, threads, I/O or randomness.
  *
- * <p>{@link Zab} is one server. Its inputs are methods; what it asks for goes into an {@link Outbox}, which the caller
- * empties after each step. One thread at a time. A server is in one of three roles, and each is a class: {@code
- * Looking} elects, {@code Follower} and {@code Leader} do the rest. {@link ProposalSender.SyncPlan} decides whether a
- * follower gets the missing proposals (DIFF), has to drop some (TRUNC) or gets a whole snapshot (SNAP).
+ * <p>{@link Zab} represents one server and is not thread-safe. Its inputs are method calls, and its effects go to an
+ * {@link Outbox} that the caller drains after each step. Each role is a class: {@code Looking} runs the election, and
+ * {@code Follower} and {@code Leader} run the other phases. {@link ProposalSender.SyncPlan} decides whether a follower
+ * receives missing proposals (DIFF), truncates its history (TRUNC) or receives a snapshot (SNAP).
  */
 @NullMarked
 package io.latchkey.zab.core;

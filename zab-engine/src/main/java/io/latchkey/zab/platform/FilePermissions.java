@@ -13,14 +13,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Who may use a new file or folder. It has its rights from the beginning, before there is anything in it. */
+/** Permissions for a new file or directory, applied at creation so that its content is never exposed. */
 public final class FilePermissions {
     private FilePermissions() {}
 
     /**
-     * What to make it with. Where there are access control lists instead of permissions, it is for this user alone.
+     * Returns the attributes to create the file with. On file systems with ACLs instead of POSIX permissions, only the
+     * current user has access.
      *
-     * @param permissions like {@code rw-------}
+     * @param permissions for example {@code rw-------}
      */
     public static FileAttribute<?>[] of(Path file, String permissions) throws IOException {
         Set<String> views = file.getFileSystem().supportedFileAttributeViews();

@@ -5,50 +5,50 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What differs between operating systems. This alone knows it: all others ask for an ability, not for a system. */
+/** Encapsulates operating system differences. Callers test for a capability, never for a specific system. */
 public enum Platform {
-    /** Linux, macOS and others like them. */
+    /** Linux, macOS and similar systems. */
     UNIX,
     WINDOWS;
 
-    /** Characters, ends and names of devices that no file there can have, whatever is behind the first dot. */
+    /** Characters, suffixes and device names (with any extension) that Windows forbids in file names. */
     private static final Pattern NO_FILE_ON_WINDOWS = Pattern.compile(
             "(?i).*[\\x00-\\x1f<>:\"\\\\|?*].*|.*[. ]|(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[1-9\u00b9\u00b2\u00b3]) *(\\..*)?",
             Pattern.DOTALL);
 
-    /** The one whose files these are. */
+    /** Returns the platform of the path's file system. */
     public static Platform of(Path path) {
         return path.getFileSystem().getSeparator().equals("\\") ? WINDOWS : UNIX;
     }
 
-    /** The one that runs this program. */
+    /** Returns the platform of this process. */
     public static Platform present() {
         return of(FileSystems.getDefault().getPath(""));
     }
 
-    /** Whether a folder can be opened, to make the names in it durable. */
+    /** Returns whether a directory can be opened to fsync its entries. */
     public boolean syncsFolders() {
         return this == UNIX;
     }
 
-    /** Whether nobody can rename or delete a file while somebody else reads it. */
+    /** Returns whether an open file cannot be renamed or deleted. */
     public boolean keepsOpenFiles() {
         return this == WINDOWS;
     }
 
-    /** Whether a file or folder can have that name. */
+    /** Returns whether the name is valid for a file or directory. */
     public boolean canName(String name) {
         return this == UNIX || !NO_FILE_ON_WINDOWS.matcher(name).matches();
     }
 
-    /** Whether there is {@code sh}, whoever has set up the machine. */
+    /** Returns whether {@code sh} is always available. */
     public boolean hasShell() {
         return this == UNIX;
     }
 
-    /** The command that runs a line as if it was typed. */
+    /** Returns the command that runs a line in the system shell. */
     public List<String> typed(String line) {
-        // the quotes are for cmd, which takes away the outer ones alone, and for Java, which adds none then
+        // cmd strips only the outer quotes, and Java adds none to an argument that is already quoted.
         return this == UNIX ? List.of("/bin/sh", "-c", line) : List.of("cmd.exe", "/d", "/s", "/c", '"' + line + '"');
     }
 }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Renames and deletes files that others may be reading, as virus scanners and backups do. Where that keeps a file in
- * its place, it is tried again for some seconds.
+ * Renames and deletes files that other processes, such as virus scanners and backups, may have open. Retries for a few
+ * seconds on platforms where that blocks the operation.
  */
 public final class RetryingFileOps {
     private static final int TRIES = 60;
@@ -19,12 +19,12 @@ public final class RetryingFileOps {
 
     private RetryingFileOps() {}
 
-    /** What may fail while somebody has the file. */
+    /** An operation that may fail while the file is open elsewhere. */
     interface Step {
         void run() throws IOException;
     }
 
-    /** Renames a file or folder at once. A file that had the new name is gone. */
+    /** Atomically renames a file or directory, replacing any existing target file. */
     public static void move(Path from, Path to) throws IOException {
         repeat(
                 Platform.of(from),
@@ -32,7 +32,7 @@ public final class RetryingFileOps {
                 () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
     }
 
-    /** Deletes a file, or an empty folder, if it is there. */
+    /** Deletes a file or empty directory if it exists. */
     public static void delete(Path path) throws IOException {
         repeat(Platform.of(path), path, () -> Files.deleteIfExists(path));
     }

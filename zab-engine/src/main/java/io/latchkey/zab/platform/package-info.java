@@ -1,4 +1,4 @@
-/** What files need beyond {@code java.nio}, on each operating system. */
+/** Platform-specific file operations that {@code java.nio} does not provide. */
 @NullMarked
 package io.latchkey.zab.platform;
 

@@ -3,19 +3,19 @@ package io.latchkey.zab.runtime;
 import io.latchkey.zab.core.ZabConfig;
 
 /**
- * What one server's engine must know.
+ * The settings of one server's engine.
  *
- * @param tickMs length of a tick in ms, at least 1; all servers of an ensemble should have the same
- * @param sessionBucketTicks a session ends late by up to this many ticks, never early; at least 1
- * @param electionGraceTicks how long a server that has lost its leader waits for the next one before it turns clients
- *     away; far below the shortest session timeout, so that they have time to go elsewhere; 0 for not at all
- * @param pendingMax submissions of this server that may wait for their commit, at least 1
- * @param pendingBytesMax how many bytes they may have together, unless there is only one
- * @param snapshotTxns a snapshot is taken after this many transactions, at least 1
- * @param snapshotBytes or after this many bytes of transactions, whichever comes first; at least 1
- * @param snapshotsKept complete snapshots to keep, at least 1
- * @param containerCheckTicks how often the leader looks for empty containers to delete, at least 1
- * @param snapshotRates how fast snapshots are written and sent
+ * @param tickMs the tick length in milliseconds, at least 1; should be the same on all servers
+ * @param sessionBucketTicks the maximum number of ticks by which a session expires late (never early), at least 1
+ * @param electionGraceTicks how long a server without a leader keeps its clients, or 0 to disable. Should be well below
+ *     the shortest session timeout, so that clients have time to reconnect elsewhere
+ * @param pendingMax the maximum number of this server's uncommitted submissions, at least 1
+ * @param pendingBytesMax their maximum total size, which a single submission may exceed
+ * @param snapshotTxns the number of transactions that triggers a snapshot, at least 1
+ * @param snapshotBytes the transaction volume that triggers a snapshot if reached first, at least 1
+ * @param snapshotsKept the number of complete snapshots to retain, at least 1
+ * @param containerCheckTicks the interval at which the leader deletes empty containers, at least 1
+ * @param snapshotRates the rate limits for writing and sending snapshots
  */
 public record EngineConfig(
         ZabConfig zab,
@@ -45,20 +45,20 @@ public record EngineConfig(
     }
 
     /**
-     * What one peer may have sent that was not read yet: all that a server lacks when it comes back, and what all
-     * servers together have under way.
+     * Returns the limit for unread bytes from one peer: enough for a rejoining server to catch up, plus the in-flight
+     * data of all servers.
      */
     public long mailBytesMax() {
         int servers = Math.max(SERVERS_USUAL_MAX, zab.quorum().ids().size());
         return snapshotBytes + zab.diffBytesMax() + servers * pendingBytesMax + 2L * PeerTransport.FRAME_BYTES_MAX;
     }
 
-    /** What may wait for a peer to take a snapshot. */
+    /** Returns the limit for bytes held back while a peer receives a snapshot. */
     public long heldBytesMax() {
         return 2 * Math.max(zab.diffBytesMax(), pendingBytesMax);
     }
 
-    /** With the usual rates. */
+    /** Creates a configuration with the default snapshot rates. */
     public EngineConfig(
             ZabConfig zab,
             int tickMs,
@@ -84,7 +84,7 @@ public record EngineConfig(
                 SnapshotRates.DEFAULT);
     }
 
-    /** Ticks of 20 ms, and limits that suit a machine with some GB of memory. */
+    /** Returns defaults: 20 ms ticks, and limits for a machine with a few GB of memory. */
     public static EngineConfig of(ZabConfig zab) {
         return new EngineConfig(zab, 20, 10, 65, 20_000, 64 * MIB, 100_000, 64 * MIB, 3, 3_000);
     }
@@ -96,10 +96,10 @@ public record EngineConfig(
     }
 
     /**
-     * How fast snapshots may go, so that they leave disk, links and processors to the writes.
+     * Rate limits for snapshots, which preserve disk, network and CPU capacity for writes.
      *
-     * @param writeBytesPerSecond to the disk, at least 1 MiB
-     * @param sendBytesPerSecond to one server that lacks much, at least 1 MiB
+     * @param writeBytesPerSecond the disk write rate, at least 1 MiB
+     * @param sendBytesPerSecond the transfer rate to one lagging server, at least 1 MiB
      */
     public record SnapshotRates(long writeBytesPerSecond, long sendBytesPerSecond) {
         private static final long MIB = 1 << 20;

@@ -7,20 +7,20 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures of one server's engine.
+ * The status and metrics of one server's engine.
  *
  * @param lastZxid the last proposal in the history
- * @param committedZxid the last one committed and applied
- * @param pending submissions taken and not yet committed
- * @param journalBytes disk space that the journal takes
- * @param lastSnapshotZxid newest durable snapshot, 0 if none
- * @param learners on the leader, one for each other server; else empty
- * @param past divergences of this server since the process started
- * @param syncNanos how long the disk took for each sync of the journal
- * @param proposalBytes transactions that this server has proposed
- * @param work what it has done since it started
- * @param waitsFor what keeps it from taking part in anything yet, a sentence for people; null if nothing does
- * @param trouble what goes wrong again and again while it serves, a sentence for people; null if nothing does
+ * @param committedZxid the last committed and applied transaction
+ * @param pending the number of accepted but uncommitted submissions
+ * @param journalBytes the journal's size on disk
+ * @param lastSnapshotZxid the newest durable snapshot, or 0 if there is none
+ * @param learners on the leader, every other server; otherwise empty
+ * @param past this server's divergences since the process started
+ * @param syncNanos the durations of journal fsyncs
+ * @param proposalBytes the sizes of the transactions that this server proposed
+ * @param work the counters since startup
+ * @param waitsFor a human-readable reason why the server cannot participate yet, or null
+ * @param trouble a human-readable description of an error that recurs while serving, or null
  */
 public record EngineStatus(
         ServerState state,
@@ -37,7 +37,7 @@ public record EngineStatus(
         EngineWork work,
         @Nullable String waitsFor,
         @Nullable String trouble) {
-    /** Of a server on which nothing was measured. */
+    /** Creates a status without measurements. */
     public EngineStatus(
             ServerState state,
             long lastZxid,
@@ -66,7 +66,7 @@ public record EngineStatus(
                 null);
     }
 
-    /** Of a server that waits for nothing. */
+    /** Creates the status of a server that is not waiting for anything. */
     public EngineStatus(
             ServerState state,
             long lastZxid,
@@ -81,64 +81,63 @@ public record EngineStatus(
     }
 
     /**
-     * @param ackedZxid everything up to here is durable there, as far as the leader knows
-     * @param behindMs for how long it has lacked something that is committed
+     * @param ackedZxid the last zxid that the leader knows to be durable on the learner
+     * @param behindMs how long the learner has been missing committed transactions
      */
     public record LearnerStatus(int serverId, boolean linked, boolean upToDate, long ackedZxid, long behindMs) {
-        /** Of one that lacks nothing. */
+        /** Creates the status of a learner that is caught up. */
         public LearnerStatus(int serverId, boolean linked, boolean upToDate, long ackedZxid) {
             this(serverId, linked, upToDate, ackedZxid, 0);
         }
     }
 
     /**
-     * What an engine has done since it started.
+     * The engine's counters since startup.
      *
-     * @param syncs of the journal; goes on counting
-     * @param commits from the moment when a proposal is given to this server's log thread until it is applied here;
-     *     goes on counting
-     * @param applied transactions that were committed and applied one by one
-     * @param lost submissions of this server's clients of which nobody knows what became of them
-     * @param leaders how often a leader was found, the first one too
-     * @param gotBack transactions that its journal had lost when it started, and other servers gave back
+     * @param syncs a live histogram of journal fsyncs
+     * @param commits a live histogram of the time from passing a proposal to the log thread until it is applied locally
+     * @param applied the number of transactions committed and applied individually
+     * @param lost the number of local submissions with an unknown outcome
+     * @param leaders the number of times a leader was found, including the first
+     * @param gotBack the number of lost journal transactions recovered from peers at startup
      */
     public record EngineWork(
             DurationCounts syncs, DurationCounts commits, long applied, long lost, long leaders, long gotBack) {
-        /** Of one that has not begun. */
+        /** Returns the counters of an engine that has not started. */
         public static EngineWork none() {
             return new EngineWork(new DurationCounts(), new DurationCounts(), 0, 0, 0, 0);
         }
     }
 
     /**
-     * The disks of a server.
+     * The state of a server's disks.
      *
-     * @param freeBytes on the disk that has the least room
-     * @param low clients' writes should be refused, see {@link io.latchkey.zab.storage.DiskConfig#freeBytesMin}
-     * @param writingMs for how long the present write to the journal has been under way; 0 if there is none
-     * @param hangs that is longer than servers may be silent: until it ends, this one can acknowledge nothing
+     * @param freeBytes the free space on the fullest disk
+     * @param low whether client writes should be rejected; see {@link io.latchkey.zab.storage.DiskConfig#freeBytesMin}
+     * @param writingMs how long the current journal write has been in progress, or 0 if there is none
+     * @param hangs whether that exceeds the peer timeout; the server cannot acknowledge anything until the write
+     *     completes
      */
     public record DiskStatus(long freeBytes, boolean low, long writingMs, boolean hangs) {
-        /** Of a server that has not measured yet. */
+        /** The status before the first measurement. */
         public static final DiskStatus UNKNOWN = new DiskStatus(Long.MAX_VALUE, false);
 
-        /** Of a disk that has nothing to write. */
+        /** Creates the status of an idle disk. */
         public DiskStatus(long freeBytes, boolean low) {
             this(freeBytes, low, 0, false);
         }
 
-        /** The same disk, with a write under way. */
+        /** Returns a copy with a write in progress. */
         public DiskStatus writing(long ms, boolean tooLong) {
             return new DiskStatus(freeBytes, low, ms, tooLong);
         }
     }
 
     /**
-     * How often a server's tree has differed from the leader's since the process started. It starts again inside the
-     * process each time.
+     * The divergences from the leader's tree since the process started. Each causes an in-process restart.
      *
-     * @param divergences how often its tree differed from the leader's, so that it had to start anew
-     * @param lastDivergence where, the last time; null if it never did
+     * @param divergences the number of divergences
+     * @param lastDivergence the location of the most recent one, or null if there was none
      */
     public record PastDivergences(int divergences, @Nullable String lastDivergence) {
         public static final PastDivergences NONE = new PastDivergences(0, null);
@@ -149,13 +148,11 @@ public record EngineStatus(
     }
 
     /**
-     * Counts durations by their length. One thread at a time records, which costs some nanoseconds and no memory; any
-     * thread reads.
+     * A histogram of durations. Recording takes a few nanoseconds, does not allocate, and must be done by one thread at
+     * a time. Any thread may read.
      */
     public static final class DurationCounts {
-        /**
-         * The first holds what took up to 125 microseconds, each other one twice as much; the last all that took more.
-         */
+        /** The first bucket covers up to 125 microseconds and each further bound doubles. The last is unbounded. */
         public static final int BUCKETS = 18;
 
         private static final long FIRST_NANOS = 125_000;
@@ -163,7 +160,7 @@ public record EngineStatus(
         private final AtomicLongArray counts = new AtomicLongArray(BUCKETS);
         private final AtomicLong sumNanos = new AtomicLong();
 
-        /** Upper bound of a bucket; infinite for the last. */
+        /** Returns the upper bound of a bucket, which is infinite for the last. */
         public static double boundSeconds(int bucket) {
             return bucket == BUCKETS - 1 ? Double.POSITIVE_INFINITY : (FIRST_NANOS << bucket) / 1e9;
         }
@@ -175,7 +172,7 @@ public record EngineStatus(
             sumNanos.lazySet(sumNanos.get() + counted);
         }
 
-        /** The number of durations in that bucket alone. */
+        /** Returns the non-cumulative count of a bucket. */
         public long count(int bucket) {
             return counts.get(bucket);
         }
@@ -186,9 +183,9 @@ public record EngineStatus(
     }
 
     /**
-     * Count, sum, smallest, largest and last of the values of one kind since the server started.
+     * The count, sum, minimum, maximum and last value of a metric since the server started.
      *
-     * @param last 0 if there is no value yet, as the others
+     * @param last 0 if there is no value yet, like the other components
      */
     public record Measurements(long count, long sum, long min, long max, long last) {
         public static final Measurements NONE = new Measurements(0, 0, 0, 0, 0);

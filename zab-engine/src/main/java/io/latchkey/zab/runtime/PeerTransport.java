@@ -5,75 +5,74 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Links to the other servers of the ensemble: at most one a pair, ordered, reliable while it lasts. A link that was
- * lost and came back is a new one with a higher number; what was sent on the old one is gone.
+ * The links to the other servers: at most one per pair, ordered, and reliable while it lasts. A re-established link has
+ * a higher number, and frames sent on the old one are lost.
  *
- * <p>A transport bounds what it holds for a peer that reads too slowly, and breaks the link at that bound.
+ * <p>A transport bounds its buffer for a slow peer and closes the link when the bound is exceeded.
  */
 public interface PeerTransport extends TurnRunner, AutoCloseable {
-    /** The largest frame that a transport must be able to carry, in bytes. */
+    /** The largest frame that a transport must support, in bytes. */
     int FRAME_BYTES_MAX = 4 << 20;
 
-    /**
-     * The first version of the peer protocol in which a leader understands forwarded requests for entries in queues of
-     * locks.
-     */
+    /** The first peer protocol version in which a leader supports forwarded requests for lock queue entries. */
     int ACQUIRE_VERSION = 3;
 
-    /** The first version of the peer protocol in which a server can ask another one for what its journal has lost. */
+    /** The first peer protocol version in which a server can fetch lost journal entries from a peer. */
     int REPAIR_VERSION = 4;
 
     /**
-     * The first version of the peer protocol in which a follower may say that it is idle: nobody there waits for
-     * commits.
+     * The first peer protocol version in which a follower can report that none of its clients is waiting for commits.
      */
     int IDLE_VERSION = 5;
 
     /**
-     * The first version of the peer protocol in which a leader may tell a follower what it has durably itself, so that
-     * the follower can commit it.
+     * The first peer protocol version in which a leader can report its durable zxid so that the follower can commit
+     * early.
      */
     int IF_DURABLE_VERSION = 6;
 
-    /** For an ensemble of one: nobody to talk to. */
+    /** Returns a transport without peers, for a standalone server. */
     static PeerTransport none() {
         return new NoPeers();
     }
 
-    /** Starts to connect and to accept; the listener is called from the transport's threads, in order for each peer. */
+    /** Starts connecting and accepting. The listener is called on the transport's threads, in order for each peer. */
     void start(Listener listener);
 
     /**
-     * The ensemble consists of these servers from now on; may be called before {@link #start}, and from any thread. A
-     * transport that was never told keeps to the servers that it was made with.
+     * Sets the cluster's members. Thread-safe, and may be called before {@link #start}. Until the first call, the
+     * transport uses the servers it was created with.
      *
-     * @param addressById {@link io.latchkey.zab.core.Member#address} of each, this one included if it belongs to the
-     *     ensemble; empty where only the transport's own settings know the address
+     * @param addressById the {@link io.latchkey.zab.core.Member#address} of each member, including this server if it is
+     *     one; empty if only the transport's settings contain the address
      */
     void peersChanged(Map<Integer, String> addressById);
 
-    /** Any thread, never blocks. Frames for a link that is no longer the peer's are dropped. */
+    /** Sends frames without blocking. Frames for a stale link are dropped. Thread-safe. */
     void send(int peer, long link, List<byte[]> frames);
 
-    /** Breaks the link: the peer misbehaves or lags hopelessly. The listener hears of it. */
+    /** Closes the link to a misbehaving or hopelessly lagging peer, and notifies the listener. */
     void reset(int peer, long link);
 
-    /** The listener hears nothing after this has returned. May be called again, and before {@link #start}. */
+    /**
+     * Closes the transport. The listener is not called after this returns. Idempotent, and may be called before {@link
+     * #start}.
+     */
     @Override
     void close();
 
-    /** The engine's ear. */
+    /** Receives link events on behalf of the engine. */
     interface Listener {
-        /** @param version of the peer protocol that both speak on this link */
+        /** @param version the peer protocol version negotiated for this link */
         void onLinkUp(int peer, long link, int version);
 
         void onLinkDown(int peer, long link);
 
-        /** A whole frame, of at most the transport's frame limit. */
+        /** Receives a complete frame, no larger than the transport's frame limit. */
         void onFrame(int peer, long link, byte[] frame);
     }
 
-    /** The transport of an ensemble of one: no link ever comes up. */
+    /** The transport of a standalone server. No link ever comes up. */
     final class NoPeers implements PeerTransport {
         @Override
         public void start(Listener listener) {}

@@ -7,8 +7,8 @@ import io.latchkey.zab.tree.Txn.TxnRecord;
 import io.latchkey.zab.tree.TxnFormatter;
 
 /**
- * A committed transaction led to another tree here than on the leader that decided it: what this server would answer
- * from now on may be wrong. The message says where the difference showed, and both digests.
+ * Thrown when a committed transaction produces a different tree here than on the leader, so that this server's
+ * responses can no longer be trusted. The message gives the location and both digests.
  */
 public final class StateDivergenceException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -22,7 +22,7 @@ public final class StateDivergenceException extends RuntimeException {
 
     /**
      * @param before the tree that the transaction was applied to
-     * @param why what was found when it was
+     * @param why the inconsistency detected while applying it
      */
     public static StateDivergenceException at(
             long zxid, TxnRecord txn, DataTree before, InconsistentStateException why) {
@@ -35,7 +35,7 @@ public final class StateDivergenceException extends RuntimeException {
                 why);
     }
 
-    /** The transaction that could not be applied as its leader did. */
+    /** Returns the zxid of the diverging transaction. */
     public long zxid() {
         return zxid;
     }

@@ -1,11 +1,11 @@
 package io.latchkey.zab.runtime;
 
-/** Where the engine's time comes from: it knows ticks only. */
+/** The engine's time source. The engine measures time only in ticks. */
 public interface Ticker extends AutoCloseable {
-    /** Calls {@code tick}, which never blocks, once for each tick from now on. Called once. */
+    /** Starts calling {@code tick}, which never blocks, once per tick. Called once. */
     void start(Runnable tick);
 
-    /** No tick comes after this has returned. May be called again, and before {@link #start}. */
+    /** Stops the ticker. No tick occurs after this returns. Idempotent, and may be called before {@link #start}. */
     @Override
     void close();
 }

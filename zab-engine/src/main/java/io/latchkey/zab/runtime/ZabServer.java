@@ -11,73 +11,73 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server of the ensemble, as its embedder sees it: submit what clients ask for, follow what was committed.
+ * The embedding API of one server: submits client requests and publishes committed transactions.
  *
- * <p>All methods may be called from any thread and none blocks, but {@link #start} and {@link #close}.
+ * <p>All methods are thread-safe, and only {@link #start} and {@link #close} block.
  */
 public interface ZabServer extends AutoCloseable {
     /**
-     * Recovers from disk, then starts the threads; returns once the tree is recovered, or as soon as other servers are
-     * being asked for what the disk has lost: then {@link EngineStatus#waitsFor} says so.
+     * Recovers from disk and starts the threads. Returns once the tree is recovered, or as soon as the server starts
+     * fetching lost data from its peers, which {@link EngineStatus#waitsFor} reports.
      */
     void start();
 
-    /** From now on, {@code subscriber} gets every batch; the first tells the state as it is. */
+    /** Subscribes to all future batches. The first one carries the current state. */
     void subscribe(Subscriber subscriber);
 
     void unsubscribe(Subscriber subscriber);
 
     /**
-     * Submits a request. When its transaction is committed, {@code replyTo} comes back in its {@link Committed}. If the
-     * server stops serving first, {@code replyTo} never comes back, and nobody knows whether the request takes effect.
+     * Submits a request. When its transaction commits, {@code replyTo} is returned in its {@link Committed}. If the
+     * server stops serving first, {@code replyTo} is never returned and the outcome is unknown.
      *
-     * @return false if the server does not serve or too much is pending: nothing was taken
+     * @return false if the request was rejected because the server is not serving or too much is pending
      */
     boolean submit(Submission submission, ReplyTo replyTo);
 
     /**
-     * Asks to see all that was committed anywhere until now. The pending comes back in {@link Batch#synced}, of a batch
-     * whose tree has that; if the server stops serving first, it never does.
+     * Requests a view of everything committed on any server so far. {@code replyTo} is returned in {@link Batch#synced}
+     * of a batch whose tree includes it, or never if the server stops serving first.
      *
-     * @return false if the server does not serve or too much is pending: nothing was taken
+     * @return false if the request was rejected because the server is not serving or too much is pending
      */
     boolean sync(ReplyTo replyTo);
 
-    /** These sessions were heard of: the leader gives each a full timeout. */
+    /** Reports session heartbeats. The leader resets the timeout of each session. */
     void touch(long[] sessionIds);
 
-    /** Figures for monitoring, at most one batch old. */
+    /** Returns the status for monitoring, at most one batch old. */
     EngineStatus status();
 
     @Override
     void close();
 
     /**
-     * What the engine publishes after each turn that changed something; all subscribers get the same object.
+     * Published after each turn that changed something. All subscribers receive the same instance.
      *
-     * @param tree the committed tree after {@code committed}; at the time of subscription, the tree as it is
-     * @param committed in zxid order
-     * @param synced those who asked for a sync and have it: {@code tree} has all that was committed when they asked
-     * @param bytes of the transactions, about
-     * @param state whether and how this server serves; when it does not, nothing that is pending will be answered
+     * @param tree the committed tree after {@code committed}; in the first batch, the current tree
+     * @param committed the transactions, in zxid order
+     * @param synced the completed syncs; {@code tree} contains everything that was committed when they were requested
+     * @param bytes the approximate size of the transactions
+     * @param state the serving state; if the server is not serving, no pending request will complete
      */
     record Batch(DataTree tree, List<Committed> committed, long bytes, List<ReplyTo> synced, ServerState state) {
-        /** Of transactions that are short. */
+        /** Creates a batch of small transactions. */
         public Batch(DataTree tree, List<Committed> committed, List<ReplyTo> synced, ServerState state) {
             this(tree, committed, 0, synced, state);
         }
 
-        /** Nobody has synced. */
+        /** Creates a batch without syncs. */
         public Batch(DataTree tree, List<Committed> committed, ServerState state) {
             this(tree, committed, List.of(), state);
         }
     }
 
     /**
-     * One committed transaction.
+     * A committed transaction.
      *
-     * @param tree the tree just after it
-     * @param replyTo who waits for the answer, on the server that took the submission; else null
+     * @param tree the tree immediately after the transaction
+     * @param replyTo the waiting requester on the server that accepted the submission, otherwise null
      */
     record Committed(
             long zxid,
@@ -88,37 +88,40 @@ public interface ZabServer extends AutoCloseable {
             @Nullable ReplyTo replyTo) {}
 
     /**
-     * Whom to answer when a submission is committed.
+     * Identifies the requester to respond to when a submission commits.
      *
-     * @param owner the subscriber that submitted it: others see it in the batch too and pass it over
-     * @param handle whatever the owner needs to find whom to answer
+     * @param owner the submitting subscriber; other subscribers also see it in the batch and ignore it
+     * @param handle an opaque value with which the owner finds the requester
      */
     record ReplyTo(Subscriber owner, Object handle) {}
 
     /**
-     * A thread that brings work to the engine, and can do the engine's next turn itself. That saves waking the engine's
-     * thread. The package {@code turns} tells how this works.
+     * A thread that submits work to the engine and can run the next turn itself, which avoids waking the engine thread.
+     * See the {@code turns} package.
      */
     interface TurnRunner {
         /**
-         * Called on the thread that brings the work, under a lock: has {@code turn} run soon on this same thread, after
-         * what it does now. A turn takes microseconds as a rule; it never waits, and throws nothing.
+         * Schedules {@code turn} on the calling thread, after its current task. Called on the submitting thread while a
+         * lock is held. A turn usually takes microseconds, and never blocks or throws.
          *
-         * @return false if this thread does no turns: the engine's own is woken then
+         * @return false if this thread does not run turns, in which case the engine thread is woken
          */
         default boolean defer(Runnable turn) {
             return false;
         }
     }
 
-    /** Follows the published state. Usually this is an event loop. */
+    /** A consumer of the published state, usually an event loop. */
     interface Subscriber extends TurnRunner {
-        /** Called on the engine's turn, in order, for each batch: hand over to your own thread and return at once. */
+        /**
+         * Called in order for each batch, during the engine's turn. Implementations must hand off to their own thread
+         * and return immediately.
+         */
         void onBatch(Batch batch);
 
         /**
-         * Whether anybody here waits for commits. If nobody does on the whole server, the leader may tell it of a
-         * commit some milliseconds later. Any thread.
+         * Returns whether this subscriber is waiting for commits. If none on the server is, the leader may delay commit
+         * notifications by a few milliseconds. Thread-safe.
          */
         default boolean isAwaited() {
             return true;
@@ -126,30 +129,33 @@ public interface ZabServer extends AutoCloseable {
     }
 
     /**
-     * The role of this server in its ensemble, and whether it serves clients.
+     * This server's role in the cluster, and whether it serves clients.
      *
-     * @param epoch the epoch last accepted
-     * @param leader server id of the leader, or -1
-     * @param electionGrace it has lost its leader a moment ago, and serves on in the hope of the next one: writes are
-     *     taken and wait, reads show the tree as it was
+     * @param epoch the last accepted epoch
+     * @param leader the leader's id, or -1
+     * @param electionGrace whether the server recently lost its leader and is still serving: writes are queued, and
+     *     reads see the last tree
      */
     record ServerState(int serverId, Role role, Phase phase, long epoch, int leader, boolean electionGrace) {
-        /** Outside of an election grace. */
+        /** Creates a state outside of an election grace period. */
         public ServerState(int serverId, Role role, Phase phase, long epoch, int leader) {
             this(serverId, role, phase, epoch, leader, false);
         }
 
-        /** A server that has no part in anything. */
+        /** Returns the state of a server that does not participate in the cluster. */
         public static ServerState isolated(int serverId, long epoch) {
             return new ServerState(serverId, Role.LOOKING, Phase.ELECTION, epoch, -1);
         }
 
-        /** Clients are served in broadcast, and in an election grace; otherwise they are to look for another server. */
+        /**
+         * Returns whether clients are served, which is the case in broadcast and during the election grace period.
+         * Otherwise they should try another server.
+         */
         public boolean serving() {
             return inBroadcast() || electionGrace;
         }
 
-        /** It has a leader, which may be itself, and what that commits is applied here. */
+        /** Returns whether the server has a leader, possibly itself, and applies its commits. */
         public boolean inBroadcast() {
             return phase == Phase.BROADCAST;
         }

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event loop that has the system write to a disk while it goes on. It need not wake a thread for that, nor be woken
- * by one: that takes a third of the time of a small write, and half of its processor time.
+ * An event loop that performs asynchronous disk writes. This avoids waking another thread and being woken by it, which
+ * accounts for a third of the latency and half of the CPU time of a small write.
  */
 public interface AsyncDiskIo {
-    /** For machines that have none. */
+    /** For platforms without asynchronous disk I/O. */
     AsyncDiskIo NONE = new AsyncDiskIo() {
         @Override
         public boolean isHere() {
@@ -24,23 +24,23 @@ public interface AsyncDiskIo {
         }
     };
 
-    /** Whether the calling thread is this loop's, and can write. */
+    /** Returns whether the calling thread is this loop's thread and can write. */
     boolean isHere();
 
-    /** Opens a file that exists, to be written past the system's page cache. Any thread that may wait. */
+    /** Opens an existing file for direct I/O, bypassing the page cache. May be called on any thread that can block. */
     File open(Path path) throws IOException;
 
-    /** One write at a time. */
+    /** A file that supports one write at a time. */
     interface File {
         /**
-         * Begins to write whole blocks, on the loop's thread. Nobody may change them until it has ended.
+         * Starts writing whole blocks, on the loop's thread. The buffer must not be modified until the write completes.
          *
-         * @param ended called on the loop's thread, after this method has returned, when they are durable; with the
-         *     reason if they are not
+         * @param ended called on the loop's thread, after this method has returned, once the blocks are durable or with
+         *     the cause of failure
          */
         void write(ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended);
 
-        /** Any thread, while nothing is written. */
+        /** May be called on any thread while no write is in progress. */
         void close() throws IOException;
     }
 }

@@ -5,20 +5,22 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 
-/** A backup: a snapshot that has left its data directory. It may have any name, and a snapshot file is one too. */
+/**
+ * A backup, which is a snapshot outside of its data directory. It may have any name, and every snapshot file is a valid
+ * backup.
+ */
 public final class BackupFile {
     private BackupFile() {}
 
-    /** Writes a whole one, flushed; it is for the caller to make it durable. */
+    /** Writes and flushes a backup. The caller is responsible for making it durable. */
     public static void write(OutputStream out, long zxid, SnapshotStore.Body body) throws IOException {
         SnapshotFile.write(out, zxid, body);
     }
 
     /**
-     * Reads one to its end.
+     * Reads and verifies a whole backup.
      *
-     * @throws IOException naming the file and what is wrong, if anything in it is not as it was written, or if a later
-     *     version has written it
+     * @throws IOException if the file is corrupt or was written by a later version
      */
     public static <T> T read(Path file, SnapshotStore.Reader<T> reader) throws IOException {
         return SnapshotFile.read(file, SnapshotFile.zxid(file), reader);

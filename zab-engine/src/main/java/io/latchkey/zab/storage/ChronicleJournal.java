@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal on disk: segments that Chronicle Queue writes, one after the other, and that are made durable here.
+ * The on-disk journal: a sequence of Chronicle Queue segments that this class makes durable.
  *
- * <p>One thread at a time, and that thread must never be interrupted: an interrupt closes the channel that it syncs,
- * and the journal with it.
+ * <p>Not thread-safe. The calling thread must never be interrupted, because that closes the file channel and with it
+ * the journal.
  */
 final class ChronicleJournal implements Journal {
-    /** Longer records are rare, and get a buffer of their own. */
+    /** Larger records are rare and get their own buffer. */
     private static final int ENCODED_BYTES = 64 << 10;
 
     private final SegmentFiles files;
@@ -59,7 +59,7 @@ final class ChronicleJournal implements Journal {
         last = head.base();
         epochs = head.epochs();
         dropPrepared();
-        // The shortest file is enough here, since nobody should wait for the start.
+        // Use the smallest file so that startup is not delayed.
         try (SegmentPreallocator first = new SegmentPreallocator(files, spares, number, geometry.smallFileBytes())) {
             first.finish();
         }
@@ -67,7 +67,7 @@ final class ChronicleJournal implements Journal {
         next = new SegmentPreallocator(files, spares, number + 1, geometry.fileBytes());
     }
 
-    /** Begins a new segment behind what was recovered. */
+    /** Starts a new segment after the recovered ones. */
     static ChronicleJournal open(SegmentFiles files, DiskConfig config, JournalRecovery recovery) throws IOException {
         recovery.cleanUp();
         ChronicleJournal journal = new ChronicleJournal(files, config, recovery);
@@ -76,9 +76,8 @@ final class ChronicleJournal implements Journal {
     }
 
     /**
-     * Deletes segments that an earlier run of the server has prepared, since they may no longer be all zeros. After a
-     * power cut, a segment may have its old name again, but still have its first page. Records behind an old head could
-     * not be read.
+     * Deletes segments preallocated by an earlier run, which may no longer be all zeros. After a power failure, a
+     * segment can revert to its old name but keep its first page. Records after a stale header would be unreadable.
      */
     private void dropPrepared() throws IOException {
         for (Path prepared : files.precreated().values()) {
@@ -121,7 +120,7 @@ final class ChronicleJournal implements Journal {
         }
     }
 
-    /** Valid until the next one. */
+    /** Returns the encoded record, valid until the next call. */
     private ByteBuffer encoded(JournalRecord record, int bytes) {
         ByteBuffer out = bytes > encoded.capacity()
                 ? ByteBuffer.allocate(bytes)
@@ -134,7 +133,7 @@ final class ChronicleJournal implements Journal {
         if (record instanceof JournalRecord.Append append) {
             last = append.proposal().zxid();
         } else if (record instanceof JournalRecord.Truncate truncate) {
-            // The core only names proposals that it has, so this one is now the last.
+            // The core only truncates to proposals that it has, so this one is now the last.
             last = truncate.keepTo();
         } else if (record instanceof JournalRecord.Install install) {
             last = install.zxid();
@@ -181,7 +180,10 @@ final class ChronicleJournal implements Journal {
         });
     }
 
-    /** The old segment is durable before the new one says that it is, and the new one before it takes a record. */
+    /**
+     * Rolls to the next segment. The old segment is durable before the new header declares it so, and that header is
+     * durable before any record is appended.
+     */
     private void roll() throws IOException {
         next.finish();
         writer.force();
@@ -201,7 +203,7 @@ final class ChronicleJournal implements Journal {
         checkUsable();
         long needless = Math.min(coveredZxid, keepAfter);
         try {
-            // In order, each durably: what is left is then always the end of the journal.
+            // Delete in order and durably, so that the remaining segments are always a suffix of the journal.
             while (!sealed.isEmpty() && baseAfterFirst() <= needless) {
                 Segment segment = sealed.remove();
                 sealedBytes -= segment.bytes();
@@ -254,7 +256,6 @@ final class ChronicleJournal implements Journal {
         return base;
     }
 
-    /** Bytes of the segments that count, the unused rest of the prepared files not included. */
     @Override
     public int txnBytesMax() {
         return recordBytesMax;
@@ -286,7 +287,7 @@ final class ChronicleJournal implements Journal {
         return failure;
     }
 
-    /** Makes durable what was appended, unless the journal has failed. */
+    /** Makes appended records durable, unless the journal has failed. */
     @Override
     public void close() throws IOException {
         if (closed) {
@@ -304,7 +305,10 @@ final class ChronicleJournal implements Journal {
         }
     }
 
-    /** The last record calls all before it durable: a later damage to the end of the file is then seen as such. */
+    /**
+     * Writes a final record that declares all earlier ones durable, so that later corruption of the tail is not
+     * mistaken for a torn write.
+     */
     private void closeDurably() throws IOException {
         writer.force();
         forced = records;

@@ -6,26 +6,26 @@ import net.openhft.chronicle.threads.DiskSpaceMonitor;
 import net.openhft.posix.PosixAPI;
 
 /**
- * Sets up Chronicle for use inside this process. What it logs goes to slf4j under its own class names, as it does by
- * default, but for its banner and its remarks on performance: those are debug messages here. Its disk monitor, a
- * thread that polls the disk, is stopped: prepared segments guard against a full disk.
+ * Configures Chronicle for this process. Its logs go to slf4j under its own class names, with the banner and
+ * performance hints demoted to debug level. Its disk monitor thread is stopped, because preallocated segments already
+ * guard against a full disk.
  *
- * <p>Its own way to the system's library is switched off, since to link to it takes as long as to start Java, and forks
- * a process. Forced writes are not affected: Chronicle maps, grows and locks files through the JDK, and durability is
- * {@link SegmentWriter#force}. All that Chronicle would call is msync with MS_ASYNC when it unmaps a file, which does
- * nothing on Linux and promises nothing elsewhere.
+ * <p>Its native library binding is disabled, because linking takes as long as JVM startup and forks a process.
+ * Durability is unaffected: Chronicle maps, grows and locks files through the JDK, and {@link SegmentWriter#force} does
+ * the fsync. The only native call would be msync with MS_ASYNC on unmapping, which is a no-op on Linux and guarantees
+ * nothing elsewhere.
  */
 final class ChronicleSetup {
     private ChronicleSetup() {}
 
-    /** Before the first queue is opened; again does nothing more. */
+    /** Must be called before the first queue is opened. Idempotent. */
     static void apply() {
-        PosixAPI.useNoOpPosixApi(); // first: the class below would link
+        PosixAPI.useNoOpPosixApi(); // Must come first, because the class below would link the library.
         Jvm.setPerfExceptionHandler((log, message, thrown) -> log.debug(message, thrown));
         DiskSpaceMonitor.INSTANCE.close();
     }
 
-    /** What it loads and links to is done once in a process, by whoever comes first. */
+    /** Triggers Chronicle's once-per-process class loading and linking. */
     static void warmUp() {
         apply();
         SingleChronicleQueueBuilder.addAliases();

@@ -2,7 +2,10 @@ package io.latchkey.zab.storage;
 
 import java.io.IOException;
 
-/** Durable data is damaged or missing where it cannot be a write that was cut short. Says what, and where. */
+/**
+ * Thrown when durable data is corrupt or missing in a way that a torn write cannot explain. The message gives the cause
+ * and location.
+ */
 public final class CorruptDataException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -18,7 +21,7 @@ public final class CorruptDataException extends IOException {
         this.what = what;
     }
 
-    /** The message. */
+    /** Returns the message. */
     public String what() {
         return what;
     }

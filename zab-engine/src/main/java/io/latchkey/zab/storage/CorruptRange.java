@@ -1,15 +1,15 @@
 package io.latchkey.zab.storage;
 
 /**
- * A sequence of records in one segment that were durable and can't be read. They were proposals, as {@link JournalLossAnalyzer}
- * proves.
+ * A run of records in one segment that were durable but are unreadable. {@link JournalLossAnalyzer} proves that they
+ * were proposals.
  *
- * @param ordinal of the first, in its segment
- * @param after the last zxid of the history before them
- * @param count may be 0: then only what Chronicle wrote between the records is damaged
+ * @param ordinal the ordinal of the first record in its segment
+ * @param after the last zxid before the gap
+ * @param count the number of records, or 0 if only Chronicle's framing between records is corrupt
  */
 record CorruptRange(int segment, int ordinal, long after, int count) {
-    /** Of the record behind them. */
+    /** Returns the ordinal of the first record after the gap. */
     int end() {
         return ordinal + count;
     }

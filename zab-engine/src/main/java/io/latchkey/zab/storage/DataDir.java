@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory that belongs to this server alone while this is open. The lock is the operating system's: it goes with
- * the process, however that ends, so a leftover lock file means nothing and need never be deleted.
+ * A directory that this server holds exclusively while it is open. The operating system releases the lock when the
+ * process exits for any reason, so a leftover lock file is harmless.
  */
 final class DataDir implements AutoCloseable {
     private static final String LOCK_FILE = "latchkey.lock";
@@ -29,11 +29,11 @@ final class DataDir implements AutoCloseable {
         this.lockFile = lockFile;
     }
 
-    /** @throws IOException if it cannot be made, is not writable or in use, saying so and what to do */
+    /** @throws IOException if the directory cannot be created, is not writable or is in use */
     static DataDir open(Path path) throws IOException {
         Directories.create(path);
-        // Within one process this must be known without opening the lock file: on POSIX, closing any descriptor of it
-        // would give up the lock that the other one holds.
+        // Detect use by this process without opening the lock file: on POSIX, closing any descriptor for it would
+        // release the existing lock.
         if (self().equals(owner(path))) {
             throw inUse(path);
         }
@@ -60,7 +60,7 @@ final class DataDir implements AutoCloseable {
         }
     }
 
-    /** A directory of that name in it, made if it is missing. */
+    /** Returns a subdirectory, creating it if necessary. */
     Path child(String name) throws IOException {
         Path child = path.resolve(name);
         Directories.create(child);
@@ -79,7 +79,7 @@ final class DataDir implements AutoCloseable {
         try {
             return file.tryLock();
         } catch (OverlappingFileLockException e) {
-            // Two threads of this process at once: the one that came first has it.
+            // Another thread of this process acquired it first.
             return null;
         }
     }
@@ -91,7 +91,7 @@ final class DataDir implements AutoCloseable {
                 + "; stop that server or use a different directory");
     }
 
-    /** The id of the process that uses the directory now. Takes and changes nothing. */
+    /** Returns the id of the process that is using the directory, without locking or modifying anything. */
     static Optional<String> user(Path path) throws IOException {
         String owner = owner(path);
         return owner.isEmpty()
@@ -101,7 +101,7 @@ final class DataDir implements AutoCloseable {
                         .map(process -> Long.toString(process.pid()));
     }
 
-    /** Process id and start: the id alone may return, in a container it always does. */
+    /** Returns the process id and start time. The id alone can be reused, and always is in a container. */
     private static String self() {
         return identity(ProcessHandle.current());
     }

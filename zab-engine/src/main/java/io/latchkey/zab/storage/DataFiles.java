@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Journal and snapshots as they lie in a directory, in use, set aside or damaged: to be looked at. Takes no lock and
- * writes nothing. What a server writes meanwhile may be seen in part.
+ * Read-only access to the journal and snapshots in a live, quarantined or corrupt directory. Takes no lock, so
+ * concurrent writes by a server may be partially visible.
  */
 public final class DataFiles {
     private final @Nullable Path journal;
@@ -33,9 +33,9 @@ public final class DataFiles {
     }
 
     /**
-     * @param dataDir a server's, a {@code damaged-<n>} in it, or a copy of either
-     * @param logDir where the journal is; may be the same
-     * @throws IOException if neither journal nor snapshots are there, saying so
+     * @param dataDir a data directory, a {@code damaged-<n>} directory in it, or a copy of either
+     * @param logDir the journal location, which may be the same
+     * @throws IOException if there is neither a journal nor a snapshot
      */
     public static DataFiles of(Path dataDir, Path logDir) throws IOException {
         Path journal = existing(logDir.resolve(DiskStorage.JOURNAL));
@@ -52,12 +52,12 @@ public final class DataFiles {
         return Files.isDirectory(directory) ? directory : null;
     }
 
-    /** The process that uses the directory now, null if none does. */
+    /** Returns the process that is using the directory, or null. */
     public @Nullable String user() {
         return user;
     }
 
-    /** @throws IOException if the system fails; damage is in the report */
+    /** @throws IOException on an I/O error; corruption is described in the report instead */
     public JournalReport journal(RecordVisitor visitor) throws IOException {
         if (journal == null) {
             return new JournalReport(
@@ -66,7 +66,7 @@ public final class DataFiles {
         return JournalReader.read(journal, visitor);
     }
 
-    /** The snapshots, rising. */
+    /** Returns the snapshots in ascending order. */
     public List<SnapshotReport> snapshots() throws IOException {
         List<SnapshotReport> reports = new ArrayList<>();
         if (snapshots != null) {
@@ -95,7 +95,7 @@ public final class DataFiles {
         return SnapshotFile.read(snapshot.file(), snapshot.zxid(), reader);
     }
 
-    /** What a recovery of these files would refuse or repair; null if it would find everything sound. */
+    /** Describes what a recovery would reject or repair, or returns null if the files are intact. */
     public @Nullable String problem() throws IOException {
         try {
             if (journal != null) {
@@ -108,8 +108,8 @@ public final class DataFiles {
     }
 
     /**
-     * Reads a journal that nobody is to recover: one of a server that runs, one that was set aside, a damaged one.
-     * Changes nothing, and goes on behind damage, segment by segment, where a recovery stops. One thread.
+     * Reads a live, quarantined or corrupt journal without recovering or modifying it. Unlike a recovery, it continues
+     * with the next segment after corruption. Not thread-safe.
      */
     private static final class JournalReader {
         private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
@@ -126,7 +126,7 @@ public final class DataFiles {
             this.visitor = visitor;
         }
 
-        /** @param directory of the segments */
+        /** @param directory the segment directory */
         static JournalReport read(Path directory, RecordVisitor visitor) throws IOException {
             JournalReader reader = new JournalReader(new SegmentFiles(directory).segments(), visitor);
             reader.readHeads();
@@ -201,7 +201,10 @@ public final class DataFiles {
             }
         }
 
-        /** How many records of the segment count, as the next one says; all if that does not. */
+        /**
+         * Returns the segment's number of valid records according to the next segment's header, or all if that is
+         * unavailable.
+         */
         private int counted(int number) {
             SegmentHeader next = heads.get(number + 1);
             return next == null ? Integer.MAX_VALUE : next.previousRecords();
@@ -227,7 +230,7 @@ public final class DataFiles {
             return fold == null ? new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE) : fold;
         }
 
-        /** The history is known up to the first problem only. */
+        /** Records a problem. The history is known only up to the first one. */
         private void note(String what) {
             if (problem == null) {
                 problem = what;

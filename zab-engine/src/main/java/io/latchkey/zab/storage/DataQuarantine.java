@@ -11,25 +11,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes all data of a disk out of use without deleting it: journal and snapshots move to a directory
- * {@code damaged-<n>} beside them.
+ * Quarantines a disk's data without deleting it, by moving the journal and snapshots to a sibling {@code damaged-<n>}
+ * directory.
  *
- * <p>A file says that this is to be done. It is durable before anything moves, and is itself moved last. So after a
- * crash the next start finishes the move, and never uses half of the data.
+ * <p>A marker file records the decision. It is durable before anything moves and is itself moved last, so after a crash
+ * the next start completes the move and never uses partial data.
  */
 final class DataQuarantine {
     static final String PREFIX = "damaged-";
 
-    /** In the directory of the damaged data: why it is there. */
+    /** The file in the quarantine directory that records the reason. */
     static final String REASON = "reason.txt";
 
-    /** So many sets are kept; a disk that made more of them is not to be trusted with another. */
+    /** The maximum number of quarantined data sets. A disk that produces more is not trustworthy. */
     static final int KEPT_MAX = 8;
 
     private static final String DECISION = "latchkey.setting-aside";
     private static final String HALF_WRITTEN = ".writing";
 
-    /** Renames, durably when it returns. */
+    /** Performs a durable rename. */
     interface Mover {
         void move(Path from, Path to) throws IOException;
     }
@@ -49,18 +49,18 @@ final class DataQuarantine {
         this.mover = mover;
     }
 
-    /** Whether anything was ever set aside here and is still there. */
+    /** Returns whether any quarantined data exists. */
     boolean any() throws IOException {
         return !numbers().isEmpty();
     }
 
     /**
-     * Moves journal and snapshots away; nothing may be open in them. Durable when it returns.
+     * Durably moves the journal and snapshots, none of which may be open.
      *
-     * @param why a sentence for people
-     * @return where they are now
-     * @throws IOException if too many are there already, or the disk refuses: then nothing moved, or the next start
-     *     moves the rest
+     * @param why a human-readable reason
+     * @return the new location
+     * @throws IOException if too many sets exist or the disk fails; either nothing was moved or the next start
+     *     completes the move
      */
     Path move(String why) throws IOException {
         List<Integer> kept = numbers();
@@ -88,7 +88,10 @@ final class DataQuarantine {
         mover.move(writing, decision());
     }
 
-    /** Carries out what was decided, now or before a crash; returns where the data is, or null if nothing was. */
+    /**
+     * Completes a recorded move, including one interrupted by a crash. Returns the new location, or null if none was
+     * recorded.
+     */
     @Nullable
     Path finish() throws IOException {
         RetryingFileOps.delete(dataDir.resolve(DECISION + HALF_WRITTEN));
@@ -133,7 +136,7 @@ final class DataQuarantine {
         return root.resolve(PREFIX + number);
     }
 
-    /** Of the sets that are kept, rising. */
+    /** Returns the numbers of the quarantined sets in ascending order. */
     private List<Integer> numbers() throws IOException {
         return Directories.list(dataDir).stream()
                 .map(path -> path.getFileName().toString())

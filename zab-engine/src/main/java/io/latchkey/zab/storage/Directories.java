@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What a directory needs beyond java.nio: privacy, and durable entries. */
+/** Directory operations that java.nio lacks: private permissions and durable entries. */
 final class Directories {
     private Directories() {}
 
     /**
-     * Makes the directory and what is missing above it, readable by the owner alone, and their entries durable. One
-     * that exists keeps its permissions: they are the operator's.
+     * Durably creates the directory and any missing parents, accessible only to the owner. An existing directory keeps
+     * the permissions that the operator gave it.
      *
-     * @throws IOException saying which directory, why not, and what to do
+     * @throws IOException with the directory, the cause and the remedy
      */
     static void create(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath();
@@ -58,14 +58,14 @@ final class Directories {
             if (!Files.isDirectory(directory)) {
                 throw e;
             }
-            // another server made it since we looked: all is well, but its entry may not be durable yet
+            // Another server created it concurrently, but its entry may not be durable yet.
         }
         if (parent != null) {
             force(parent);
         }
     }
 
-    /** Makes the entries of the directory durable, where the system lets a program do that. */
+    /** Fsyncs the directory's entries, where the platform supports it. */
     static void force(Path directory) throws IOException {
         if (!Platform.of(directory).syncsFolders()) {
             return;
@@ -75,7 +75,7 @@ final class Directories {
         }
     }
 
-    /** Renames, durably when it returns; what had the name {@code to} is gone. */
+    /** Renames durably, replacing any existing {@code to}. */
     static void moveDurably(Path from, Path to) throws IOException {
         RetryingFileOps.move(from, to);
         force(parent(to));
@@ -88,7 +88,7 @@ final class Directories {
         return Objects.requireNonNull(path.getParent(), "a data file has a parent directory");
     }
 
-    /** What is directly in it, in the order of names. */
+    /** Returns the direct children, sorted by name. */
     static List<Path> list(Path directory) throws IOException {
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
@@ -102,7 +102,7 @@ final class Directories {
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }
-        // Java names only the directory where the file system is one that takes none, like /proc
+        // Java's message is only the directory name if the file system does not support directories there, as in /proc.
         return e instanceof NoSuchFileException ? "the file system does not allow it" : String.valueOf(e.getMessage());
     }
 }

@@ -3,15 +3,15 @@ package io.latchkey.zab.storage;
 import java.nio.file.Path;
 
 /**
- * Where and how a server keeps its durable data.
+ * A server's storage settings.
  *
- * @param dataDir holds the snapshots, and the lock that keeps a second server out
- * @param logDir holds the journal; may be {@code dataDir}, or a directory on a faster disk
- * @param segmentBytes what one journal segment takes before the next begins, rounded up to whole blocks; at most 1 GiB
- * @param recordBytesMax the longest transaction that the journal takes; from 1 KiB to 64 MiB
- * @param copiesElsewhere other servers hold the same history: damaged data is then set aside and the server starts as
- *     with an empty disk; without others it refuses to start
- * @param freeBytesMin with less room than this on a disk the server takes no more writes of its clients; 0 for no limit
+ * @param dataDir contains the snapshots and the lock that excludes a second server
+ * @param logDir contains the journal; may be {@code dataDir} or a directory on a faster disk
+ * @param segmentBytes the size of a journal segment, rounded up to whole blocks; at most 1 GiB
+ * @param recordBytesMax the maximum transaction size, from 1 KiB to 64 MiB
+ * @param copiesElsewhere whether other servers replicate the history. If so, corrupt data is quarantined and the server
+ *     starts empty; otherwise startup fails
+ * @param freeBytesMin the free disk space below which client writes are rejected, or 0 for no limit
  */
 public record DiskConfig(
         Path dataDir, Path logDir, long segmentBytes, int recordBytesMax, boolean copiesElsewhere, long freeBytesMin) {
@@ -32,8 +32,8 @@ public record DiskConfig(
     }
 
     /**
-     * Journal and snapshots in one directory, segments of 64 MiB, transactions of up to 3 MiB, the only copy, 256 MiB
-     * kept free.
+     * Returns the defaults: one directory for journal and snapshots, 64 MiB segments, transactions of up to 3 MiB, no
+     * replicas, and 256 MiB kept free.
      */
     public static DiskConfig of(Path dataDir) {
         return new DiskConfig(dataDir, dataDir, SEGMENT_BYTES, RECORD_BYTES_MAX, false, FREE_BYTES_MIN);

@@ -2,7 +2,7 @@ package io.latchkey.zab.storage;
 
 import java.io.IOException;
 
-/** There is no room for what has to be written. Nothing is wrong with the disk otherwise; says how much and where. */
+/** Thrown when a write fails only because the disk is full. The message gives the size and location. */
 final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -1,10 +1,10 @@
 package io.latchkey.zab.storage;
 
 /**
- * How much room there is, of the disks in use where there is least.
+ * The free space on the fullest disk in use.
  *
- * @param freeBytes what can still be written
- * @param freeBytesMin below this, no more is to be written than must be; 0 for no such limit
+ * @param freeBytes the available bytes
+ * @param freeBytesMin the threshold below which only essential data is written, or 0 for no limit
  */
 public record DiskSpace(long freeBytes, long freeBytesMin) {
     /** Of a disk that never fills up. */
@@ -14,9 +14,7 @@ public record DiskSpace(long freeBytes, long freeBytesMin) {
         return freeBytes < freeBytesMin;
     }
 
-    /**
-     * Whether there is clearly enough: a quarter more than {@code freeBytesMin}, lest a limit be crossed to and fro.
-     */
+    /** Returns whether free space is a quarter above {@code freeBytesMin}, which provides hysteresis. */
     public boolean isAmple() {
         return freeBytes >= freeBytesMin + freeBytesMin / 4;
     }

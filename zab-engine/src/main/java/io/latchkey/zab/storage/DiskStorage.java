@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Journal and snapshots on disk. One thread at a time, but for the snapshots. */
+/** The on-disk journal and snapshots. Not thread-safe, except for the snapshots. */
 public final class DiskStorage implements Storage {
     private static final Logger LOG = LoggerFactory.getLogger(DiskStorage.class);
     static final String SNAPSHOTS = "snapshots";
     static final String JOURNAL = "journal";
 
-    /** The end of a message about damage that a server cannot repair by itself. */
+    /** The remedy appended to messages about corruption that the server cannot repair. */
     private static final String WHAT_TO_DO =
             "Nothing was changed. If the other servers of the cluster are running, move this server's data"
                     + " directory aside and start it empty; it then copies all data from the leader. Otherwise restore the"
@@ -57,9 +57,9 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * Takes the directories for this server alone, making them if need be.
+     * Locks the directories, creating them if necessary.
      *
-     * @throws IOException if one is in use or not writable, saying so and what to do
+     * @throws IOException if one is in use or not writable
      */
     public static DiskStorage open(DiskConfig config) throws IOException {
         List<DataDir> held = new ArrayList<>();
@@ -79,12 +79,12 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * Takes the data of a server that has stopped out of use, so that other data can take its place. A server that
-     * starts before that begins as after {@link #setAside}.
+     * Quarantines the data of a stopped server so that it can be replaced. A server that starts before then behaves as
+     * after {@link #setAside}.
      *
-     * @param why a sentence for people
-     * @return where the data is now
-     * @throws IOException also if a server uses it
+     * @param why a human-readable reason
+     * @return the new location of the data
+     * @throws IOException on an I/O error, or if a server is using the data
      */
     public static Path retire(DiskConfig config, String why) throws IOException {
         try (DiskStorage storage = open(config)) {
@@ -93,8 +93,8 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * Loads the code that the first journal of a process needs, which takes a while: best beside other preparations.
-     * Any thread; it need not have ended before anything else here is called.
+     * Preloads the classes that the first journal needs. This is slow, so it should run in parallel with other startup
+     * work. Thread-safe, and need not finish before other methods are called.
      */
     public static void warmUp() {
         ChronicleSetup.warmUp();
@@ -116,7 +116,7 @@ public final class DiskStorage implements Storage {
         }
     }
 
-    /** Changes nothing before everything is found sound. */
+    /** Recovers without modifying anything until all data has been verified. */
     private DurableState recoverSound() throws IOException {
         JournalRecovery recovery = JournalRecovery.withLosses(segments);
         JournalReplayer fold = recovery.fold();
@@ -132,7 +132,7 @@ public final class DiskStorage implements Storage {
             write(JournalRecord.Epochs.SET_ASIDE, opened, fold);
         }
         if (snapshot > fold.last()) {
-            // The tree is ahead of the journal. What comes next follows the tree, and the journal must say so.
+            // The snapshot is ahead of the journal. Record that later entries follow the snapshot.
             write(new JournalRecord.Install(snapshot), opened, fold);
         }
         return fold.stateWith(snapshot);
@@ -171,7 +171,10 @@ public final class DiskStorage implements Storage {
         fold.apply(step);
     }
 
-    /** A journal says that an epoch is accepted before a snapshot of it is made: one that does not has lost its end. */
+    /**
+     * Detects a journal that lost its tail: an epoch is always journaled as accepted before any snapshot of it is
+     * taken.
+     */
     private void checkJournalIsThere(JournalRecovery recovery) throws IOException {
         for (long snapshot : snapshots.list()) {
             if (Zxid.epoch(snapshot) > recovery.fold().epochs().acceptedEpoch()) {
@@ -202,7 +205,7 @@ public final class DiskStorage implements Storage {
                 where);
     }
 
-    /** Damage to the newest is no disaster while the journal reaches back to an older one. */
+    /** Returns the newest intact snapshot. A corrupt one is tolerated if the journal extends back to an older one. */
     private long newestSound(JournalReplayer fold) throws IOException {
         List<Long> candidates = new ArrayList<>(snapshots.list());
         Map<Long, CorruptDataException> damaged = new TreeMap<>();
@@ -250,8 +253,8 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * {@link Long#MAX_VALUE} if the file system does not tell, as some that are no disks. Java's FileStore would take a
-     * file descriptor, which a server may have none left of, and a list of all mounts, which a chroot may not have.
+     * Returns the free space, or {@link Long#MAX_VALUE} if the file system does not report it. Avoids FileStore, which
+     * needs a file descriptor (they may be exhausted) and the mount table (missing in a chroot).
      */
     static long free(Path directory) {
         File place = directory.toFile();
@@ -290,21 +293,22 @@ public final class DiskStorage implements Storage {
     }
 
     /**
-     * A journal with {@link JournalLossAnalyzer}: which proposals it needs from other servers, and how they are written back.
+     * Repairs a journal with {@link JournalLossAnalyzer}: determines which proposals to fetch from peers, and writes
+     * them back.
      */
     static final class JournalRepair {
         private final JournalRecovery recovery;
         private final JournalLossAnalyzer losses;
         private final long snapshot;
 
-        /** @param snapshot zxid of a sound one that fits the history; what leads to it is not needed any more */
+        /** @param snapshot the zxid of an intact snapshot that matches the history; earlier proposals are not needed */
         JournalRepair(JournalRecovery recovery, long snapshot) {
             this.recovery = recovery;
             this.losses = recovery.losses;
             this.snapshot = snapshot;
         }
 
-        /** What is missing of the history, but for what the snapshot has, and what was truncated later. */
+        /** Returns the missing zxids, except those covered by the snapshot or truncated later. */
         List<Long> needed() {
             List<Long> needed = new ArrayList<>();
             for (Proposal proposal : recovery.fold().log()) {
@@ -315,7 +319,7 @@ public final class DiskStorage implements Storage {
             return needed;
         }
 
-        /** What is there of the history. */
+        /** Returns the surviving proposals. */
         List<Proposal> left() {
             return recovery.fold().log().stream().filter(p -> !losses.isLost(p)).toList();
         }
@@ -326,10 +330,10 @@ public final class DiskStorage implements Storage {
         }
 
         /**
-         * Writes the damaged segments anew, one after the other. After a crash in between, the next recovery finds the
-         * rest of the damage again.
+         * Rewrites the corrupt segments one at a time. After a crash, the next recovery finds the remaining corruption
+         * again.
          *
-         * @param found all that are {@link #needed}
+         * @param found all proposals that are {@link #needed}
          */
         void repair(List<Proposal> found, SegmentRepair segmentRepair) throws IOException {
             Map<Long, Proposal> byZxid = new HashMap<>();
@@ -351,8 +355,8 @@ public final class DiskStorage implements Storage {
         }
 
         /**
-         * What to write in the place of a lost record. If a snapshot covers it, the history starts after it. If it was
-         * truncated later, its content doesn't matter, but there must be a record that can be truncated.
+         * Returns the replacement for a lost record. If a snapshot covers it, the history starts after it. If it was
+         * truncated later, its content is irrelevant, but a record must exist to be truncated.
          */
         private JournalRecord lost(CorruptRange gap, long zxid, Map<Long, Proposal> found) {
             if (gap.last() <= snapshot) {

@@ -7,81 +7,80 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The log of everything that must survive. One thread at a time. Any IOException is final: stop, never retry. */
+/** The write-ahead log. Not thread-safe. Any IOException is fatal and must not be retried. */
 public interface Journal extends AutoCloseable {
-    /** Takes the record; it is durable once a later {@link #force} has returned. */
+    /** Appends a record, which is durable once a later {@link #force} returns. */
     void append(JournalRecord record) throws IOException;
 
     /** Makes everything appended so far durable. */
     void force() throws IOException;
 
-    /** Lets that loop make records durable that are appended on its thread, if it can. May wait for the disk. */
+    /** Allows the loop to make records appended on its thread durable, if supported. May block on the disk. */
     default void lendTo(AsyncDiskIo loop) {
-        // a journal without files has none to lend
+        // Nothing to lend in a journal without files.
     }
 
     /**
-     * Whether {@link #append} takes these records without a wait for the disk, and a loop can make them durable.
+     * Returns whether {@link #append} accepts these records without blocking, and a loop can make them durable.
      *
-     * @param bytes of their transactions
+     * @param bytes the total size of their transactions
      */
     default boolean takesAtOnce(int records, long bytes) {
         return false;
     }
 
     /**
-     * As {@link #force()}, but left to the loop on whose thread this is, after records that it {@link #takesAtOnce}.
+     * Like {@link #force()}, but performed asynchronously by the calling thread's loop. Only for records that passed
+     * {@link #takesAtOnce}.
      *
-     * @param ended called on the loop's thread when all is durable, with the reason if it is not; until then nothing
-     *     may be called
+     * @param ended called on the loop's thread once all records are durable, or with the cause of failure; no other
+     *     method may be called until then
      */
     default void force(Consumer<@Nullable IOException> ended) throws IOException {
         throw new UnsupportedOperationException("this journal does not support synchronous writes");
     }
 
     /**
-     * Deletes whole segments that nothing needs any more.
+     * Deletes whole segments that are obsolete.
      *
-     * @param coveredZxid a durable snapshot covers everything up to here
-     * @param keepAfter proposals above this are still wanted for DIFF
+     * @param coveredZxid the zxid up to which a durable snapshot exists
+     * @param keepAfter proposals above this zxid are retained for DIFF
      */
     void purge(long coveredZxid, long keepAfter) throws IOException;
 
     /**
-     * Proposals that are still here, rising, also those that a truncation has made void. Their transactions are read
-     * when they are asked for.
+     * Returns the retained proposals in ascending order, including truncated ones. Their transactions are read lazily.
      *
-     * @param from the first zxid wanted, {@code to} the last
+     * @param from the first zxid of the range that ends with {@code to}
      */
     List<Proposal> proposals(long from, long to) throws IOException;
 
     long sizeBytes();
 
-    /** Length in bytes of the longest transaction that {@link #append} takes; the same for ever. Any thread. */
+    /** Returns the maximum transaction size that {@link #append} accepts, in bytes. Constant and thread-safe. */
     int txnBytesMax();
 
     @Override
     void close() throws IOException;
 
-    /** One durable step of a server's history; recovery folds them in order. */
+    /** One durable step of a server's history. Recovery replays them in order. */
     sealed interface JournalRecord {
         record Append(Proposal proposal) implements JournalRecord {}
 
-        /** Every proposal above {@code keepTo} is void. */
+        /** Invalidates all proposals above {@code keepTo}. */
         record Truncate(long keepTo) implements JournalRecord {}
 
-        /** Every proposal before is void: the history starts after the snapshot at {@code zxid}. */
+        /** Invalidates all earlier proposals. The history starts after the snapshot at {@code zxid}. */
         record Install(long zxid) implements JournalRecord {}
 
-        /** @param disk the disk's label, see {@link DurableState#disk} */
+        /** @param disk the disk label; see {@link DurableState#disk} */
         record Epochs(long acceptedEpoch, long currentEpoch, long disk) implements JournalRecord {
-            /** Before anything was written. */
+            /** The initial state of an empty journal. */
             static final Epochs NONE = new Epochs(0, 0, DurableState.UNLABELLED);
 
             /**
-             * Of a disk whose data was set aside. That the first epoch is promised tells everybody that the ensemble is
-             * not a new one: several such disks must not take themselves for its first voters, and forget what they
-             * had.
+             * The state after quarantining a disk's data. Having promised the first epoch signals that the cluster is
+             * not new, so that several such disks cannot become its initial voters and lose the data.
              */
             static final Epochs SET_ASIDE = new Epochs(1, 0, DurableState.UNLABELLED);
         }

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The byte form of journal records, big-endian:
+ * The binary format of journal records, big-endian:
  *
  * <pre>
  *  0 int    CRC32C of everything behind it
@@ -27,20 +27,19 @@ import org.jspecify.annotations.Nullable;
  *           head: int previousRecords, then as epochs; epochs: long acceptedEpoch, long currentEpoch, long disk
  * </pre>
  *
- * Version 1 is read too: it has no label of the disk, and no configurations. Whatever a later version changes, the
- * first 16 bytes mean the same in it, so that it can be told from damage.
- *
- * The ordinal makes a gap visible. {@code forced} tells damage from a write that was cut short: a record that a later
- * one calls durable cannot be missing for an honest reason.
+ * <p>Version 1, which has no disk label or configurations, is also readable. The first 16 bytes keep their meaning in
+ * all future versions, so that a newer record can be distinguished from corruption. The ordinal reveals gaps. {@code
+ * forced} distinguishes corruption from a torn write: a record that a later one declares durable cannot legitimately be
+ * missing.
  */
 final class JournalCodec {
     static final int HEAD_BYTES = 32;
 
-    /** Up to the number of the segment. */
+    /** The prefix length up to and including the segment number. */
     static final int NUMBERED_BYTES = 12;
 
     private static final short MAGIC = 0x4c4a;
-    /** The last that is read, and the one that is written. */
+    /** The version that is written, and the newest that can be read. */
     static final byte VERSION = 2;
 
     private static final byte FIRST_VERSION = 1;
@@ -52,9 +51,9 @@ final class JournalCodec {
     private static final byte RECONFIGURE = 6;
     private static final int EPOCHS_PAYLOAD_BYTES = 24;
     private static final int HEAD_PAYLOAD_BYTES = 4 + EPOCHS_PAYLOAD_BYTES;
-    private static final int DISK_BYTES = 8; // of the payloads above, what version 1 has not
+    private static final int DISK_BYTES = 8; // The part of the payloads above that version 1 lacks.
 
-    /** Where a record belongs, and what was durable when it was written. */
+    /** A record's position, and how many records were durable when it was written. */
     record Position(int segment, int ordinal, int forced) {}
 
     private JournalCodec() {}
@@ -81,7 +80,7 @@ final class JournalCodec {
         return out;
     }
 
-    /** Fills the buffer, which has as much room as {@link #bytes} says. */
+    /** Fills the buffer, which must have the capacity given by {@link #bytes}. */
     static void encode(Position position, JournalRecord record, ByteBuffer out) {
         if (record instanceof JournalRecord.Append append) {
             put(out, position, append.proposal());
@@ -128,7 +127,10 @@ final class JournalCodec {
         record.putInt(0, crc(record.rewind()));
     }
 
-    /** The length that a record starting here claims, or -1 if none can start here. At least 16 bytes must remain. */
+    /**
+     * Returns the declared length of a record at this position, or -1 if none can start here. Requires at least 16
+     * remaining bytes.
+     */
     static int claimedBytes(ByteBuffer at) {
         int start = at.position();
         if (at.getShort(start + 4) != MAGIC || at.get(start + 6) < FIRST_VERSION) {
@@ -139,10 +141,10 @@ final class JournalCodec {
     }
 
     /**
-     * Where in the first {@code bytes} a record of that segment might start, by its first {@link #NUMBERED_BYTES}; -1
-     * for nowhere. Quick, to look at megabytes.
+     * Returns the first offset within {@code bytes} where a record of the segment might start, judging by its first
+     * {@link #NUMBERED_BYTES}, or -1. Fast enough to scan megabytes.
      *
-     * @param step records start at multiples of it
+     * @param step the alignment of records
      */
     static int firstPossible(ByteBuffer in, int bytes, int step, int segment) {
         int start = in.position();
@@ -154,7 +156,7 @@ final class JournalCodec {
         return -1;
     }
 
-    /** Whether exactly one record, and a whole one of this segment, fills the buffer; of a later version maybe. */
+    /** Returns whether the buffer holds exactly one intact record of this segment, possibly of a later version. */
     static boolean isWhole(ByteBuffer record, int segment) {
         return record.remaining() >= HEAD_BYTES
                 && claimedBytes(record) == record.remaining()
@@ -174,7 +176,7 @@ final class JournalCodec {
         return record.getInt(record.position() + 20);
     }
 
-    /** Of the proposal, if it is one. */
+    /** Returns the zxid if the record is a proposal. */
     static long zxid(ByteBuffer record) {
         return record.getLong(record.position() + 24);
     }
@@ -188,7 +190,7 @@ final class JournalCodec {
         return new SegmentHeader(record.getInt(at + 32), record.getLong(at + 24), epochs(record, at + 36));
     }
 
-    /** Null if a record with a right checksum says nothing that this version understands. */
+    /** Returns null if the checksum is valid but this version cannot interpret the record. */
     static @Nullable JournalRecord decode(ByteBuffer record) {
         int at = record.position();
         long zxid = zxid(record);
@@ -224,13 +226,13 @@ final class JournalCodec {
         try {
             return new JournalRecord.Append(new Proposal(zxid, txn, QuorumFormat.decode(config)));
         } catch (FormatException e) {
-            return null; // the checksum is right: a later version wrote it
+            return null; // The checksum is valid, so a later version wrote it.
         }
     }
 
     /**
-     * In version 1, all voters had their vote since the ensemble began. A server whose journal has no epoch had
-     * promised nothing yet.
+     * Decodes the epochs. In version 1, all voters were initial voters, and a journal without an epoch had promised
+     * nothing.
      */
     private static JournalRecord.Epochs epochs(ByteBuffer record, int at) {
         long accepted = record.getLong(at);

@@ -8,31 +8,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which proposals a journal has lost, where records are missing that were durable. Records are numbered, so
- * their count is certain. If the history goes on behind them with exactly the zxid that follows that many proposals,
- * the missing records were the proposals between: no other record raises the end of a history by one. Only a snapshot
- * from the leader can raise it by more. Beside such a snapshot, the promise of an epoch may be missing too, which no
- * later record repeats; {@link #mayHidePromise} looks for that.
+ * Determines which proposals a journal has lost when durable records are missing. Records are numbered, so the count is
+ * known. If the history continues with exactly the zxid that follows that many proposals, the missing records were
+ * those proposals, because no other record advances the history by one. Only a snapshot from the leader can advance it
+ * further. With such a snapshot, an epoch promise that no later record repeats may be missing too; {@link
+ * #mayHidePromise} checks for that.
  *
- * <p>Used while a journal is folded, record by record. Whatever is not certain is a {@link CorruptDataException}.
+ * <p>Used during replay, record by record. Anything uncertain is a {@link CorruptDataException}.
  */
 final class JournalLossAnalyzer {
-    /** A disk with more gaps than this can't be trusted at all. */
+    /** A disk with more gaps is not trustworthy. */
     static final int GAPS_MAX = 64;
 
     static final int PROPOSALS_MAX = 1 << 16;
 
     final List<CorruptRange> gaps = new ArrayList<>();
-    private final byte[] lost = {}; // instead of their transactions
+    private final byte[] lost = {}; // A placeholder for lost transactions.
     private int proposals;
     private @Nullable CorruptDataException damage;
-    private @Nullable CorruptDataException unconfirmed; // the last one, until the history is seen to go on behind it
-    private int gapsBeforeEpochs; // so many are followed by a record of the epochs
+    private @Nullable CorruptDataException unconfirmed; // The last gap, until later records confirm it.
+    private int gapsBeforeEpochs; // The number of gaps that are followed by an epochs record.
 
-    /**
-     * Assumes that the missing records were the next proposals of the epoch; what follows in the journal must confirm
-     * it.
-     */
+    /** Assumes that the missing records were the epoch's next proposals. Later records must confirm this. */
     void add(CorruptRange gap, CorruptDataException why, JournalReplayer fold) throws CorruptDataException {
         proposals += gap.count();
         boolean fits = Zxid.counter(gap.after()) + gap.count() <= Zxid.COUNTER_MAX;
@@ -47,7 +44,7 @@ final class JournalLossAnalyzer {
         }
     }
 
-    /** What follows in the journal, before it is folded. */
+    /** Validates the next record before it is replayed. */
     void check(JournalRecord next, JournalReplayer fold) throws CorruptDataException {
         if (next instanceof JournalRecord.Epochs) {
             gapsBeforeEpochs = gaps.size();
@@ -61,7 +58,7 @@ final class JournalLossAnalyzer {
         }
     }
 
-    /** The next segment says where the history of this one ends. */
+    /** Validates against the next segment's header, which records where this segment's history ends. */
     void checkHead(SegmentHeader next, JournalReplayer fold) throws CorruptDataException {
         boolean same = fold.last() == next.base() && fold.epochs().equals(next.epochs());
         if (!same && damage != null) {
@@ -71,11 +68,11 @@ final class JournalLossAnalyzer {
     }
 
     /**
-     * Nothing follows.
+     * Validates the end of the journal.
      *
-     * @param segment the last one
-     * @param durable how many of its records were so for sure: of what is missing behind that, nothing was promised to
-     *     anybody, and perhaps nobody else has it
+     * @param segment the last segment
+     * @param durable the number of its records known to be durable. Later missing records were never acknowledged and
+     *     may exist on no other server
      */
     void checkEnd(int segment, int durable) throws CorruptDataException {
         if (unconfirmed != null) {
@@ -88,21 +85,21 @@ final class JournalLossAnalyzer {
         }
     }
 
-    /** The first place where something is missing, and how that is known; null if nothing is. */
+    /** Returns the first gap and the evidence for it, or null if nothing is missing. */
     @Nullable
     CorruptDataException damage() {
         return damage;
     }
 
-    /** Whether this proposal only takes the place of a lost one. */
+    /** Returns whether the proposal is a placeholder for a lost one. */
     boolean isLost(Proposal proposal) {
         return !proposal.isElsewhere() && proposal.txn() == lost;
     }
 
     /**
-     * Whether one of these snapshots may have been taken over in a gap, and an epoch promised there that is named
-     * nowhere else. It would still be one of them: others are taken only when the epoch has been entered, which is a
-     * record too.
+     * Returns whether one of these snapshots may have been installed within a gap, together with an epoch promise
+     * recorded nowhere else. That snapshot would still be in the list, because later ones are taken only after entering
+     * the epoch, which is also journaled.
      */
     boolean mayHidePromise(List<Long> snapshots) {
         return gaps.stream()

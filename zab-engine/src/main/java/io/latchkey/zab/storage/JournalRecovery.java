@@ -18,20 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a journal directory after the server has stopped in whatever way, before Chronicle opens anything in it.
+ * Reads a journal directory after a clean or unclean shutdown, before Chronicle opens it.
  *
- * <p>Only the last segment may end anywhere. It is never written again: the next segment says in its head how many of
- * its records count, so a tail that was cut stays cut. Nothing is changed before everything is found to be sound. After
- * a crash in the middle, the next recovery reads the same: {@link #of}, {@link #cleanUp}, then the next segment begins,
- * then {@link #trim}.
+ * <p>Only the last segment may have a torn tail. It is never written again: the next segment's header records how many
+ * of its records are valid, so a truncated tail stays truncated. Nothing is modified until everything has been
+ * verified. The steps are {@link #of}, {@link #cleanUp}, starting the next segment, and {@link #trim}; after a crash at
+ * any point, the next recovery reads the same history.
  */
 final class JournalRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
     private final SegmentFiles files;
-    /** The files of the segments, by number. */
+    /** The segment files by number. */
     final NavigableMap<Integer, Path> paths;
-    /** What is there, by rising number; the next one to begin is not among them. */
+    /** The existing segments in ascending order, excluding the one about to start. */
     final ArrayList<Segment> segments = new ArrayList<>();
 
     private JournalReplayer fold = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
@@ -60,7 +60,10 @@ final class JournalRecovery {
         return recovery;
     }
 
-    /** As {@link #of}, but goes on where proposals are missing, if it is certain which; see {@link #losses}. */
+    /**
+     * Like {@link #of}, but continues past missing proposals that can be identified with certainty; see {@link
+     * #losses}.
+     */
     static JournalRecovery withLosses(SegmentFiles files) throws IOException {
         JournalRecovery recovery = new JournalRecovery(files);
         recovery.read();
@@ -75,7 +78,7 @@ final class JournalRecovery {
         return segments.isEmpty() ? SegmentFiles.FIRST_NUMBER : lastSegment().number() + 1;
     }
 
-    /** What the next segment begins with. */
+    /** Returns the header of the next segment. */
     SegmentHeader nextHead() {
         return new SegmentHeader(lastRecords, fold.last(), fold.epochs());
     }
@@ -119,7 +122,7 @@ final class JournalRecovery {
             expected = entry.getKey() + 1;
         }
         int next = expected == null ? SegmentFiles.FIRST_NUMBER : expected;
-        // A segment is prepared only when the one before it has begun.
+        // A segment is preallocated only after the previous one has started.
         checkNoneIsAbove(next, files.precreated());
         checkNoneIsAbove(next, files.halfPrepared());
     }
@@ -136,7 +139,7 @@ final class JournalRecovery {
                 + files.directory + ", although " + proof.getFileName() + " exists");
     }
 
-    /** The heads of all segments; the last may have been cut short in its first write, and then does not count. */
+    /** Reads all segment headers. The last segment is ignored if its first write was torn. */
     private NavigableMap<Integer, SegmentHeader> heads() throws IOException {
         TreeMap<Integer, SegmentHeader> heads = new TreeMap<>();
         for (Map.Entry<Integer, Path> entry : paths.entrySet()) {
@@ -222,7 +225,7 @@ final class JournalRecovery {
         fold.apply(left(scan, record, step));
     }
 
-    /** The same, without the transaction: that stays where it is. */
+    /** Returns the record with its transaction left on disk. */
     private JournalRecord left(SegmentScan scan, ByteBuffer record, JournalRecord step) {
         StoredProposal.OpenSegment segment = found;
         return segment != null && step instanceof JournalRecord.Append append
@@ -231,7 +234,9 @@ final class JournalRecovery {
                 : step;
     }
 
-    /** Makes durable what was read, for a killed process leaves it in memory, and clears away what is of no use. */
+    /**
+     * Fsyncs what was read, which a killed process may have left only in the page cache, and deletes leftover files.
+     */
     void cleanUp() throws IOException {
         if (!segments.isEmpty()) {
             try (FileChannel last = FileChannel.open(path(lastSegment().number()), StandardOpenOption.WRITE)) {
@@ -249,7 +254,7 @@ final class JournalRecovery {
         files.force();
     }
 
-    /** Gives back the room behind the records of the last segment. Only when the next one has begun, durably. */
+    /** Frees the space after the last segment's records. Call only after the next segment has durably started. */
     void trim() throws IOException {
         if (segments.isEmpty()) {
             return;

@@ -9,14 +9,14 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Works out the history from the records of a journal, taken one after the other. One thread at a time. */
+/** Reconstructs the history by replaying journal records in order. Not thread-safe. */
 final class JournalReplayer {
     private final ArrayList<Proposal> log = new ArrayList<>();
     private long floor;
     private JournalRecord.Epochs epochs;
     private long txnBytes;
 
-    /** @param base the history starts after it */
+    /** @param base the zxid after which the history starts */
     JournalReplayer(long base, JournalRecord.Epochs epochs) {
         this.floor = base;
         this.epochs = epochs;
@@ -38,12 +38,12 @@ final class JournalReplayer {
         return log.isEmpty() ? floor : log.get(log.size() - 1).zxid();
     }
 
-    /** Bytes of the transactions held. */
+    /** Returns the total size of the retained transactions. */
     long txnBytes() {
         return txnBytes;
     }
 
-    /** Why this record cannot follow what was folded so far, or null if it can. */
+    /** Returns why the record cannot follow the ones replayed so far, or null if it can. */
     @Nullable
     String whyRefused(JournalRecord record) {
         if (record instanceof JournalRecord.Append append) {
@@ -66,7 +66,7 @@ final class JournalReplayer {
         return null;
     }
 
-    /** Takes a record to which there is no {@link #whyRefused}. */
+    /** Applies a record that {@link #whyRefused} accepts. */
     void apply(JournalRecord record) {
         if (record instanceof JournalRecord.Append append) {
             log.add(append.proposal());
@@ -85,11 +85,12 @@ final class JournalReplayer {
         while (!log.isEmpty() && last() > keepTo) {
             txnBytes -= log.remove(log.size() - 1).txnBytes();
         }
-        // What is purged may have ended in proposals that were voided later: the history then starts below its base.
+        // The purged segments may have ended in proposals that were truncated later, so the history can start below its
+        // base.
         floor = Math.min(floor, keepTo);
     }
 
-    /** Forgets the proposals up to {@code zxid}. */
+    /** Discards the proposals up to {@code zxid}. */
     void dropUpTo(long zxid) {
         int drop = 0;
         while (drop < log.size() && log.get(drop).zxid() <= zxid) {
@@ -100,9 +101,9 @@ final class JournalReplayer {
     }
 
     /**
-     * Whether a tree at {@code snapshotZxid} and this history belong together: the history passes through that zxid,
-     * or ends before it. Ending before it is legal: a commit may arrive before the proposal is durable here, and so
-     * may a snapshot.
+     * Returns whether a snapshot at {@code snapshotZxid} matches this history, which must contain that zxid or end
+     * before it. The latter is valid because a commit, and thus a snapshot, may precede the proposal's local
+     * durability.
      */
     boolean fits(long snapshotZxid) {
         return snapshotZxid == floor || snapshotZxid > last() || contains(snapshotZxid);
@@ -126,7 +127,10 @@ final class JournalReplayer {
         return false;
     }
 
-    /** The newest of these zxids, rising, that fits; {@link Zxid#NONE} if none does and none is needed; else null. */
+    /**
+     * Returns the newest matching snapshot from an ascending list. If none matches, returns {@link Zxid#NONE} if no
+     * snapshot is needed, otherwise null.
+     */
     @Nullable
     Long newestFitting(List<Long> snapshots) {
         for (int i = snapshots.size() - 1; i >= 0; i--) {
@@ -137,7 +141,7 @@ final class JournalReplayer {
         return floor == Zxid.NONE ? Zxid.NONE : null;
     }
 
-    /** The state of a server whose tree is the one at {@code snapshotZxid}, which fits. */
+    /** Returns the durable state based on the matching snapshot at {@code snapshotZxid}. */
     DurableState stateWith(long snapshotZxid) {
         return new DurableState(
                 epochs.acceptedEpoch(),

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a journal amounts to, as far as it can be read.
+ * The contents of a journal, as far as it is readable.
  *
- * @param floor the history starts after it
+ * @param floor the zxid after which the history starts
  * @param log the accepted proposals above {@code floor}, in zxid order, up to the first problem
- * @param problem the first one, null if there is none
+ * @param problem the first problem, or null
  */
 public record JournalReport(
         List<SegmentReport> segments,
@@ -18,7 +18,7 @@ public record JournalReport(
         long floor,
         List<Proposal> log,
         @Nullable String problem) {
-    /** The last zxid of the history. */
+    /** Returns the last zxid of the history. */
     public long last() {
         return log.isEmpty() ? floor : log.get(log.size() - 1).zxid();
     }

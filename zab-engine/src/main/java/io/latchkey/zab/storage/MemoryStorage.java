@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Journal and snapshots in memory, for simulations and embedded servers. The object is the disk: close it, or
- * {@link #crash} it, and {@link #recover} again for the next life of the server. Thread-safe.
+ * An in-memory journal and snapshot store for simulations and embedded servers. The instance represents the disk: close
+ * or {@link #crash} it, then {@link #recover} to restart the server. Thread-safe.
  */
 public final class MemoryStorage implements Storage {
     private final ReentrantLock lock = new ReentrantLock();
@@ -23,14 +23,14 @@ public final class MemoryStorage implements Storage {
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private @Nullable MemoryJournal journal;
 
-    /** A new, empty disk. */
+    /** Returns new, empty storage. */
     public static MemoryStorage empty() {
         return new MemoryStorage();
     }
 
     private MemoryStorage() {}
 
-    /** May be called again: what a former life appended but did not force is lost, and its journal is closed. */
+    /** May be called repeatedly. Closes the previous journal and discards its unforced records. */
     @Override
     public DurableState recover() throws IOException {
         lock.lock();
@@ -52,8 +52,8 @@ public final class MemoryStorage implements Storage {
     }
 
     /**
-     * Power is lost: the journal given out last takes nothing more, and of what it took since its last force only the
-     * first {@code keepUnforced} records survive, as many as there are at most.
+     * Simulates a power failure. The current journal accepts no further records, and only the first {@code
+     * keepUnforced} of its unforced records survive.
      */
     public void crash(int keepUnforced) {
         lock.lock();
@@ -67,13 +67,13 @@ public final class MemoryStorage implements Storage {
         }
     }
 
-    /** Never called: this memory loses nothing. */
+    /** Never called, because memory storage does not lose records. */
     @Override
     public void repair(List<Proposal> found) {
         throw new IllegalStateException("no repair is needed");
     }
 
-    /** Nothing is kept. */
+    /** Discards the data. */
     @Override
     public void setAside(String why) {
         lock.lock();
@@ -122,7 +122,7 @@ public final class MemoryStorage implements Storage {
         }
     }
 
-    /** Snapshots in memory, each complete or absent. Thread-safe. */
+    /** In-memory snapshots, each complete or absent. Thread-safe. */
     private static final class MemorySnapshots implements SnapshotStore {
         private final ConcurrentSkipListMap<Long, byte[]> bodies = new ConcurrentSkipListMap<>();
 
@@ -179,7 +179,7 @@ public final class MemoryStorage implements Storage {
         }
     }
 
-    /** The journal of a {@link MemoryStorage}, from one recovery to the next. */
+    /** The journal of a {@link MemoryStorage} between two recoveries. */
     private static final class MemoryJournal implements Journal {
         private final ReentrantLock lock;
         private final JournalReplayer forced;
@@ -264,7 +264,7 @@ public final class MemoryStorage implements Storage {
             }
         }
 
-        /** Called under the lock. */
+        /** Requires the lock. */
         void crash(int keepUnforced) {
             try {
                 persist(Math.min(keepUnforced, unforced.size()));

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A journal has lost proposals that were durable, and it is certain which. A zxid belongs to one proposal for ever, so
- * any server's copy will do: {@link Storage#repair} takes them.
+ * Thrown when a journal has lost durable proposals that can be identified with certainty. A zxid always identifies the
+ * same proposal, so any server's copy can be passed to {@link Storage#repair}.
  */
 public final class MissingProposalsException extends IOException {
     private static final long serialVersionUID = 1;
@@ -16,8 +16,8 @@ public final class MissingProposalsException extends IOException {
     private final transient List<Proposal> left;
 
     /**
-     * @param zxids of the missing ones, rising
-     * @param left those that the journal still has, rising
+     * @param zxids the missing zxids, in ascending order
+     * @param left the surviving proposals, in ascending order
      */
     public MissingProposalsException(CorruptDataException damage, List<Long> zxids, List<Proposal> left) {
         super(damage.what(), damage);
@@ -26,7 +26,7 @@ public final class MissingProposalsException extends IOException {
         this.left = List.copyOf(left);
     }
 
-    /** The message. */
+    /** Returns the message. */
     public String what() {
         return what;
     }

@@ -3,14 +3,15 @@ package io.latchkey.zab.storage;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.file.Path;
 
-/** Is shown the records of a journal, one after the other. */
+/** Visits the records of a journal in order. */
 public interface RecordVisitor {
     /**
-     * Where a record is.
+     * The location of a record.
      *
-     * @param ordinal how many records precede it in the file
-     * @param endOffset in bytes, just behind it
-     * @param counted false if it is in a tail that was cut at a start: it never became part of the history
+     * @param ordinal the number of preceding records in the file
+     * @param endOffset the byte offset just after the record
+     * @param counted false if the record is in a tail that was truncated at startup and never became part of the
+     *     history
      */
     record Position(Path file, int ordinal, long endOffset, boolean counted) {}
 

@@ -1,9 +1,9 @@
 package io.latchkey.zab.storage;
 
 /**
- * What the journal knows of one of its segments.
+ * The journal's metadata for one segment.
  *
- * @param base the last zxid of the history when the segment began
- * @param bytes how much of its file counts
+ * @param base the last zxid of the history when the segment started
+ * @param bytes the number of valid bytes in its file
  */
 record Segment(int number, long base, long bytes) {}

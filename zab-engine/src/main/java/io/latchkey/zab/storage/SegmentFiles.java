@@ -8,16 +8,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The files of a journal directory. A segment is prepared as {@code .zero}, becomes {@code .precreated} when it is
- * complete (Chronicle's own name for it), {@code .cq4} when Chronicle takes it, and {@code .sealed} when the next one
- * takes over. One that is no longer needed becomes {@code .spare}, to be prepared again. Chronicle looks at {@code
- * .cq4} alone, and finds none when it opens the directory.
+ * The files of a journal directory. A segment is preallocated as {@code .zero}, becomes {@code .precreated}
+ * (Chronicle's name) when complete, {@code .cq4} when Chronicle opens it, and {@code .sealed} when the next one starts.
+ * An obsolete segment becomes {@code .spare} for reuse. Chronicle considers only {@code .cq4} files, and finds none
+ * when it opens the directory.
  */
 final class SegmentFiles {
     static final String PREFIX = "segment-";
     static final int DIGITS = 8;
 
-    /** The first number that is easy to read above {@link SegmentWriter.SegmentRollCycle#NUMBER_OF_CYCLE_0}. */
+    /** The first round number above {@link SegmentWriter.SegmentRollCycle#NUMBER_OF_CYCLE_0}. */
     static final int FIRST_NUMBER = 100_001;
 
     private static final String METADATA = "metadata.cq4t";
@@ -34,7 +34,7 @@ final class SegmentFiles {
         this.directory = directory;
     }
 
-    /** Chronicle's own notes on the directory: locks and a listing, nothing that must survive. */
+    /** Returns Chronicle's metadata file, which holds locks and a listing and need not be durable. */
     Path metadata() {
         return directory.resolve(METADATA);
     }
@@ -59,7 +59,7 @@ final class SegmentFiles {
         return name(number, SPARE);
     }
 
-    /** Where a segment is written anew, before it takes the place of a damaged one. */
+    /** Returns the temporary path where a corrupt segment is rewritten. */
     Path repaired(int number) {
         return name(number, REPAIRED);
     }
@@ -68,7 +68,7 @@ final class SegmentFiles {
         return directory.resolve(String.format("%s%0" + DIGITS + "d%s", PREFIX, number, suffix));
     }
 
-    /** The segments that hold records, by number; also one that Chronicle had just begun. */
+    /** Returns the segments that hold records, by number, including one that Chronicle had just started. */
     NavigableMap<Integer, Path> segments() throws IOException {
         NavigableMap<Integer, Path> segments = numbered(SEALED);
         for (var active : numbered(ACTIVE).entrySet()) {
@@ -81,12 +81,12 @@ final class SegmentFiles {
         return segments;
     }
 
-    /** The segments that are ready to be taken, by number. */
+    /** Returns the fully preallocated segments, by number. */
     NavigableMap<Integer, Path> precreated() throws IOException {
         return numbered(PRECREATED);
     }
 
-    /** The segments that are being filled with zeros, by number. */
+    /** Returns the segments that are being zero-filled, by number. */
     NavigableMap<Integer, Path> halfPrepared() throws IOException {
         return numbered(ZERO);
     }
@@ -102,7 +102,7 @@ final class SegmentFiles {
         return found;
     }
 
-    /** Takes the segment out of Chronicle's sight. Not durable by itself, and need not be: both names mean the same. */
+    /** Hides the segment from Chronicle. The rename need not be durable, because recovery treats both names alike. */
     void seal(int number) throws IOException {
         Path active = active(number);
         if (Files.exists(active)) {
@@ -110,7 +110,7 @@ final class SegmentFiles {
         }
     }
 
-    /** What a crash left of segments that were being prepared, or mended, or to be used again. */
+    /** Deletes the leftovers of interrupted preallocations and repairs, and spare segments. */
     void deleteHalfDone() throws IOException {
         for (String suffix : new String[] {ZERO, REPAIRED, SPARE}) {
             for (Path entry : numbered(suffix).values()) {

@@ -1,18 +1,18 @@
 package io.latchkey.zab.storage;
 
 /**
- * How long segment files are. Chronicle maps a file block by block, each mapping reaching a quarter of a block into
- * the next; a file of {@code n} blocks and a quarter holds everything that begins in them. Beyond that Chronicle would
- * make the file longer, with a hole that a full disk turns into a signal instead of an error; so nothing is written
- * there.
+ * The size of segment files. Chronicle maps a file block by block, and each mapping overlaps the next block by a
+ * quarter, so a file of {@code n} and a quarter blocks holds every record that starts in those blocks. Nothing is
+ * written beyond that, because Chronicle would extend the file with a hole, which on a full disk causes a signal
+ * instead of an error.
  *
  * @param blockBytes a power of two
  */
 record SegmentGeometry(int blockBytes, int blocks) {
-    /** Chronicle needs a mapping that reaches beyond the record: four times this holds any record and its index. */
+    /** Chronicle's mapping must extend beyond the record. Four times this size holds any record and its index. */
     private static final int BLOCK_BYTES_MIN = 1 << 18;
 
-    /** What an append may take beside the record: Chronicle's header, and two index arrays of 8 KiB each. */
+    /** The maximum overhead of an append: Chronicle's header and two 8 KiB index arrays. */
     private static final int INDEX_BYTES_MAX = 24 << 10;
 
     static SegmentGeometry of(DiskConfig config) {
@@ -25,7 +25,7 @@ record SegmentGeometry(int blockBytes, int blocks) {
         return fileBytes(blocks);
     }
 
-    /** Of the shortest file: what a server waits for when it starts. */
+    /** Returns the size of the smallest file, which a server waits for at startup. */
     long smallFileBytes() {
         return fileBytes(1);
     }
@@ -34,7 +34,7 @@ record SegmentGeometry(int blockBytes, int blocks) {
         return (long) ofBlocks * blockBytes + blockBytes / 4;
     }
 
-    /** Up to where records of {@code recordBytes} may begin in a file of that length. */
+    /** Returns the highest offset at which a record of {@code recordBytes} may start in a file of that size. */
     long beginMax(long fileBytes, int recordBytes) {
         return fileBytes - blockBytes / 4 - INDEX_BYTES_MAX - recordBytes;
     }

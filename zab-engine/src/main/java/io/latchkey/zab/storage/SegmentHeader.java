@@ -3,10 +3,10 @@ package io.latchkey.zab.storage;
 import io.latchkey.zab.storage.Journal.JournalRecord;
 
 /**
- * The first record of a segment: where the history stands when the segment begins, so that it can be folded from here
- * when all segments before are gone.
+ * The first record of a segment. It captures the state of the history, so that replay can start here after earlier
+ * segments are deleted.
  *
- * @param previousRecords how many records of the segment before count; what follows them there is a tail that was cut
+ * @param previousRecords the number of valid records in the previous segment; any after them are a truncated tail
  * @param base the last zxid of the history so far
  */
 record SegmentHeader(int previousRecords, long base, JournalRecord.Epochs epochs) {

@@ -9,13 +9,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 
 /**
- * Files of segments that a snapshot has made needless. The next segments are written over them: to fill new files with
- * zeros would write each byte of the journal twice. Only few are kept, as a snapshot frees several at once. One thread.
+ * A pool of segment files that a snapshot has made obsolete. New segments overwrite them, because zero-filling new
+ * files would write every journal byte twice. Only a few are kept, since a snapshot frees several at a time. Not
+ * thread-safe.
  */
 final class SegmentPool implements AutoCloseable {
     private static final int KEPT_MAX = 2;
 
-    /** What Chronicle writes when it begins a file, and more. It must find zeros there. */
+    /** The prefix that must be zeroed, which covers what Chronicle writes when it starts a file. */
     private static final long BEGINNING_BYTES = 64 << 10;
 
     private final SegmentFiles files;
@@ -25,7 +26,7 @@ final class SegmentPool implements AutoCloseable {
     private final ArrayDeque<Path> kept = new ArrayDeque<>();
 
     /**
-     * @param fileBytes    of files that can be used again
+     * @param fileBytes the size of reusable files
      * @param freeBytesMin no file is kept if less than this would be free without it
      */
     SegmentPool(SegmentFiles files, long fileBytes, long freeBytesMin) {
@@ -34,7 +35,7 @@ final class SegmentPool implements AutoCloseable {
         this.freeBytesMin = freeBytesMin;
     }
 
-    /** Takes a sealed segment out of the journal, durably. */
+    /** Durably moves a sealed segment from the journal to the pool. */
     void add(int number) throws IOException {
         Path old = files.sealed(number);
         if (kept.size() < KEPT_MAX
@@ -54,7 +55,7 @@ final class SegmentPool implements AutoCloseable {
         return kept.isEmpty();
     }
 
-    /** Makes one of them the prepared file of that number, durably. */
+    /** Durably turns a pooled file into the preallocated segment with this number. */
     void prepare(int number) throws IOException {
         Path spare = kept.remove();
         try (FileChannel file = FileChannel.open(spare, StandardOpenOption.WRITE)) {
@@ -65,7 +66,7 @@ final class SegmentPool implements AutoCloseable {
         files.force();
     }
 
-    /** Gives their room back. */
+    /** Deletes the pooled files. */
     @Override
     public void close() throws IOException {
         for (Path spare = kept.poll(); spare != null; spare = kept.poll()) {

@@ -11,17 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares one segment file before it is needed: a spare one, or a new one that is all zeros and durable. It has no
- * thread: the log thread does a little of it now and then, so that neither a burst of writes nor a long sync stands
- * before a commit, and the work is done when the segment in use is half full.
+ * Preallocates one segment file before it is needed, by reusing a spare or durably zero-filling a new one. The log
+ * thread does this incrementally, so that no commit waits behind a burst of writes or a long fsync. The work completes
+ * by the time the active segment is half full.
  */
 final class SegmentPreallocator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
 
-    /** So much is written at once: to do it for each append would cost each of them a tenth of its time. */
+    /** The size of one write. Writing on every append would add a tenth to its latency. */
     private static final long PIECE_BYTES = 1 << 16;
 
-    /** After so much the file is forced, so that no force has much to do. */
+    /** The file is fsynced after this many bytes, to keep each fsync short. */
     private static final long STEP_BYTES = 1 << 20;
 
     private final SegmentFiles files;
@@ -35,7 +35,7 @@ final class SegmentPreallocator implements AutoCloseable {
     private boolean ready;
     private boolean postponed;
 
-    /** A segment of that length; one that is there already is taken as it is. */
+    /** Prepares a segment of the given size. An existing file is used as is. */
     SegmentPreallocator(SegmentFiles files, SegmentPool spares, int number, long fileBytes) {
         this.files = files;
         this.spares = spares;
@@ -45,10 +45,10 @@ final class SegmentPreallocator implements AutoCloseable {
     }
 
     /**
-     * Does the share of the work that is due when {@code used} of the {@code usable} bytes in use are taken. A disk
-     * that is full is no failure yet: space may come back before the segment is needed.
+     * Does the share of the work that is due when {@code used} of the active segment's {@code usable} bytes are
+     * written. A full disk is not yet a failure, because space may be freed before the segment is needed.
      *
-     * @throws IOException if the disk fails in another way
+     * @throws IOException on any other disk error
      */
     void keepUp(long used, long usable) throws IOException {
         if (!isDue(used, usable)) {
@@ -77,13 +77,13 @@ final class SegmentPreallocator implements AutoCloseable {
         }
     }
 
-    /** Whether {@link #keepUp} would have to write. */
+    /** Returns whether {@link #keepUp} would write. */
     boolean isDue(long used, long usable) {
         if (ready || postponed) {
             return false;
         }
         long due = due(used, usable);
-        // the file itself is there from the first record on: it is the proof that there is a segment before it
+        // Create the file with the first record, because it proves that the previous segment exists.
         return filled == 0 || due - filled >= PIECE_BYTES || due == fileBytes;
     }
 
@@ -92,9 +92,9 @@ final class SegmentPreallocator implements AutoCloseable {
     }
 
     /**
-     * Returns when the file is ready.
+     * Blocks until the file is ready.
      *
-     * @throws IOException if it cannot be written, with what to do
+     * @throws IOException if it cannot be written
      */
     void finish() throws IOException {
         if (ready) {
@@ -134,7 +134,7 @@ final class SegmentPreallocator implements AutoCloseable {
         }
     }
 
-    /** By what is left: the reason of the exception is the system's, in the language of the system. */
+    /** Checks the free space, because the exception's message is platform-specific and localized. */
     private boolean isFull() throws IOException {
         return DiskStorage.free(files.directory) < fileBytes;
     }
@@ -155,7 +155,7 @@ final class SegmentPreallocator implements AutoCloseable {
         return files.zero(number);
     }
 
-    /** Gives the space back, so that others on the disk can go on. */
+    /** Frees the space for other users of the disk. */
     private void discard(IOException cause) {
         try {
             close();
@@ -164,7 +164,7 @@ final class SegmentPreallocator implements AutoCloseable {
         }
     }
 
-    /** Leaves nothing half done. */
+    /** Deletes any incomplete file. */
     @Override
     public void close() throws IOException {
         if (file != null) {

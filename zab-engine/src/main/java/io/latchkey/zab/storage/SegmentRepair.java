@@ -13,11 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Writes a segment anew, with what it has lost in its place. The new file is whole and durable before it gets the old
- * one's name, so a crash leaves the one or the other, and the next start finds the same damage, or none.
+ * Rewrites a segment with its lost records restored. The new file is complete and durable before it replaces the old
+ * one, so after a crash the next start finds either the same corruption or none.
  */
 final class SegmentRepair {
-    /** What a missing record said. */
+    /** Supplies the content of a missing record. */
     interface Lost {
         JournalRecord at(CorruptRange gap, long zxid);
     }
@@ -35,8 +35,8 @@ final class SegmentRepair {
     }
 
     /**
-     * @param old file of the segment
-     * @param gaps of this segment, rising; as the recovery found them, and nothing has changed since
+     * @param old the segment's file
+     * @param gaps the segment's gaps in ascending order, as found by a recovery since which nothing has changed
      */
     void repair(int number, Path old, List<CorruptRange> gaps, Lost lost) throws IOException {
         Path anew = files.repaired(number);
@@ -76,13 +76,13 @@ final class SegmentRepair {
     private static void write(CorruptRange gap, Lost lost, OutputStream out) throws IOException {
         for (int i = 0; i < gap.count(); i++) {
             int ordinal = gap.ordinal() + i;
-            // All before it is durable when this file gets its name.
+            // All earlier records are durable by the time this file is renamed.
             JournalCodec.Position position = new JournalCodec.Position(gap.segment(), ordinal, ordinal);
             write(JournalCodec.encode(position, lost.at(gap, gap.after() + 1 + i)), out);
         }
     }
 
-    /** As Chronicle does, which never reads it again. */
+    /** Writes a record with Chronicle's framing. Chronicle never reads this file again. */
     private static void write(byte[] record, OutputStream out) throws IOException {
         int padding = -record.length & 3;
         ByteBuffer length =

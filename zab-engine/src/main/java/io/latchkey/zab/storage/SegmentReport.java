@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in one segment of a journal, for people.
+ * A diagnostic summary of one journal segment.
  *
- * @param records whole ones, from the first on
- * @param counted how many of them are part of the history; what follows is a tail that was cut at a start
- * @param bytes that the counted ones take, with Chronicle's own
- * @param base last zxid of the history before
- * @param last last zxid of the history behind the counted ones
- * @param problem what is wrong, null if nothing is
+ * @param records the number of intact records from the start
+ * @param counted how many of them are part of the history; the rest are a tail truncated at startup
+ * @param bytes the size of the counted records, including Chronicle's overhead
+ * @param base the last zxid before the segment
+ * @param last the last zxid after the counted records
+ * @param problem a description of the problem, or null
  */
 public record SegmentReport(
         Path file,

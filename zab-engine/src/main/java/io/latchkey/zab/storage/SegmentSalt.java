@@ -3,38 +3,38 @@ package io.latchkey.zab.storage;
 import java.nio.ByteBuffer;
 
 /**
- * A random number that is the same before all records of a segment, and before no other. A segment is written over what
- * an older one has left: their records are told apart by the number of the segment, but in a transaction there may be
- * the bytes of any record, as when somebody stores a copy of a journal.
+ * A random salt that precedes every record of one segment and no other. Segment files are reused without zeroing. Stale
+ * records are identified by their segment number, but a transaction can contain the bytes of any record, for example if
+ * a client stores a copy of a journal.
  *
- * <p>It ends a document of Chronicle's own kind, which programs skip that know nothing of it: a little-endian int with
- * flag and length, zeros up to the next multiple of {@link #ALIGNMENT}, and there the number. Behind it follow the
- * length of the record, and this. So no cut of power can leave a mark without the beginning of its record, which are in
- * one sector, and nobody has to look for records everywhere in what an older segment has left.
+ * <p>The salt ends a Chronicle metadata document, which versions unaware of it skip: a little-endian int with flag and
+ * length, zero padding to the next multiple of {@link #ALIGNMENT}, and the salt. The record's length and the record
+ * follow. The salt and the start of its record share a sector, so a power failure cannot persist one without the other,
+ * and recovery need not search all stale data for records.
  */
 final class SegmentSalt {
-    /** Where marks begin; a sector is a multiple of it. */
+    /** The alignment of salts, which divides the sector size. */
     static final int ALIGNMENT = 64;
 
-    /** The shortest. */
+    /** The minimum size of the document. */
     static final int BYTES = 4 + Long.BYTES;
 
     static final int BYTES_MAX = BYTES + ALIGNMENT;
 
-    /** Of segments that have none, as older programs write them, always behind zeros. */
+    /** For segments without a salt, which older versions write, always over zeros. */
     static final long NONE = 0;
 
-    /** Chronicle's flag for a document that is none of the records. */
+    /** Chronicle's flag for a metadata document. */
     static final int META = 0x4000_0000;
 
-    /** From the number to its record, whose length is between. */
+    /** The distance from the salt to its record, including the length in between. */
     static final int TO_RECORD_BYTES = Long.BYTES + 4;
 
     private SegmentSalt() {}
 
     /**
-     * @param out  little-endian, with room for {@link #BYTES_MAX}
-     * @param file where this will be in the file, a multiple of four
+     * @param out a little-endian buffer with space for {@link #BYTES_MAX}
+     * @param file the file offset, a multiple of four
      */
     static void put(ByteBuffer out, long file, long mark) {
         int zeros = zeros(file);
@@ -49,7 +49,7 @@ final class SegmentSalt {
         return (int) -(file + 4) & (ALIGNMENT - 1);
     }
 
-    /** How long the document is that begins there with that int; 0 if it has no mark. */
+    /** Returns the length of the document with this header at this offset, or 0 if it has no salt. */
     static int bytes(long file, int header) {
         int zeros = zeros(file);
         return header == (META | (zeros + Long.BYTES)) ? BYTES + zeros : 0;

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a segment without Chronicle, which trusts what it finds: it would follow a damaged length out of its mapping,
- * and take a torn record for a whole one. What it writes is simple: each document starts at a multiple of four with a
- * little-endian int, two flag bits and the length of what follows; ours are the documents with neither flag set.
+ * Reads a segment without Chronicle, which does not validate its input: it would follow a corrupt length out of its
+ * mapping, and accept a torn record. Each Chronicle document starts at a multiple of four with a little-endian int that
+ * holds two flag bits and the length. Journal records are the documents with neither flag set.
  */
 final class SegmentScan implements AutoCloseable {
     private static final int NOT_COMPLETE = 0x8000_0000;
@@ -27,7 +27,7 @@ final class SegmentScan implements AutoCloseable {
     private long position;
     private long start;
     private int records;
-    private long mark = SegmentSalt.NONE; // once there is a record
+    private long mark = SegmentSalt.NONE; // Set once there is a record.
 
     SegmentScan(Path path, int number) throws IOException {
         this.path = path;
@@ -35,22 +35,22 @@ final class SegmentScan implements AutoCloseable {
         this.file = new FileWindow(path);
     }
 
-    /** Where the last record ended that {@link #next} gave. */
+    /** Returns the end offset of the last record from {@link #next}. */
     long position() {
         return position;
     }
 
-    /** Where the last record began that {@link #next} gave. */
+    /** Returns the start offset of the last record from {@link #next}. */
     long start() {
         return start;
     }
 
-    /** How many records {@link #next} gave. */
+    /** Returns the number of records that {@link #next} has returned. */
     int records() {
         return records;
     }
 
-    /** The next record, valid until the next call; null where no whole record follows, for whatever reason. */
+    /** Returns the next record, valid until the next call, or null if no intact record follows for any reason. */
     @Nullable
     ByteBuffer next() throws IOException {
         long at = position;
@@ -94,8 +94,8 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /**
-     * The one behind the head. If the first record has another, one of them is damaged, and must not hide the records:
-     * then all that have the number of the segment count.
+     * Returns the salt after the header. If the first record has a different one, either is corrupt and must not hide
+     * the records, so all records with this segment's number are accepted.
      */
     private long markOfSegment() throws IOException {
         long first = markAt(position);
@@ -114,7 +114,7 @@ final class SegmentScan implements AutoCloseable {
         return markAt(document, headerAt(document));
     }
 
-    /** Of the document that begins there with that int. */
+    /** Returns the salt of the document with this header at this offset. */
     private long markAt(long document, int header) throws IOException {
         int bytes = SegmentSalt.bytes(document, header);
         return bytes == 0 || document + bytes > file.size
@@ -124,7 +124,7 @@ final class SegmentScan implements AutoCloseable {
                         .getLong();
     }
 
-    /** Whether a record that begins there is one of this segment, and not of what the file held before. */
+    /** Returns whether the record at this offset belongs to this segment rather than to the file's previous content. */
     private boolean isMarked(long record) throws IOException {
         long at = record - SegmentSalt.TO_RECORD_BYTES;
         return mark == SegmentSalt.NONE
@@ -149,8 +149,9 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /**
-     * As {@link #checkEnd}; null if nothing is missing. A write that was cut short may leave any of its pages, so whole
-     * records behind a hole prove nothing; but one that was written when the missing record was already durable does.
+     * Like {@link #checkEnd}, but returns the corruption, or null if nothing is missing. A torn write may persist any
+     * of its pages, so intact records after a hole prove nothing, unless one was written when the missing record was
+     * already durable.
      */
     @Nullable
     CorruptDataException damageHere() throws IOException {
@@ -162,8 +163,8 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /**
-     * Called when {@link #next} gave null: goes on with the next whole record behind, if it is one of the first {@code
-     * counted} of the segment. Those that are missing between count as given, all of them if there is none.
+     * Skips, after {@link #next} returned null, to the next intact record if it is among the segment's first {@code
+     * counted}. The skipped records count as read, as do all remaining ones if there is no such record.
      */
     @Nullable
     ByteBuffer nextAfterGap(int counted) throws IOException {
@@ -179,16 +180,14 @@ final class SegmentScan implements AutoCloseable {
         return record;
     }
 
-    /**
-     * Where the first whole record of that kind begins, wherever it is behind the last one given; -1 if there is none.
-     */
+    /** Returns the offset of the first matching intact record anywhere after the current one, or -1. */
     private long find(Predicate<ByteBuffer> kind) throws IOException {
         int step = mark == SegmentSalt.NONE ? 4 : SegmentSalt.ALIGNMENT;
         int toRecord = mark == SegmentSalt.NONE ? 0 : SegmentSalt.TO_RECORD_BYTES;
         long end = file.size - toRecord - JournalCodec.HEAD_BYTES + 1;
         for (long at = (position + step - 1) / step * step; at < end; ) {
             if (isPageOfZeros(at)) {
-                at += PAGE_BYTES - step; // one that begins in the last place may begin with zeros
+                at += PAGE_BYTES - step; // A record at the last possible offset may start with zeros.
                 continue;
             }
             int bytes = (int) Math.min(PAGE_BYTES - at % PAGE_BYTES, end - at);
@@ -206,7 +205,7 @@ final class SegmentScan implements AutoCloseable {
         return -1;
     }
 
-    /** Most of a segment that is not full, if nothing was there before. */
+    /** Detects an all-zero page, which is what most of a partly filled, never reused segment consists of. */
     private boolean isPageOfZeros(long at) throws IOException {
         return at % PAGE_BYTES == 0
                 && at + PAGE_BYTES <= file.size
@@ -226,7 +225,9 @@ final class SegmentScan implements AutoCloseable {
         return record;
     }
 
-    /** A whole record of a later version is neither torn nor damaged, and cutting it off would forget it. */
+    /**
+     * Rejects an intact record of a later version. It is neither torn nor corrupt, and truncating it would lose data.
+     */
     private void checkVersion(ByteBuffer record) throws UnsupportedFormatException {
         int version = JournalCodec.version(record);
         if (version > JournalCodec.VERSION) {
@@ -235,18 +236,18 @@ final class SegmentScan implements AutoCloseable {
         }
     }
 
-    /** The record behind the last one that {@link #next} gave is not there, and should be. */
+    /** Returns the exception for a missing record after the last one from {@link #next}. */
     CorruptDataException damage(String proof) {
         return new CorruptDataException("the journal is corrupt: in " + path + " record " + records + ", at offset "
                 + position + ", is missing or has a wrong checksum, and " + proof);
     }
 
-    /** What {@link #next} gave last is whole and says something that this version does not know. */
+    /** Returns the exception for an intact record that this version cannot interpret. */
     UnsupportedFormatException unknown() {
         return new UnsupportedFormatException("record " + (records - 1) + " in " + path, "unknown record type");
     }
 
-    /** What {@link #next} gave last is whole, but cannot be. */
+    /** Returns the exception for an intact record that contradicts the history. */
     CorruptDataException contradiction(String what) {
         return new CorruptDataException("the journal is inconsistent: in " + path + " record " + (records - 1)
                 + ", which ends at offset " + position + ": " + what);
@@ -262,8 +263,8 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /**
-     * A file looked at through a buffer that moves forward. Reads, does not map: an unreadable sector is then an
-     * IOException, where a mapping would take the process down.
+     * A forward-moving buffered view of a file. It reads instead of mapping, so that an unreadable sector causes an
+     * IOException rather than a process crash.
      */
     private static final class FileWindow implements AutoCloseable {
         private static final int WINDOW_BYTES = 1 << 20;
@@ -281,7 +282,9 @@ final class SegmentScan implements AutoCloseable {
             window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, size)).limit(0);
         }
 
-        /** The {@code bytes} at {@code offset}, valid until the next call. They must lie within the file. */
+        /**
+         * Returns {@code bytes} bytes at {@code offset}, valid until the next call. The range must be within the file.
+         */
         ByteBuffer at(long offset, int bytes) throws IOException {
             if (offset < windowStart || offset + bytes > windowStart + window.limit()) {
                 load(offset, bytes);
@@ -297,7 +300,7 @@ final class SegmentScan implements AutoCloseable {
             window.clear();
             try {
                 while (window.hasRemaining() && file.read(window, offset + window.position()) >= 0) {
-                    // short reads are legal
+                    // Short reads are allowed.
                 }
             } catch (IOException e) {
                 throw new CorruptDataException(

@@ -29,18 +29,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One segment. Each is a queue of its own, of one prepared file, that Chronicle begins; so Chronicle never opens a file
- * that it did not just begin, whatever lies beside it. Its wire makes the documents that follow, and a {@link
- * BlockWriter} puts them on the disk.
+ * Writes one segment. Each segment is a separate Chronicle queue with one preallocated file, so Chronicle only ever
+ * opens a file that it has just started. Chronicle's wire encodes the subsequent documents, and a {@link BlockWriter}
+ * writes them to disk.
  */
 final class SegmentWriter implements AutoCloseable {
-    /** Of a new metadata file; filled with zeros, which Chronicle takes for new, lest it be a hole on a full disk. */
+    /**
+     * The size of a new metadata file. It is zero-filled, which Chronicle treats as new, so that it is not sparse on a
+     * full disk.
+     */
     private static final long METADATA_BYTES = 128 << 10;
 
-    /** How long Chronicle waits for its own locks. We are alone here, so it never does. */
+    /** Chronicle's lock timeout. Its locks are never contended here. */
     private static final long TIMEOUT_MILLIS = 1000;
 
-    /** Documents begin at multiples of it. */
+    /** The alignment of documents. */
     private static final int ALIGNMENT = 4;
 
     private static final int DOCUMENT_OVERHEAD_BYTES = SegmentSalt.BYTES_MAX + 2 * ALIGNMENT;
@@ -60,12 +63,12 @@ final class SegmentWriter implements AutoCloseable {
         this.fileBytes = Files.size(path);
         this.file = BlockWriter.open(path, position);
         this.mark = mark;
-        document.singleThreadedCheckDisabled(true); // recovery may write before the log thread does
+        document.singleThreadedCheckDisabled(true); // Recovery may write before the log thread does.
     }
 
     /**
-     * Takes the prepared file of that number and writes {@code head} to it, durably. No file of the directory may be
-     * active.
+     * Opens the preallocated file with this number and durably writes {@code head} to it. No file in the directory may
+     * be active.
      *
      * @param mark see {@link SegmentSalt}
      */
@@ -85,7 +88,7 @@ final class SegmentWriter implements AutoCloseable {
         files.force();
         SegmentWriter writer = new SegmentWriter(geometry, path, position, mark);
         try {
-            writer.writeMark(); // before anything else, so that it is known from then on
+            writer.writeMark(); // First, so that the salt is known from here on.
             writer.file.force();
             return writer;
         } catch (IOException e) {
@@ -94,7 +97,7 @@ final class SegmentWriter implements AutoCloseable {
         }
     }
 
-    /** Returns where the next record begins. Nothing of the file is mapped any more then. */
+    /** Returns the offset of the next record. The file is no longer mapped afterwards. */
     private static long beginQueue(SegmentFiles files, int number, SegmentGeometry geometry, byte[] head)
             throws IOException {
         try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.single(files.directory.toFile())
@@ -113,7 +116,7 @@ final class SegmentWriter implements AutoCloseable {
         }
     }
 
-    /** In place: a disk that became full since then still has the room that the file takes. */
+    /** Zero-fills the metadata file in place, which works even if the disk has filled up. */
     private static void fillMetadata(SegmentFiles files) throws IOException {
         try (FileChannel metadata =
                 FileChannel.open(files.metadata(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -126,12 +129,12 @@ final class SegmentWriter implements AutoCloseable {
         return (position + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
-    /** Bytes taken so far. */
+    /** Returns the bytes used so far. */
     long position() {
         return file.position();
     }
 
-    /** Up to which {@link #position} small records go in. */
+    /** Returns the {@link #position} up to which small records fit. */
     long usableBytes() {
         return geometry.beginMax(fileBytes, 0);
     }
@@ -140,7 +143,7 @@ final class SegmentWriter implements AutoCloseable {
         return position() <= geometry.beginMax(fileBytes, recordBytes);
     }
 
-    /** Only if there is room. */
+    /** Writes a record, which must fit. */
     void write(ByteBuffer record) throws IOException {
         document.clear();
         try (DocumentContext context = wire.writingDocument()) {
@@ -163,12 +166,14 @@ final class SegmentWriter implements AutoCloseable {
         file.write(marked.flip());
     }
 
-    /** The highest that {@link #position} can be after so many records, of so many bytes together. */
+    /**
+     * Returns an upper bound for {@link #position} after writing {@code records} records with a total of {@code bytes}.
+     */
     long positionAfter(int records, long bytes) {
         return position() + bytes + (long) records * DOCUMENT_OVERHEAD_BYTES;
     }
 
-    /** Whether so many bytes of records can be written without a wait, and made durable by a loop. */
+    /** Returns whether the records can be written without blocking and made durable by a loop. */
     boolean takesAtOnce(int records, long bytes) {
         long end = positionAfter(records, bytes);
         return end <= usableBytes() && file.takesAtOnce(end - position());
@@ -178,7 +183,7 @@ final class SegmentWriter implements AutoCloseable {
         file.lendTo(loop);
     }
 
-    /** Only if it {@link #takesAtOnce}. */
+    /** Requires {@link #takesAtOnce}. */
     void force(Consumer<@Nullable IOException> ended) {
         file.force(problem -> ended.accept(problem == null ? null : notForced(problem)));
     }
@@ -187,7 +192,7 @@ final class SegmentWriter implements AutoCloseable {
         return new IOException("cannot fsync journal segment " + path + ": " + e.getMessage(), e);
     }
 
-    /** The durability point: everything written is on the disk when it returns. */
+    /** The durability point: everything written is on disk when this returns. */
     void force() throws IOException {
         try {
             file.force();
@@ -196,7 +201,7 @@ final class SegmentWriter implements AutoCloseable {
         }
     }
 
-    /** Does not force. May be called again, as after a segment that could not be followed by the next. */
+    /** Closes without an fsync. Idempotent, as needed after a failed roll. */
     @Override
     public void close() throws IOException {
         if (file.isOpen()) {
@@ -206,12 +211,13 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /**
-     * Makes Chronicle see one fixed segment instead of a calendar: the cycle is the number, the clock is never asked.
+     * Presents one fixed segment to Chronicle instead of a calendar. The cycle is the segment number, and the clock is
+     * never read.
      */
     static final class SegmentRollCycle implements RollCycle {
         /**
-         * Chronicle makes file names of dates, and a modified Julian day is the one date that is a plain number. Day 0
-         * of its cycles is this one.
+         * Chronicle names files by date, and the modified Julian day is the only date format that is a plain number.
+         * This is the day of its cycle 0.
          */
         static final int NUMBER_OF_CYCLE_0 = 40587;
 
@@ -273,33 +279,32 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /**
-     * Writes on in a file that has its full length already, in whole blocks of the disk, past the system's page cache
-     * where that is possible.
+     * Appends to a preallocated file in whole disk blocks, bypassing the page cache where possible.
      *
-     * <p>To write through a mapping and sync that would cost more processor time. And when the system is short of
-     * memory and drops pages of the file, it reads them again in large units: each record then writes such a unit
-     * whole, up to a megabyte, and takes several times as long.
+     * <p>Writing through a mapping would use more CPU time. Also, under memory pressure the kernel evicts the file's
+     * pages and rereads them in large units. Each record then rewrites a whole unit of up to a megabyte, which takes
+     * several times as long.
      */
     static final class BlockWriter implements AutoCloseable {
         private static final Logger log = LoggerFactory.getLogger(BlockWriter.class);
 
-        /** Whatever the disk says; a multiple of what disks have. */
+        /** A fixed multiple of common disk block sizes. */
         private static final int BLOCK_BYTES = 4096;
 
         private static final int BUFFER_BYTES = 1 << 20;
         private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
         private final FileChannel file;
-        /** For an event loop to open; null if none can. */
+        /** The path for an event loop to open, or null if that is not possible. */
         private @Nullable Path path;
 
         private AsyncDiskIo.@Nullable File onLoop;
-        /** The first block that is not full, and what comes behind it. */
+        /** Starts with the first incomplete block. */
         private final ByteBuffer buffer =
                 ByteBuffer.allocateDirect(BUFFER_BYTES + BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
 
-        private long start; // of the buffer in the file
-        private int durable; // so much of the buffer
+        private long start; // The buffer's offset in the file.
+        private int durable; // The durable bytes in the buffer.
 
         private BlockWriter(FileChannel file, @Nullable Path path, long position) throws IOException {
             this.file = file;
@@ -313,7 +318,7 @@ final class SegmentWriter implements AutoCloseable {
             buffer.position(durable);
         }
 
-        /** Behind that position the file has nothing but zeros. What is before it is durable. */
+        /** Opens a file that is durable before {@code position} and contains only zeros after it. */
         static BlockWriter open(Path path, long position) throws IOException {
             try {
                 if (Files.getFileStore(path).getBlockSize() == BLOCK_BYTES) {
@@ -325,7 +330,7 @@ final class SegmentWriter implements AutoCloseable {
             return open(path, position, StandardOpenOption.WRITE);
         }
 
-        /** @param how one option more, that says whether to go past the page cache */
+        /** @param how an additional option that controls direct I/O */
         static BlockWriter open(Path path, long position, OpenOption how) throws IOException {
             FileChannel file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, how);
@@ -337,12 +342,12 @@ final class SegmentWriter implements AutoCloseable {
             }
         }
 
-        /** Where the next byte goes. */
+        /** Returns the offset of the next byte. */
         long position() {
             return start + buffer.position();
         }
 
-        /** Durable after the next {@link #force}, if not before. */
+        /** Writes bytes, which are durable after the next {@link #force} at the latest. */
         void write(ByteBuffer bytes) throws IOException {
             while (bytes.hasRemaining()) {
                 if (!buffer.hasRemaining()) {
@@ -354,7 +359,7 @@ final class SegmentWriter implements AutoCloseable {
             }
         }
 
-        /** Everything written is on the disk when it returns. */
+        /** Makes everything written durable. */
         void force() throws IOException {
             if (buffer.position() == durable) {
                 return;
@@ -366,7 +371,7 @@ final class SegmentWriter implements AutoCloseable {
             written();
         }
 
-        /** Those that have something new, up to their end. */
+        /** Returns the dirty blocks, padded to a block boundary. */
         private ByteBuffer blocks() {
             int end = buffer.position();
             int rest = end % BLOCK_BYTES;
@@ -385,12 +390,15 @@ final class SegmentWriter implements AutoCloseable {
             durable = rest;
         }
 
-        /** Whether {@link #write} takes so many bytes without a wait, and {@link #force} can be left to a loop. */
+        /**
+         * Returns whether {@link #write} accepts this many bytes without blocking, and a loop can perform {@link
+         * #force}.
+         */
         boolean takesAtOnce(long bytes) {
             return onLoop != null && bytes <= buffer.remaining();
         }
 
-        /** Lets that loop make durable what is written, if it can open the file. */
+        /** Allows the loop to make writes durable, if it can open the file. */
         void lendTo(AsyncDiskIo loop) {
             if (onLoop == null && path != null) {
                 try {
@@ -402,7 +410,7 @@ final class SegmentWriter implements AutoCloseable {
             }
         }
 
-        /** Only if it {@link #takesAtOnce}. Nothing may be called before it has ended. */
+        /** Requires {@link #takesAtOnce}. No other method may be called until it completes. */
         void force(Consumer<@Nullable IOException> ended) {
             Objects.requireNonNull(onLoop).write(blocks(), start, problem -> {
                 if (problem == null) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The snapshots of a server, one file each. A file has its final name only when it is complete and durable. */
+/** A server's snapshots, one per file. A file receives its final name only when it is complete and durable. */
 final class SnapshotDir implements SnapshotStore {
     private static final String PREFIX = "snapshot-";
     private static final String WRITING = ".writing";
@@ -18,14 +18,14 @@ final class SnapshotDir implements SnapshotStore {
     private static final String NAME = PREFIX + "[0-9a-f]{16}";
 
     private final Path directory;
-    /** So that one that is being discarded is never another one's file. */
+    /** Makes draft names unique, so that discarding one never deletes another's file. */
     private final AtomicLong drafts = new AtomicLong();
 
     private SnapshotDir(Path directory) {
         this.directory = directory;
     }
 
-    /** Removes what a crash left half written. */
+    /** Opens the directory and removes incomplete files left by a crash. */
     static SnapshotDir open(Path directory) throws IOException {
         for (Path entry : Directories.list(directory)) {
             if (entry.getFileName().toString().matches(NAME + "(" + WRITING + "|" + RECEIVING + "[0-9]+)")) {
@@ -52,7 +52,7 @@ final class SnapshotDir implements SnapshotStore {
         return new DraftFile(zxid, RECEIVING + drafts.incrementAndGet());
     }
 
-    /** Its name says that it is not to be relied on. */
+    /** A draft whose file name marks it as incomplete. */
     private final class DraftFile implements Draft {
         private final long zxid;
         private final Path path;
@@ -94,7 +94,7 @@ final class SnapshotDir implements SnapshotStore {
         SnapshotFile.check(file(zxid, ""), zxid);
     }
 
-    /** Keeps a damaged snapshot for people to look at, out of the way of {@link #list} and {@link #purge}. */
+    /** Quarantines a corrupt snapshot for inspection, hiding it from {@link #list} and {@link #purge}. */
     Path setAside(long zxid) throws IOException {
         Path aside = file(zxid, DAMAGED);
         RetryingFileOps.move(file(zxid, ""), aside);
@@ -119,7 +119,7 @@ final class SnapshotDir implements SnapshotStore {
         return files;
     }
 
-    /** What the name of a complete snapshot says; empty if it is no such name. */
+    /** Parses the zxid from the name of a complete snapshot, or returns empty for any other name. */
     static Optional<Long> zxidOf(Path file) {
         String name = file.getFileName().toString();
         return name.matches(NAME)

@@ -19,10 +19,11 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * One snapshot file, big-endian: {@code "LKSN"}, int version, long zxid; the body; long length of the body, int
- * CRC32C of everything before. So a file that was cut, patched or put under another name is told from a good one.
+ * The snapshot file format, big-endian: {@code "LKSN"}, int version, long zxid, the body, long body length, and an int
+ * CRC32C of everything before it. This detects truncated, modified and renamed files.
  *
- * <p>Version 2 is version 1 with a body that may be compressed, which an older server must not try to read.
+ * <p>Version 2 differs from version 1 only in that the body may be compressed, which an older server must not try to
+ * read.
  */
 final class SnapshotFile {
     static final int MAGIC = 0x4c4b_534e;
@@ -36,7 +37,7 @@ final class SnapshotFile {
 
     private SnapshotFile() {}
 
-    /** Returns when the content is durable; the name of the file is not yet. */
+    /** Writes the file and fsyncs its content, but not its directory entry. */
     static void write(Path path, long zxid, SnapshotStore.Body body) throws IOException {
         try (FileChannel file = FileChannel.open(
                         path,
@@ -49,7 +50,7 @@ final class SnapshotFile {
         }
     }
 
-    /** The whole of a file, flushed. */
+    /** Writes and flushes a complete file. */
     static void write(OutputStream to, long zxid, SnapshotStore.Body body) throws IOException {
         CheckedOutputStream out = new CheckedOutputStream(to, new CRC32C());
         out.write(head(VERSION, zxid).array());
@@ -60,7 +61,7 @@ final class SnapshotFile {
         to.flush();
     }
 
-    /** The zxid that the file says it is of, which the checksum covers. */
+    /** Returns the zxid in the file's header, which the checksum covers. */
     static long zxid(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             ByteBuffer head = bytesAt(file, 0, HEAD_BYTES);
@@ -108,10 +109,10 @@ final class SnapshotFile {
     }
 
     /**
-     * Checks the head and the tail, but not the content.
+     * Verifies the header and trailer, but not the body.
      *
-     * @return the checksum that was written
-     * @throws UnsupportedFormatException if a later version has written the file: it is not damaged
+     * @return the stored checksum
+     * @throws UnsupportedFormatException if the file is intact but a later version wrote it
      */
     private static int checkEnds(Path path, FileChannel file, long zxid) throws IOException {
         long size = file.size();
@@ -133,7 +134,7 @@ final class SnapshotFile {
         return tail.getInt();
     }
 
-    /** Otherwise it is damage that looks like another version; any version ends with such a checksum. */
+    /** Verifies the trailing checksum, which every version has, to distinguish a later version from corruption. */
     private static boolean isWhole(FileChannel file) throws IOException {
         return bytesAt(file, file.size() - CRC_BYTES, CRC_BYTES).getInt() == crc(file, file.size() - CRC_BYTES);
     }
@@ -156,7 +157,7 @@ final class SnapshotFile {
     private static ByteBuffer bytesAt(FileChannel file, long at, int count) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(count);
         while (bytes.hasRemaining() && file.read(bytes, at + bytes.position()) >= 0) {
-            // short reads are legal
+            // Short reads are allowed.
         }
         return bytes.flip();
     }
@@ -181,10 +182,7 @@ final class SnapshotFile {
         return new CorruptDataException("the snapshot " + path + " is corrupt: " + how);
     }
 
-    /**
-     * Makes what is written durable little by little: one sync of a whole snapshot at its end would keep the disk from
-     * the journal for as long as that takes.
-     */
+    /** Fsyncs incrementally, because a single fsync of a whole snapshot would block journal writes for its duration. */
     private static final class SyncedInSteps extends OutputStream {
         private static final int STEP_BYTES = 1 << 18;
 
@@ -213,7 +211,7 @@ final class SnapshotFile {
         }
     }
 
-    /** For somebody who writes a part of a stream and may close what he is given; counts what he writes. */
+    /** Ignores close, for callers that write only part of a stream, and counts the bytes written. */
     private static final class UnclosableOutputStream extends FilterOutputStream {
         private long count;
 
@@ -221,7 +219,6 @@ final class SnapshotFile {
             super(out);
         }
 
-        /** Bytes written so far. */
         long count() {
             return count;
         }
@@ -244,7 +241,7 @@ final class SnapshotFile {
         }
     }
 
-    /** Ends after so many bytes. */
+    /** Limits a stream to a fixed number of bytes. */
     private static final class BoundedInputStream extends FilterInputStream {
         private long remaining;
 

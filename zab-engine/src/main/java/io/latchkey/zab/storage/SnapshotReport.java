@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One snapshot file, for people.
+ * A diagnostic summary of one snapshot file.
  *
- * @param problem what is wrong with it, null if its checksum is right
+ * @param problem a description of the problem, or null if the checksum is valid
  */
 public record SnapshotReport(
         Path file, long zxid, long bytes, @Nullable String problem) {}

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 
-/** Where snapshots live. Any thread; one write at a time. */
+/** Stores snapshots. Thread-safe, with one write at a time. */
 public interface SnapshotStore {
     /** Writes the body of a snapshot. */
     interface Body {
@@ -17,28 +17,30 @@ public interface SnapshotStore {
         T readFrom(InputStream in) throws IOException;
     }
 
-    /** A snapshot that comes from elsewhere: not one of {@link #list} before it is published. One thread at a time. */
+    /** A snapshot received from elsewhere, which {@link #list} omits until it is published. Not thread-safe. */
     interface Draft {
-        /** Returns once the content is durable; a crash leaves nothing that a recovery takes for a snapshot. */
+        /** Durably writes the content. A crash leaves nothing that recovery would treat as a snapshot. */
         void write(Body body) throws IOException;
 
-        /** Makes it one of {@link #list}, durably. */
+        /** Durably adds the snapshot to {@link #list}. */
         void publish() throws IOException;
 
-        /** Takes it away. Not after {@link #publish}. */
+        /** Deletes the draft. Must not be called after {@link #publish}. */
         void discard() throws IOException;
     }
 
-    /** A new one, instead of any other of that zxid. */
+    /** Creates a draft that replaces any other with that zxid. */
     Draft draft(long zxid);
 
-    /** Returns once the snapshot, its checksum and its directory entry are durable; a crash before leaves nothing. */
+    /**
+     * Returns once the snapshot, its checksum and its directory entry are durable. An earlier crash leaves no snapshot.
+     */
     void write(long zxid, Body body) throws IOException;
 
-    /** The zxids of the complete snapshots, rising. Damage in the body is found by {@link #read}. */
+    /** Returns the zxids of the complete snapshots in ascending order. Only {@link #read} detects a corrupt body. */
     List<Long> list() throws IOException;
 
-    /** @throws IOException naming file and damage if the snapshot is missing or its checksum is wrong */
+    /** @throws IOException if the snapshot is missing or its checksum is invalid */
     <T> T read(long zxid, Reader<T> reader) throws IOException;
 
     /** Deletes all but the {@code keep} newest. */

@@ -45,7 +45,7 @@ final class SnapshotStream extends InputStream {
         try {
             result = reader.readFrom(body);
         } catch (IOException | RuntimeException e) {
-            body.verify(name); // corruption is the more useful diagnosis
+            body.verify(name); // Corruption is the more useful diagnosis.
             throw e;
         }
         body.verify(name);

@@ -5,40 +5,38 @@ import io.latchkey.zab.core.Proposal;
 import java.io.IOException;
 import java.util.List;
 
-/** Journal and snapshots of one server, opened together: a directory on disk, or memory. */
+/** A server's journal and snapshots, on disk or in memory. */
 public interface Storage extends AutoCloseable {
     /**
-     * Reads what is there, cuts a torn tail, and makes the journal ready to append; once, before anything else,
-     * and again after {@link #setAside} or {@link #repair}.
+     * Reads the stored state, truncates a torn tail and opens the journal for appending. Must be called first, and
+     * again after {@link #setAside} or {@link #repair}.
      *
-     * @throws MissingProposalsException if all that is damaged can be repaired with what other servers have; nothing has changed
-     *     then
-     * @throws IOException naming file and damage when something in the middle is damaged or missing, and no other
-     *     server is known to have it
+     * @throws MissingProposalsException if all corruption can be repaired from peers; nothing has been modified
+     * @throws IOException if data before the tail is corrupt or missing, and no peer is known to have it
      */
     DurableState recover() throws IOException;
 
     /**
-     * Puts back what {@link #recover} has missed. Durable when it returns; a crash in the middle leaves a journal that
-     * has all of it, or still misses some.
+     * Durably restores the proposals that {@link #recover} reported missing. After a crash, the journal is either
+     * complete or still lacks some of them.
      *
-     * @param found all {@link MissingProposalsException#zxids}, from whatever server
+     * @param found all {@link MissingProposalsException#zxids}, from any server
      */
     void repair(List<Proposal> found) throws IOException;
 
     /**
-     * Takes all that is there out of use, for good: a later {@link #recover} begins as on an empty disk. What was there
-     * is kept for people to look at, if it is on a disk. Nobody may use journal or snapshots any more: threads that
-     * write them have ended. A crash in the middle is no half of it: the next start goes on.
+     * Permanently quarantines all data, so that the next {@link #recover} starts empty. Data on disk is kept for
+     * inspection. The journal and snapshots must no longer be in use, and their writer threads must have exited. After
+     * a crash, the next start completes the operation.
      *
-     * @param why a sentence that tells people what is wrong with it
+     * @param why a human-readable reason
      */
     void setAside(String why) throws IOException;
 
     /**
-     * Any thread; may wait for the disk.
+     * Returns the free space. Thread-safe, and may block on the disk.
      *
-     * @throws IOException if the system cannot tell
+     * @throws IOException if it cannot be determined
      */
     DiskSpace space() throws IOException;
 

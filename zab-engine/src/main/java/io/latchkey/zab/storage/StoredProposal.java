@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proposal that a recovery has found in the journal, and whose transaction stays there. A server that starts may have
- * a journal of hundreds of megabytes since its last snapshot, and a heap in which they have no room. Any thread.
+ * A recovered proposal whose transaction stays in the journal. At startup, the journal since the last snapshot may be
+ * hundreds of megabytes and not fit in the heap. Thread-safe.
  */
 final class StoredProposal extends Proposal {
     private static final byte[] NOT_HERE = {};
@@ -23,10 +23,7 @@ final class StoredProposal extends Proposal {
     private final int recordBytes;
     private final int txnBytes;
 
-    /**
-     * A segment that is open to be read, also after it got another name. It is closed when nobody refers to it any
-     * more.
-     */
+    /** A segment that is open for reading, even across renames. It is closed when it becomes unreachable. */
     record OpenSegment(int number, FileChannel file) {
         static OpenSegment of(int number, Path path) throws IOException {
             return new OpenSegment(number, FileChannel.open(path, StandardOpenOption.READ));
@@ -42,18 +39,18 @@ final class StoredProposal extends Proposal {
         this.txnBytes = txnBytes;
     }
 
-    /** @param offset of the record, which has so many bytes */
+    /** @param offset the file offset of the record */
     static Proposal of(Proposal read, OpenSegment segment, long offset, int recordBytes) {
         return new StoredProposal(read.zxid(), read.config(), segment, offset, recordBytes, read.txnBytes());
     }
 
-    /** @throws UncheckedIOException if the disk fails, or has lost it */
+    /** @throws UncheckedIOException if the record cannot be read or is corrupt */
     @Override
     public byte[] bytes() {
         ByteBuffer record = ByteBuffer.allocate(recordBytes);
         try {
             while (record.hasRemaining() && segment.file().read(record, offset + record.position()) >= 0) {
-                // short reads are legal
+                // Short reads are allowed.
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + this + " from the journal: " + e.getMessage(), e);

@@ -2,14 +2,17 @@ package io.latchkey.zab.storage;
 
 import java.io.IOException;
 
-/** Data that is not damaged: a later version of the program wrote it. Says what was found, where, and what is read. */
+/**
+ * Thrown for intact data that a later version wrote. The message gives the location, the format found and the supported
+ * format.
+ */
 final class UnsupportedFormatException extends IOException {
     private static final long serialVersionUID = 1;
 
     /**
-     * @param what was found, and in which file
-     * @param found its format
-     * @param readable the last format that this program knows
+     * @param what the data and its file
+     * @param found the format version of the data
+     * @param readable the newest supported format version
      */
     UnsupportedFormatException(String what, int found, int readable) {
         this(what, "format " + found + ", but this version supports up to " + readable);

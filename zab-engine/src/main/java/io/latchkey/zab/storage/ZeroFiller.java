@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Writes zeros, so that a full disk is an error here and not a signal later, in a mapping. */
+/** Zero-fills files, so that a full disk causes an error now instead of a signal in a later mapped write. */
 final class ZeroFiller {
     private static final int PIECE_BYTES = 64 << 10;
 

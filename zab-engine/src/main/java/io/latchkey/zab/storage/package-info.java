@@ -1,9 +1,9 @@
 /**
- * The journal, the snapshots, and what a server reads of both when it starts.
+ * The journal, the snapshots, and their recovery at startup.
  *
- * <p>{@link DiskStorage} opens a data directory, {@link MemoryStorage} does the same without a disk. One thread at a
- * time uses the journal; snapshots may be read and written beside it. {@code JournalRecovery} reads the journal,
- * {@code JournalRepair} writes back what it had lost. The package {@code runtime.recovery} tells how a repair goes.
+ * <p>{@link DiskStorage} opens a data directory, and {@link MemoryStorage} is its in-memory equivalent. One thread at a
+ * time uses the journal, while snapshots may be read and written concurrently. {@code JournalRecovery} reads the
+ * journal, and {@code JournalRepair} restores lost records. The {@code runtime.recovery} package describes the repair.
  */
 @NullMarked
 package io.latchkey.zab.storage;

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ACL schemes {@code world}, {@code auth}, {@code digest}, {@code x509}, {@code sasl} and {@code ip}: what they
- * allow, and which lists are valid.
+ * Evaluates and validates ACLs with the schemes {@code world}, {@code auth}, {@code digest}, {@code x509}, {@code sasl}
+ * and {@code ip}.
  */
 public final class AccessRules {
     private static final String WORLD = "world";
@@ -22,9 +22,9 @@ public final class AccessRules {
     private AccessRules() {}
 
     /**
-     * Whether {@code caller} has one of {@code perms} (bits of {@link Acl}).
+     * Returns whether {@code caller} has any of {@code perms} (bits of {@link Acl}).
      *
-     * @param acl of the node that the permission is asked of
+     * @param acl the ACL of the node being accessed
      */
     public static boolean allows(List<Acl> acl, int perms, Caller caller) {
         if (caller.trusted() || acl == Acl.OPEN) {
@@ -59,9 +59,9 @@ public final class AccessRules {
     }
 
     /**
-     * The list as it is stored: {@code auth} replaced by the caller's proved ids, duplicates dropped.
+     * Returns the list to store, with {@code auth} replaced by the caller's authenticated ids and duplicates removed.
      *
-     * @return null if the list is empty or has an entry that can't grant anything to anybody
+     * @return null if the list is empty or has an entry that can never grant access
      */
     static @Nullable List<Acl> resolve(List<Acl> acl, Caller caller) {
         if (acl.equals(Acl.OPEN)) {
@@ -84,7 +84,7 @@ public final class AccessRules {
         return resolved.isEmpty() ? null : List.copyOf(resolved);
     }
 
-    /** An address is where somebody is, not who: {@code auth} does not stand for it. */
+    /** Expands {@code auth} to the caller's ids. An IP address is not an identity, so it is excluded. */
     private static List<Acl> ofCaller(int perms, Caller caller) {
         List<Acl> own = new ArrayList<>();
         for (Id id : caller.ids()) {
@@ -111,8 +111,7 @@ public final class AccessRules {
     }
 
     /**
-     * The addresses that share their first bits with a given one: {@code 10.0.0.0/8}, {@code fe80::/10}, or one
-     * address. Never looks a name up.
+     * A CIDR range such as {@code 10.0.0.0/8} or {@code fe80::/10}, or a single address. Never performs a DNS lookup.
      */
     static final class IpRange {
         private final byte[] address;
@@ -123,7 +122,7 @@ public final class AccessRules {
             this.bits = bits;
         }
 
-        /** Null if {@code text} is not {@code address} or {@code address/bits}. */
+        /** Parses {@code address} or {@code address/bits}, or returns null if the text is invalid. */
         static @Nullable IpRange parse(String text) {
             int slash = text.indexOf('/');
             byte[] address = address(slash < 0 ? text : text.substring(0, slash));
@@ -185,7 +184,7 @@ public final class AccessRules {
             return all;
         }
 
-        /** Groups of four hexadecimal digits, the last two maybe written as an IPv4 address. */
+        /** Parses groups of four hexadecimal digits, of which the last two may be written as an IPv4 address. */
         private static byte @Nullable [] groups(String text) {
             if (text.isEmpty()) {
                 return new byte[0];
@@ -213,7 +212,7 @@ public final class AccessRules {
             return value < 0 ? null : new byte[] {(byte) (value >> 8), (byte) value};
         }
 
-        /** A plain number from 0 to {@code max}; -1 if it is anything else. */
+        /** Parses a number from 0 to {@code max}, or returns -1 if the text is invalid. */
         private static int number(String text, int radix, int max) {
             if (text.isEmpty() || text.length() > 5) {
                 return -1;

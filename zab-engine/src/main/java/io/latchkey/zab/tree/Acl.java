@@ -2,7 +2,7 @@ package io.latchkey.zab.tree;
 
 import java.util.List;
 
-/** One entry of an access control list: what {@code id} may do. */
+/** An access control list entry: the permissions of {@code id}. */
 public record Acl(int perms, Id id) {
     public static final int READ = 1;
     public static final int WRITE = 2;
@@ -11,6 +11,6 @@ public record Acl(int perms, Id id) {
     public static final int ADMIN = 16;
     public static final int ALL = 31;
 
-    /** Everybody may do everything. */
+    /** Grants all permissions to every client. */
     public static final List<Acl> OPEN = List.of(new Acl(ALL, Id.ANYONE));
 }

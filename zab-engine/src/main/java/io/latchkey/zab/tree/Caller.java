@@ -3,16 +3,17 @@ package io.latchkey.zab.tree;
 import java.util.List;
 
 /**
- * Who asks: the ids that a connection has proved.
+ * The identity of a requester: the ids that a connection has authenticated.
  *
- * @param ids may tell in whose name the server asks
- * @param trusted true for the server's own requests (HTTP API on loopback, reapers), to which no ACL applies
+ * @param ids may identify the user on whose behalf the server acts
+ * @param trusted true for the server's own requests (HTTP API on loopback, reapers), which bypass ACLs
  */
 public record Caller(List<Id> ids, boolean trusted) {
     public static final Caller SERVER = new Caller(List.of(), true);
 
     /**
-     * Whether the server itself asks, and not a client to whom no ACL applies: that one has proved an address at least.
+     * Returns whether the server itself is the requester, as opposed to a client that bypasses ACLs, which has at least
+     * an address id.
      */
     boolean isServer() {
         return trusted && ids.stream().noneMatch(id -> id.scheme().equals("ip"));

@@ -1,15 +1,15 @@
 package io.latchkey.zab.tree;
 
-/** One thing that a transaction touched, in the order of its ops: what watches and session tables are fed with. */
+/** One effect of a transaction, in operation order. Changes drive watches and session tables. */
 public sealed interface Change {
-    /** Of a node. */
+    /** A change to a node. */
     sealed interface OfNode extends Change {
         String path();
     }
 
     record Created(String path, ZNode node) implements OfNode {}
 
-    /** {@code was} still has the ACL that says who may hear of it. */
+    /** A deletion. {@code was} carries the ACL that determines who may be notified. */
     record Deleted(String path, ZNode was) implements OfNode {}
 
     record DataChanged(String path, ZNode node) implements OfNode {}
@@ -18,7 +18,7 @@ public sealed interface Change {
 
     record SessionOpened(Session session) implements Change {}
 
-    /** The session now belongs to another connection; older ones of the same session are to be closed. */
+    /** The session moved to another connection. Its older connections must be closed. */
     record SessionAttached(Session session) implements Change {}
 
     record SessionClosed(long id, boolean expired) implements Change {}

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The children of a node by their names, immutable. */
+/** The immutable children of a node, by name. */
 sealed interface Children permits Children.FewChildren, StoredChildren, TrieChildren {
     Children NONE = FewChildren.NONE;
 
@@ -18,24 +18,24 @@ sealed interface Children permits Children.FewChildren, StoredChildren, TrieChil
 
     int size();
 
-    /** In no particular order. */
+    /** Returns the names in no particular order. */
     Collection<String> names();
 
-    /** With this child, in the place of one of that name if there is one. */
+    /** Returns a copy with the child added or replaced. */
     Children putting(String name, ZNode child);
 
-    /** With this child in the place of the one of that name, which must be there. */
+    /** Returns a copy with an existing child replaced. */
     Children replacing(PathPart name, ZNode child);
 
     Children removing(String name);
 
-    /** Those that have children themselves, in no particular order. */
+    /** Visits the children that have children of their own, in no particular order. */
     void forEachParent(Consumer<ZNode> action);
 
     /** See {@link ZNode#passing}. */
     Children passing();
 
-    /** A few children side by side. To change one of them copies a third of what a map would copy. */
+    /** A few children in an array. An update copies a third as much as a map would. */
     final class FewChildren implements Children {
         static final int SIZE_MAX = 16;
         static final FewChildren NONE = new FewChildren(new String[0], new ZNode[0]);
@@ -120,7 +120,7 @@ sealed interface Children permits Children.FewChildren, StoredChildren, TrieChil
             int last = names.length - 1;
             String[] lessNames = Arrays.copyOf(names, last);
             ZNode[] less = Arrays.copyOf(nodes, last);
-            if (at < last) { // the last one takes its place
+            if (at < last) { // Move the last child into the vacated slot.
                 lessNames[at] = names[last];
                 less[at] = nodes[last];
             }

@@ -1,6 +1,6 @@
 package io.latchkey.zab.tree;
 
-/** How a znode is made, with the number that the client protocol gives to it. */
+/** The creation mode of a znode, with its code in the client protocol. */
 public enum CreateMode {
     PERSISTENT(0, NodeKind.PERSISTENT, false),
     EPHEMERAL(1, NodeKind.EPHEMERAL, false),

@@ -13,8 +13,8 @@ import kotlinx.collections.immutable.PersistentSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole replicated state at one zxid, as an immutable value: any thread may read it at any time. Versions share
- * structure, so keeping an old one costs what has changed since.
+ * The whole replicated state at one zxid. Immutable and thread-safe. Versions share structure, so retaining an old one
+ * costs only what has changed since.
  */
 public final class DataTree {
     private static final DataTree EMPTY = SystemNodes.createTree();
@@ -34,10 +34,7 @@ public final class DataTree {
     /** {@link #NODE_BYTES} covers a name up to this length even at two bytes per character. */
     private static final int SHORT_NAME_LENGTH = 24;
 
-    /**
-     * Java's collector divides a heap of less than 4 GiB into regions of this size. What takes more than half of one
-     * has it alone.
-     */
+    /** The GC region size for heaps below 4 GiB. An object larger than half a region occupies a whole one. */
     private static final long REGION_BYTES = 1 << 20;
 
     private static final int HEADER_BYTES = 16;
@@ -49,19 +46,19 @@ public final class DataTree {
     final Indexes indexes;
 
     /**
-     * What is counted along with every change.
+     * Totals that are maintained incrementally.
      *
-     * @param dataBytes characters of paths and bytes of data
-     * @param memoryBytes of all znodes, see {@link DataTree#memoryBytes()}
+     * @param dataBytes the characters of all paths plus the bytes of all data
+     * @param memoryBytes the memory of all znodes; see {@link DataTree#memoryBytes()}
      * @param sessionScopedBytes the part of {@code memoryBytes} that is not in persistent znodes
      */
     record Totals(long digest, int nodes, long dataBytes, long memoryBytes, long sessionScopedBytes) {}
 
     /**
-     * What is found by them follows from the nodes.
+     * Indexes derived from the nodes.
      *
-     * @param reapable containers that have had a child and have none now
-     * @param timeToLivePaths nodes with a {@link TimeToLive}
+     * @param reapable the containers that once had a child and are now empty
+     * @param timeToLivePaths the nodes with a {@link TimeToLive}
      */
     record Indexes(
             EphemeralIndex ephemerals,
@@ -87,7 +84,7 @@ public final class DataTree {
         this.indexes = indexes;
     }
 
-    /** A tree of one node and nothing else: where {@link SystemNodes} starts. */
+    /** Returns a tree with only a root, on which {@link SystemNodes} builds. */
     static DataTree ofRoot(ZNode root) {
         long digest = root.digest(TreeDigest.ROOT_PATH);
         return new DataTree(
@@ -98,17 +95,20 @@ public final class DataTree {
                 Indexes.EMPTY);
     }
 
-    /** The tree before the first transaction: the root and the system nodes. */
+    /** Returns the tree before the first transaction: the root and the system nodes. */
     public static DataTree empty() {
         return EMPTY;
     }
 
-    /** The last transaction applied. */
+    /** Returns the zxid of the last applied transaction. */
     public long zxid() {
         return zxid;
     }
 
-    /** Equal for equal trees (nodes with Stats and data, and sessions), computed along with every change. */
+    /**
+     * Returns the incrementally maintained digest of all nodes (Stat and data) and sessions. Equal trees have equal
+     * digests.
+     */
     public long digest() {
         return totals.digest();
     }
@@ -117,7 +117,7 @@ public final class DataTree {
         return totals.nodes();
     }
 
-    /** Bytes of paths and data, as ZooKeeper's approximate_data_size counts them. */
+    /** Returns the size of paths and data, as in ZooKeeper's approximate_data_size. */
     public long dataBytes() {
         return totals.dataBytes();
     }
@@ -164,7 +164,7 @@ public final class DataTree {
         return bytes;
     }
 
-    /** The node at an absolute path, the root for "/" and for "", null when there is none. */
+    /** Returns the node at an absolute path, or null if there is none. Both "/" and "" denote the root. */
     public @Nullable ZNode node(String path) {
         return find(root, path);
     }
@@ -195,17 +195,17 @@ public final class DataTree {
         return sessions.get(id);
     }
 
-    /** All sessions, in no particular order. */
+    /** Returns all sessions in no particular order. */
     public Collection<Session> sessions() {
         return sessions.values();
     }
 
-    /** Paths of the session's ephemerals, sorted. */
+    /** Returns the sorted paths of the session's ephemerals. */
     public Collection<String> ephemerals(long sessionId) {
         return indexes.ephemerals().sorted(sessionId);
     }
 
-    /** How many ephemerals go with the session. */
+    /** Returns the number of the session's ephemerals. */
     public int ephemeralCount(long sessionId) {
         return indexes.ephemerals().count(sessionId);
     }
@@ -214,29 +214,27 @@ public final class DataTree {
         return indexes.ephemerals().count;
     }
 
-    /**
-     * The queue of a lock whose entries are the children of the node at {@code path}; an empty one if there are none.
-     */
+    /** Returns the lock queue formed by the children of {@code path}, which may be empty. */
     public EntryQueue queue(String path) {
         return indexes.queues().of(path);
     }
 
-    /** Names of the entries in the queue at {@code path} that are {@code prefix} and a number. */
+    /** Returns the names in the queue at {@code path} that consist of {@code prefix} and a sequence number. */
     List<String> attempt(String path, String prefix) {
         return indexes.queues().attempts.names(path, prefix);
     }
 
-    /** How many permits of a semaphore are held: children of the node at {@code path} that are named so. */
+    /** Returns the number of held semaphore permits, which are the children of {@code path} with a lease name. */
     int leaseCount(String path) {
         return indexes.queues().leaseCount(path);
     }
 
-    /** Paths of all nodes that have a {@link #queue}, in no particular order; a view, which costs nothing to get. */
+    /** Returns an unordered view of the paths that have a {@link #queue}, in constant time. */
     public Collection<String> queuePaths() {
         return Collections.unmodifiableCollection(indexes.queues().parents());
     }
 
-    /** Tombstones of locks whose delay goes on, see {@link LockDelay}, sorted; looks at all entries of queues. */
+    /** Returns the sorted tombstones of locks with an active {@link LockDelay}. Scans all queue entries. */
     public List<String> tombstones() {
         List<String> found = indexes.queues().find(LockDelay::isTombstone);
         found.removeIf(path -> {
@@ -246,17 +244,17 @@ public final class DataTree {
         return found;
     }
 
-    /** How much lies at and below a node that has a quota; null if it has none. */
+    /** Returns the usage of the subtree of a node with a quota, or null if it has no quota. */
     public @Nullable QuotaUse quotaUse(String path) {
         return indexes.quotas().use(path);
     }
 
-    /** The node at or above {@code path} whose quota counts there; null if none does. */
+    /** Returns the node at or above {@code path} whose quota applies, or null if there is none. */
     public @Nullable String quotaFor(String path) {
         return indexes.quotas().nearest(path);
     }
 
-    /** How much there is of a namespace of the configuration; 0 of all if there is none. */
+    /** Returns the usage of a configuration namespace, which is all zeros if it does not exist. */
     public NamespaceUse namespaceUse(String namespace) {
         return indexes.namespaces().use(namespace);
     }
@@ -266,24 +264,22 @@ public final class DataTree {
         return NamespaceIndex.namespaceOf(path);
     }
 
-    /** The same of all namespaces, in no particular order; a view, which costs nothing to get. */
+    /** Returns an unordered view of the usage of all namespaces, in constant time. */
     public Map<String, NamespaceUse> namespaceUses() {
         return indexes.namespaces().all();
     }
 
-    /**
-     * Containers that have had a child and have none now, in no particular order; a view, which costs nothing to get.
-     */
+    /** Returns an unordered view of the containers that once had a child and are now empty, in constant time. */
     public Collection<String> reapable() {
         return Collections.unmodifiableCollection(indexes.reapable());
     }
 
-    /** Nodes that have a {@link TimeToLive}, in no particular order; a view, which costs nothing to get. */
+    /** Returns an unordered view of the paths with a {@link TimeToLive}, in constant time. */
     public Collection<String> timeToLivePaths() {
         return Collections.unmodifiableCollection(indexes.timeToLivePaths());
     }
 
-    /** The first of {@link #reapable}, sorted, at most {@code limit}. */
+    /** Returns at most {@code limit} of {@link #reapable}, sorted. */
     public Collection<String> reapableContainers(int limit) {
         List<String> all = new ArrayList<>(indexes.reapable());
         Collections.sort(all);
@@ -307,6 +303,6 @@ public final class DataTree {
         return new Applied(next, result, edit.changes());
     }
 
-    /** The tree after a transaction, and what the transaction did. */
+    /** The resulting tree and the effects of a transaction. */
     public record Applied(DataTree tree, Result result, List<Change> changes) {}
 }

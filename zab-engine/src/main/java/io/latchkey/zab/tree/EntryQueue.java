@@ -12,23 +12,23 @@ import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The children of one node that are entries in a lock's queue, immutable, in the order of granting: that of the numbers
- * in their names, a writer before the reader that takes its place, then of the names, as every recipe has it. Names
- * tell who is exclusive and who is shared, see {@link EntryName}.
+ * The immutable queue of a lock: the entry children of one node, in grant order. As in all lock recipes, that is by
+ * sequence number, then a writer before the reader that replaces it, then by name. The name determines whether an entry
+ * is exclusive or shared; see {@link EntryName}.
  *
- * <p>The numbers are 32 bits of a counter that may overflow: after 2147483647 comes -2147483648. So each is understood
- * as the nearest to that of the entry that came last, and no queue is two thousand million entries long.
+ * <p>Sequence numbers are 32 bits and wrap from 2147483647 to -2147483648. Each is interpreted as the value nearest to
+ * that of the latest entry, which is safe because no queue has two billion entries.
  */
 public final class EntryQueue {
     static final EntryQueue EMPTY = new EntryQueue(QueueOrder.EMPTY, QueueOrder.EMPTY, 0, 0, 0);
 
     private final QueueOrder all;
-    /** The exclusive entries alone. The same object as {@link #all} while there are no others. */
+    /** Only the exclusive entries. The same instance as {@link #all} while there are no shared ones. */
     private final QueueOrder exclusive;
 
     private final int size;
     private final int sharedCount;
-    /** Of the entry that came last. */
+    /** The rank of the most recently added entry. */
     private final long latestRank;
 
     private EntryQueue(QueueOrder all, QueueOrder exclusive, int size, int sharedCount, long latestRank) {
@@ -39,7 +39,7 @@ public final class EntryQueue {
         this.latestRank = latestRank;
     }
 
-    /** The number in a name, with the higher bits that it lacks. */
+    /** Returns the entry's sequence number, extended to 64 bits. */
     private long rank(EntryName entry) {
         return size == 0 ? entry.sequence() : latestRank + (entry.sequence() - (int) latestRank);
     }
@@ -48,14 +48,14 @@ public final class EntryQueue {
         return size;
     }
 
-    /** Whether one more of that kind would be granted as soon as it is there. */
+    /** Returns whether a new entry of that kind would be granted immediately. */
     public boolean isFree(boolean shared) {
         return shared ? exclusive.isEmpty() : all.isEmpty();
     }
 
     /**
-     * Whether the entry holds the lock: an exclusive one if it is the first of all, a shared one if none that is
-     * exclusive stands before it.
+     * Returns whether the entry holds the lock: an exclusive entry if it is first, a shared entry if no exclusive one
+     * precedes it.
      *
      * @return false if there is no such entry
      */
@@ -71,7 +71,7 @@ public final class EntryQueue {
         return entry.shared() && all.has(rank, name) && exclusive.isBeforeAll(rank, name);
     }
 
-    /** Where the entry stands among the others; stays the same as long as it is there. Null if it is not. */
+    /** Returns the entry's position, which is stable for its lifetime, or null if there is no such entry. */
     public @Nullable QueuePosition position(String name) {
         EntryName entry = EntryName.parse(name);
         if (entry == null) {
@@ -82,12 +82,12 @@ public final class EntryQueue {
         return rank == null ? null : new QueuePosition(rank, name);
     }
 
-    /** All entries in the order of granting; a new list. */
+    /** Returns a new list of all entries in grant order. */
     public List<String> names() {
         return first(size);
     }
 
-    /** The first of {@link #names}; a new list. */
+    /** Returns a new list of the first of {@link #names}. */
     public List<String> first(int limit) {
         List<String> names = new ArrayList<>(Math.min(limit, size));
         for (String name : all) {
@@ -99,7 +99,7 @@ public final class EntryQueue {
         return names;
     }
 
-    /** How many hold the lock: one, or as many as share it. Costs a look at each of those that share. */
+    /** Returns the number of holders. Takes time linear in the number of shared holders. */
     public int grantedCount() {
         if (sharedCount == 0 || size == 0) {
             return Math.min(1, size);
@@ -138,8 +138,8 @@ public final class EntryQueue {
 
     private QueueOrder removing(QueueOrder line, String name, EntryName entry) {
         QueueOrder less = line.removing(rank(entry), name);
-        if (less
-                == null) { // made by hand under a number far from all others, it may have had another rank when it came
+        if (less == null) { // A manually created entry with a distant number may have had a different rank when it was
+            // added.
             Long rank = line.rankOf(name);
             less = rank == null ? null : line.removing(rank, name);
         }
@@ -150,16 +150,15 @@ public final class EntryQueue {
     }
 
     /**
-     * Names in the order of their {@link QueuePosition}s; immutable. Nearly all are added at the end, which costs O(log
-     * n). One that belongs before others, as a tombstone does, is kept in a separate list, and each of these costs a
-     * copy of that list.
+     * An immutable set of names ordered by {@link QueuePosition}. Nearly all are appended, in O(log n). One that sorts
+     * earlier, such as a tombstone, goes to a separate list that is copied on each change.
      */
     private static final class QueueOrder implements Iterable<String> {
         static final QueueOrder EMPTY = new QueueOrder(ExtensionsKt.persistentMapOf(), Long.MIN_VALUE, List.of());
 
-        /** Keeps the order of putting, which is that of ranks. */
+        /** In insertion order, which is rank order. */
         private final PersistentMap<Long, String> inOrder;
-        /** The highest rank that was ever put there. */
+        /** The highest rank ever appended. */
         private final long last;
         /** Sorted. */
         private final List<QueuePosition> early;
@@ -178,7 +177,7 @@ public final class EntryQueue {
             return name.equals(inOrder.get(rank)) || indexOf(rank, name) >= 0;
         }
 
-        /** Whether that position is before all others. */
+        /** Returns whether the position precedes all others. */
         boolean isBeforeAll(long rank, String name) {
             QueuePosition position = new QueuePosition(rank, name);
             if (!early.isEmpty() && position.compareTo(early.get(0)) > 0) {
@@ -202,7 +201,7 @@ public final class EntryQueue {
             return new QueueOrder(inOrder, last, Collections.unmodifiableList(more));
         }
 
-        /** Null if it is not there. */
+        /** Returns null if the entry is absent. */
         @Nullable
         QueueOrder removing(long rank, String name) {
             if (name.equals(inOrder.get(rank))) {
@@ -217,12 +216,12 @@ public final class EntryQueue {
             return new QueueOrder(inOrder, last, Collections.unmodifiableList(rest));
         }
 
-        /** Negative if it is not among the early ones. */
+        /** Returns a negative value if the entry is not in the out-of-order list. */
         private int indexOf(long rank, String name) {
             return Collections.binarySearch(early, new QueuePosition(rank, name));
         }
 
-        /** The rank that it was added with, null if it is not there; looks at all of them. */
+        /** Returns the rank that the name was added with, or null if it is absent. Scans all entries. */
         @Nullable
         Long rankOf(String name) {
             for (QueuePosition position : early) {

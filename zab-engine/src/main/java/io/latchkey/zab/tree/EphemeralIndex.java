@@ -7,14 +7,14 @@ import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
 import kotlinx.collections.immutable.PersistentSet;
 
-/** Which ephemerals go with which session, immutable; follows from the nodes and is kept to find them at once. */
+/** An immutable index of ephemerals by session, derived from the nodes. */
 final class EphemeralIndex {
     static final EphemeralIndex EMPTY = new EphemeralIndex(ExtensionsKt.persistentHashMapOf(), 0);
 
     private static final PersistentSet<String> NO_PATHS = ExtensionsKt.persistentHashSetOf();
 
     private final PersistentMap<Long, PersistentSet<String>> byOwner;
-    /** Of all sessions. */
+    /** Across all sessions. */
     final int count;
 
     private EphemeralIndex(PersistentMap<Long, PersistentSet<String>> byOwner, int count) {
@@ -30,7 +30,7 @@ final class EphemeralIndex {
         return byOwner.containsKey(owner);
     }
 
-    /** Paths of a session's ephemerals, sorted. */
+    /** Returns the sorted paths of a session's ephemerals. */
     List<String> sorted(long owner) {
         List<String> sorted = new ArrayList<>(byOwner.getOrDefault(owner, NO_PATHS));
         Collections.sort(sorted);

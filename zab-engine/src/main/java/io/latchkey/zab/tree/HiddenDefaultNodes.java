@@ -6,9 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes for configuration and locks that every tree has from the start, as long as nobody has used them. A client that
- * asks for one by name finds it. But they are not in the list of the root's children, and are not counted, so that a
- * new tree looks like ZooKeeper's.
+ * Hides the built-in configuration and lock nodes until they are first used, so that a new tree looks like ZooKeeper's.
+ * They can be read by name, but are omitted from the root's children and from node counts.
  */
 public final class HiddenDefaultNodes {
     private static final List<String> PATHS = List.of("/config", SystemNodes.RESERVED, "/locks");
@@ -17,7 +16,7 @@ public final class HiddenDefaultNodes {
 
     private HiddenDefaultNodes() {}
 
-    /** Whether no transaction has touched it or what is below. */
+    /** Returns whether no transaction has touched the node or its subtree. */
     public static boolean isUnused(ZNode node) {
         return node.czxid() == 0
                 && node.mzxid() == 0
@@ -26,14 +25,14 @@ public final class HiddenDefaultNodes {
                 && node.childNames().stream().allMatch(name -> isUnused(name, node.child(name)));
     }
 
-    /** No client has to do with the node of a {@link RestoreMarker}. */
+    /** Also hides the {@link RestoreMarker} node, which is irrelevant to clients. */
     private static boolean isUnused(String name, @Nullable ZNode child) {
         return name.equals(RestoreMarker.NAME) || (child != null && isUnused(child));
     }
 
     /**
-     * In whose name the server of a client submits this. Whoever makes a node as if it were not there is answered in
-     * two parts, which servers of earlier versions could not tell to their clients: so each says that it can.
+     * Returns the caller to submit the request as. Creating a hidden node yields a two-part result that older servers
+     * cannot relay to their clients, so each server declares its support through the caller.
      */
     public static Caller withAnswerInParts(Caller caller, Request request) {
         if (!concerns(request)) {
@@ -50,7 +49,7 @@ public final class HiddenDefaultNodes {
                 : request instanceof Request.Create create && PATHS.contains(create.path());
     }
 
-    /** Whether the caller may make the node as if it were not there. */
+    /** Returns whether the caller may create the node as if it did not exist. */
     static boolean isVacant(String path, ZNode node, Caller caller) {
         return PATHS.contains(path)
                 && !SystemNodes.isReserved(path)
@@ -69,12 +68,12 @@ public final class HiddenDefaultNodes {
         return unused;
     }
 
-    /** How many nodes are not to be counted. */
+    /** Returns the number of nodes to exclude from counts. */
     public static int count(DataTree tree) {
         return find(tree).stream().mapToInt(node -> 1 + node.childCount()).sum();
     }
 
-    /** What a list of the children shows. */
+    /** Returns the visible children. */
     public static Collection<String> childNames(String path, ZNode node) {
         if (path.length() > 1) {
             return node.childNames();
@@ -87,7 +86,7 @@ public final class HiddenDefaultNodes {
         return shown;
     }
 
-    /** The Stat that goes with that list: its {@code cversion} counts as if the first use had created the node. */
+    /** Returns the Stat that matches the visible children. Its {@code cversion} counts the first use as a creation. */
     public static Stat stat(String path, ZNode node) {
         Stat stat = node.stat();
         if (path.length() > 1) {

@@ -1,8 +1,8 @@
 package io.latchkey.zab.tree;
 
 /**
- * The replicated state is not what it must be: a transaction that does not fit the tree, or a digest that differs from
- * the leader's. A replica that meets it must not go on serving; it stops and is synchronized anew.
+ * Thrown when a transaction does not apply to the tree, or the digest differs from the leader's. The replica must stop
+ * serving and resynchronize.
  */
 public final class InconsistentStateException extends Error {
     private static final long serialVersionUID = 1;

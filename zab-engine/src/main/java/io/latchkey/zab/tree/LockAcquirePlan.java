@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What an {@link Request.Acquire} has to create, decided on the tree ahead. */
+/** Plans the nodes that a {@link Request.Acquire} creates, against the speculative tree. */
 final class LockAcquirePlan {
-    /** So that a short request can't make a long transaction. */
+    /** Prevents a small request from producing a large transaction. */
     static final int ENTRIES_MAX = 128;
 
     static final int CONTAINERS_MAX = 32;
@@ -26,7 +26,7 @@ final class LockAcquirePlan {
         this.request = request;
     }
 
-    /** What is wrong with the request; null if nothing is. */
+    /** Returns the validation error, or null if the request is valid. */
     @Nullable
     ErrorCode problem() {
         int count = request.entries().size();
@@ -47,22 +47,19 @@ final class LockAcquirePlan {
     }
 
     /**
-     * Whether this was done before. One entry is enough to know that: all of them were made together, so those that are
-     * missing were taken away since.
+     * Returns whether the request was already applied. One existing entry proves this, because all were created
+     * atomically and any missing ones were deleted later.
      */
     boolean isDone() {
         return request.retried() && request.entries().stream().anyMatch(c -> c.findEntry(ahead, sessionId) != null);
     }
 
-    /** Whether all would be granted at once. */
+    /** Returns whether all entries would be granted immediately. */
     boolean isFree() {
         return request.entries().stream().allMatch(c -> c.isFree(ahead));
     }
 
-    /**
-     * The nodes above an entry that may have to be created, from the top. The caller has to look which of them are
-     * missing.
-     */
+    /** Returns the entry's ancestors that may need to be created, top down. The caller checks which are missing. */
     static List<String> containers(Request.NewEntry entry) {
         List<String> paths = new ArrayList<>();
         String queue = entry.queue();

@@ -31,7 +31,7 @@ final class NamespaceIndex {
         this.byName = byName;
     }
 
-    /** Whether the children of the znode at this path are named after namespaces. */
+    /** Returns whether the children of the znode at this path are named after namespaces. */
     static boolean isAbove(String path) {
         String top = path + "/";
         return top.equals(VALUES) || DIRECTORIES.contains(top);

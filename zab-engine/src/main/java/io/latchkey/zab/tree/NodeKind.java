@@ -2,16 +2,16 @@ package io.latchkey.zab.tree;
 
 import io.latchkey.protocol.LockDelay;
 
-/** How long a znode lives. */
+/** The lifetime of a znode. */
 public enum NodeKind {
     PERSISTENT(0),
-    /** Goes with the session that made it. */
+    /** Deleted when its session ends. */
     EPHEMERAL(1),
-    /** Goes when its last child has gone. */
+    /** Deleted after its last child is deleted. */
     CONTAINER(2),
     /**
-     * Keeps the place of a lock's holder whose session has expired, see {@link LockDelay}. The leader makes it and
-     * deletes it when its time is over; has no children.
+     * Holds the place of a lock holder whose session expired; see {@link LockDelay}. The leader creates it, and deletes
+     * it after the delay. Has no children.
      */
     TOMBSTONE(3);
 
@@ -21,12 +21,12 @@ public enum NodeKind {
         this.code = code;
     }
 
-    /** Whether other nodes can be made below. */
+    /** Returns whether the node can have children. */
     boolean bearsChildren() {
         return this == PERSISTENT || this == CONTAINER;
     }
 
-    /** The number by which the journal, snapshots and the digest know it: never changes. */
+    /** Returns the stable code used in the journal, snapshots and the digest. */
     public int code() {
         return code;
     }

@@ -3,26 +3,26 @@ package io.latchkey.zab.tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a node is, but for its name and its children: of a {@link ZNode}, or of one that a snapshot has. */
+/** The state of a {@link ZNode} or a snapshot node, excluding its name and children. */
 public interface NodeView {
-    /** The data as last set, or null when it was set to null. */
+    /** Returns the data, which may be null. */
     byte @Nullable [] data();
 
-    /** Bytes of data, 0 when it is null. */
+    /** Returns the data length, or 0 if the data is null. */
     int dataLength();
 
     List<Acl> acl();
 
     NodeKind kind();
 
-    /** How many children were ever made here: the number that the next sequential child gets. Never goes down. */
+    /** Returns the number of children ever created, which is the next sequence number. Never decreases. */
     long createCount();
 
     int version();
 
     int aversion();
 
-    /** Id of the session that the znode lives with, 0 when it is not ephemeral. */
+    /** Returns the owning session's id, or 0 if the znode is not ephemeral. */
     long owner();
 
     long czxid();
@@ -37,10 +37,10 @@ public interface NodeView {
 
     int childCount();
 
-    /** {@link TreeDigest#content} of data and ACL. */
+    /** Returns the {@link TreeDigest#content} hash of the data and ACL. */
     long contentHash();
 
-    /** A container that has served its purpose: it once had a child and has none now. */
+    /** Returns whether this is a container that once had a child and is now empty. */
     default boolean isReapable() {
         return kind() == NodeKind.CONTAINER && createCount() > 0 && childCount() == 0;
     }

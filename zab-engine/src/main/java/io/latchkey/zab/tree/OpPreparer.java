@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether one op is allowed and possible against the tree as it is now, and what exactly it does. The order of
- * the checks is ZooKeeper's, since clients see it by the error that they get.
+ * Validates one operation against the current tree and turns it into a transaction. The checks run in ZooKeeper's
+ * order, which clients can observe through the error code.
  */
 final class OpPreparer {
     private final TreeEdit tree;
@@ -28,7 +28,7 @@ final class OpPreparer {
                 || request instanceof Request.Refused;
     }
 
-    /** What to do; a {@link Txn.Failed} if it can't be done. */
+    /** Returns the transaction, or a {@link Txn.Failed} if the operation is rejected. */
     Txn prepare(Request request) {
         if (request instanceof Request.SetData r) {
             return setData(r);
@@ -87,7 +87,7 @@ final class OpPreparer {
         return new Txn.Create(finalPath, r.data(), acl, r.mode().kind(), ephemeral ? sessionId : 0);
     }
 
-    /** {@code %010d} of the counter as the client protocol knows it: a signed int, which may overflow. */
+    /** Formats the counter with {@code %010d} as a signed int, which may overflow, as in the client protocol. */
     static String sequence(long createCount) {
         int number = (int) createCount;
         String digits = Long.toString(Math.abs((long) number));
@@ -188,7 +188,7 @@ final class OpPreparer {
         return mayWrite(path, node, perm) ? null : ErrorCode.NO_AUTH;
     }
 
-    /** @param path what lies below the server's own node is not for clients, whatever its ACL says */
+    /** @param path clients cannot write under the server's reserved node, regardless of its ACL */
     private boolean mayWrite(String path, ZNode node, int perm) {
         return caller.isServer() || (!SystemNodes.isReserved(path) && AccessRules.allows(node.acl(), perm, caller));
     }

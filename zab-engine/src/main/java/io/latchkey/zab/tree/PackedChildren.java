@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some children of a node, with neighbouring names, as a snapshot has them. As long as nobody asks for them, they stay
- * bytes. That takes half of the memory, and a server starts faster.
+ * A run of a node's children with adjacent names, as stored in a snapshot. They stay serialized until first accessed,
+ * which halves their memory and speeds up startup.
  */
 final class PackedChildren {
-    /** The first reader of a child has to wait until the whole block is read, so a block is small. */
+    /** Kept small because the first access to a child deserializes the whole block. */
     static final int SIZE_MAX = 1_024;
 
     private sealed interface Form {}
@@ -22,7 +22,7 @@ final class PackedChildren {
     private final String first;
     private final String last;
     final int size;
-    /** Two threads may make the same nodes at the same time; either result will do. */
+    /** Two threads may materialize the nodes concurrently. The race is benign. */
     private volatile Form form;
 
     private PackedChildren(String first, String last, int size, Form form) {
@@ -32,23 +32,26 @@ final class PackedChildren {
         this.form = form;
     }
 
-    /** Nodes that are made, by rising names. */
+    /** Wraps materialized nodes in ascending name order. */
     static PackedChildren of(String[] names, ZNode[] nodes) {
         return new PackedChildren(names[0], names[names.length - 1], names.length, new Made(names, nodes));
     }
 
-    /** Nodes that {@code source} can read, see there. */
+    /** Wraps serialized nodes that {@code source} can read. */
     static PackedChildren stored(
             String first, String last, int size, StoredNodes source, List<byte[]> chunks, int offset) {
         return new PackedChildren(first, last, size, new Stored(source, List.copyOf(chunks), offset));
     }
 
-    /** The same block; what is made of its bytes for the one that is returned is not kept here. */
+    /** Returns a transient copy, so that nodes materialized through it are not retained by this block. */
     PackedChildren passing() {
         return form instanceof Stored ? new PackedChildren(first, last, size, form) : this;
     }
 
-    /** Less than 0 if the name comes before this block, 0 if it may be in it, more than 0 if it comes later. */
+    /**
+     * Returns a negative value if the name precedes this block, 0 if it is within its range, and a positive value if it
+     * follows.
+     */
     int compare(String name) {
         return name.compareTo(first) < 0 ? -1 : name.compareTo(last) > 0 ? 1 : 0;
     }
@@ -64,7 +67,7 @@ final class PackedChildren {
         return Arrays.asList(made().names);
     }
 
-    /** What is stored has no children, and is not made for this. */
+    /** Visits the nodes that have children. Serialized nodes are leaves, so they are not materialized. */
     void forEachParent(Consumer<ZNode> action) {
         if (form instanceof Made made) {
             for (ZNode node : made.nodes) {

@@ -1,8 +1,8 @@
 package io.latchkey.zab.tree;
 
 /**
- * One level of a path, as a name by which a child is found. A text of its own for each level would be most of the
- * garbage of a write. Belongs to one search.
+ * A mutable view of one path segment, used as a lookup key for a child. Allocating a string per segment would be most
+ * of a write's garbage. Confined to one lookup.
  */
 final class PathPart {
     private final String path;
@@ -14,7 +14,7 @@ final class PathPart {
         this.path = path;
     }
 
-    /** From now on it is this part. */
+    /** Repositions this view. */
     PathPart between(int begin, int end) {
         from = begin;
         to = end;
@@ -26,13 +26,15 @@ final class PathPart {
         return this;
     }
 
-    /** That of the name as a {@link String}. */
+    /** Returns the hash code of the equivalent {@link String}. */
     @Override
     public int hashCode() {
         return hash;
     }
 
-    /** Equal to the name as a {@link String}; a map asks its key in this direction. */
+    /**
+     * Compares equal to the equivalent {@link String}. Maps call equals on the lookup key, so one direction is enough.
+     */
     @Override
     public boolean equals(Object other) {
         return other instanceof String name

@@ -8,19 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permits of a semaphore as Curator's {@code InterProcessSemaphoreV2} lays it out: below its node, {@code locks} is
- * the queue of those who ask, {@code leases} has a child for each permit that is held, and {@code max} says how many
- * there are.
+ * The permits of a semaphore, in the layout of Curator's {@code InterProcessSemaphoreV2}: {@code locks} is the queue of
+ * waiters, {@code leases} has a child per held permit, and {@code max} holds the limit.
  *
- * @param path of the semaphore
+ * @param path the semaphore's path
  */
 record Permits(String path) {
-    /** So that a short request can't make a long transaction. */
+    /** Prevents a small request from producing a large transaction. */
     static final int COUNT_MAX = 128;
 
     private static final String QUEUE = "/locks";
 
-    /** Null if no semaphore has such a queue. */
+    /** Returns the semaphore that owns the queue, or null if the path is not a semaphore queue. */
     static @Nullable Permits withQueue(String queue) {
         return queue.endsWith(QUEUE) && queue.length() > QUEUE.length()
                 ? new Permits(queue.substring(0, queue.length() - QUEUE.length()))
@@ -40,9 +39,9 @@ record Permits(String path) {
     }
 
     /**
-     * Whether a client that asks now gets so many permits: they are free, and nobody waits.
+     * Returns whether {@code count} permits are available and no client is waiting.
      *
-     * @param initialMax how many there are as long as the tree does not say
+     * @param initialMax the limit if the tree does not store one
      */
     boolean isFree(DataTree tree, int count, int initialMax) {
         ZNode node = tree.node(max());
@@ -50,7 +49,7 @@ record Permits(String path) {
         return tree.queue(path + QUEUE).size() == 0 && tree.leaseCount(leases()) + (long) count <= max;
     }
 
-    /** -1, and nothing is free, if that is no number. */
+    /** Parses the limit. Returns -1, so that nothing is available, if the data is not a number. */
     private static long number(byte @Nullable [] data) {
         if (data == null || data.length != Integer.BYTES) {
             return -1;
@@ -59,7 +58,7 @@ record Permits(String path) {
         return number;
     }
 
-    /** Paths of those that an attempt of that session holds, sorted; looks at all. */
+    /** Returns the sorted paths of the permits that an attempt of the session holds. Scans all permits. */
     List<String> held(DataTree tree, String prefix, long sessionId) {
         ZNode parent = tree.node(leases());
         List<String> held = new ArrayList<>();

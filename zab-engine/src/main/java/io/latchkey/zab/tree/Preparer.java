@@ -12,14 +12,16 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Turns requests into transactions on the leader, against the tree ahead (committed plus proposed). */
+/** Turns requests into transactions on the leader, against the speculative tree (committed plus proposed). */
 public final class Preparer {
     private final List<WriteRule> rules;
 
-    /** A transaction to propose, and what it will have done once it commits; {@code applied.tree()} is ahead next. */
+    /**
+     * A transaction to propose, and its effects once committed. {@code applied.tree()} is the next speculative tree.
+     */
     public record Prepared(TxnRecord txn, Applied applied) {}
 
-    /** @param rules asked in order for each successful op */
+    /** @param rules applied in order to each successful operation */
     public Preparer(List<WriteRule> rules) {
         this.rules = List.copyOf(rules);
     }
@@ -38,7 +40,7 @@ public final class Preparer {
                 new WriteRule.Context(zxid, timeMs, submission.sessionId(), submission.caller(), submission.note());
         Decision decision = new Preparation(ahead, edit, rules, submission, context).decide();
         if (decision.txn() instanceof Txn.Failed) {
-            // of a multi, a part may have been applied already: start again from the tree ahead
+            // Part of a multi may already be applied, so restart from the speculative tree.
             edit = TreeEdit.next(ahead, zxid, timeMs);
             decision = new Decision(decision.txn(), edit.apply(decision.txn()));
         }
@@ -48,22 +50,19 @@ public final class Preparer {
         return new Prepared(record, new Applied(tree, decision.result(), edit.changes()));
     }
 
-    /** What is to be done, and what comes of it; of a {@link Txn.Failed} the result is not made yet. */
+    /** A transaction and its result. The result of a {@link Txn.Failed} is not computed yet. */
     record Decision(Txn txn, Result result) {
         static Decision failed(ErrorCode why) {
             return new Decision(new Txn.Failed(why, List.of()), new Result.Failed(why));
         }
     }
 
-    /**
-     * Prepares one submission: who may ask at all, sessions, the ops of a multi one after the other, and what rules
-     * add.
-     */
+    /** Prepares one submission: authorization, sessions, the operations of a multi in order, and additions by rules. */
     private static final class Preparation {
-        /** Below it, even the end of a session is a change that rules are asked about. */
+        /** Under this path, rules also apply to deletions caused by closing a session. */
         private static final String CONFIG = "/config";
 
-        /** Of ephemerals that a transaction names when their session ends, in all. */
+        /** The limit for the total length of the ephemeral paths listed in a session close. */
         private static final int NAMED_CHARS_MAX = 1 << 16;
 
         private final DataTree ahead;
@@ -129,8 +128,8 @@ public final class Preparer {
         }
 
         /**
-         * The transaction with more behind it. That of a multi goes with its last op, since a multi within another
-         * transaction would be nested deeper than earlier releases can read.
+         * Appends transactions to another. For a multi they are attached to its last operation, because wrapping it
+         * would nest deeper than earlier releases can read.
          */
         private static Txn extendedBy(Txn txn, List<Txn> more) {
             if (txn instanceof Txn.Extended t) {
@@ -140,7 +139,7 @@ public final class Preparer {
             } else if (txn instanceof Txn.Multi t) {
                 List<Txn> ops = new ArrayList<>(t.ops());
                 int last = ops.size() - 1;
-                while (last > 0 && ops.get(last) instanceof Txn.Multi) { // as instead() makes it
+                while (last > 0 && ops.get(last) instanceof Txn.Multi) { // As produced by instead().
                     last--;
                 }
                 ops.set(last, extendedBy(ops.get(last), more));
@@ -179,7 +178,7 @@ public final class Preparer {
             return refusal == null ? decision : Decision.failed(refusal);
         }
 
-        /** The server that got the request has checked whether the client may do this. */
+        /** The server that received the request has already authorized it. */
         private Decision storeMembers(Request.StoreMembers r) {
             Txn members = put(Request.StoreMembers.PATH, r.members());
             byte[] text = r.zooKeeperText();
@@ -225,7 +224,7 @@ public final class Preparer {
                     : extended(txn);
         }
 
-        /** In the place of an {@link HiddenDefaultNodes} node, in steps that all versions know. */
+        /** Replaces an {@link HiddenDefaultNodes} node, using only operations that all versions support. */
         private Decision instead(Txn.Create create) {
             Txn.Delete delete = new Txn.Delete(create.path());
             Result deleted = edit.apply(delete);
@@ -243,7 +242,7 @@ public final class Preparer {
             return op instanceof Txn.Noop ? null : first((rule, tree) -> rule.refuses(tree, op, context));
         }
 
-        /** To be asked when nothing more follows in the request. */
+        /** Checks the final result against the rules. Call only after the request's last operation. */
         private @Nullable ErrorCode banOfResult(Request op) {
             return op instanceof Request.Create made
                     ? first((rule, tree) -> rule.forbidsResult(tree, made, context))
@@ -283,7 +282,7 @@ public final class Preparer {
             return also;
         }
 
-        /** Nearly always both are empty. */
+        /** Concatenates two lists, both of which are almost always empty. */
         private static List<Txn> joined(List<Txn> first, List<Txn> then) {
             if (then.isEmpty()) {
                 return first;
@@ -315,7 +314,7 @@ public final class Preparer {
             return new Decision(new Txn.Multi(List.copyOf(txns)), new Result.Multi(List.copyOf(results)));
         }
 
-        /** All ops or none, as a multi; they are decided upon one by one like any create. */
+        /** Creates the entries atomically, like a multi. Each is prepared like any other create. */
         private Decision acquire(Request.Acquire r) {
             LockAcquirePlan acquisition = new LockAcquirePlan(ahead, submission.sessionId(), r);
             ErrorCode problem = acquisition.problem();
@@ -338,7 +337,7 @@ public final class Preparer {
             return allOrNone(done, problem);
         }
 
-        /** Creates the permits or, if they are not free, an entry in the queue. */
+        /** Creates the permits, or a queue entry if they are not available. */
         private Decision takePermits(Request.TakePermits r) {
             Permits permits = Permits.withQueue(r.entry().queue());
             LockAcquirePlan acquisition = new LockAcquirePlan(
@@ -361,7 +360,7 @@ public final class Preparer {
             }
             ErrorCode refusal = ban(acquisition.createEntry(r.entry()));
             if (refusal != null) {
-                return Decision.failed(refusal); // without telling whether they are free
+                return Decision.failed(refusal); // Do not reveal whether they are available.
             }
             boolean free = permits.isFree(ahead, r.count(), r.initialMax());
             if (!free && r.onlyIfFree()) {
@@ -434,10 +433,10 @@ public final class Preparer {
             return applied(new Txn.AttachSession(r.id()));
         }
 
-        /** Compares two passwords in the same time wherever they differ, so that nobody can find one byte by byte. */
+        /** Compares passwords in constant time to prevent timing attacks. */
         private static boolean isEqual(byte[] a, byte[] b) {
             if (a.length != b.length) {
-                return false; // the length is no secret
+                return false; // The length is not secret.
             }
             int difference = 0;
             for (int i = 0; i < a.length; i++) {
@@ -465,7 +464,7 @@ public final class Preparer {
             return new Decision(also.isEmpty() ? close : new Txn.Extended(close, also), result);
         }
 
-        /** Which of a dead session's ephemerals held a lock that nobody is to get for a while. */
+        /** Returns the indexes of an expired session's ephemerals that held a lock with a lock-delay. */
         private List<Integer> withLockDelay(List<String> paths) {
             List<Integer> delayed = new ArrayList<>(0);
             for (int i = 0; i < paths.size(); i++) {
@@ -481,7 +480,8 @@ public final class Preparer {
         }
 
         /**
-         * What write rules add when these nodes are deleted. They are asked as if the nodes were deleted one by one.
+         * Returns the transactions that write rules add for deleting these nodes, as if they were deleted one at a
+         * time.
          */
         private List<Txn> alsoOnDelete(List<String> paths) {
             List<Txn> also = new ArrayList<>();

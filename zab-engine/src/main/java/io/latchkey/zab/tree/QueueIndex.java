@@ -13,8 +13,8 @@ import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes have a lock's queue below them, immutable; follows from the nodes and is kept so that granting needs no
- * listing. Costs a look at the name of each node that comes or goes, and O(log n) for those that are entries.
+ * An immutable index of the nodes that have a lock queue, derived from the nodes so that granting needs no listing.
+ * Costs a name check per created or deleted node, and O(log n) for queue entries.
  */
 final class QueueIndex {
     static final QueueIndex EMPTY =
@@ -22,7 +22,7 @@ final class QueueIndex {
 
     private final PersistentMap<String, EntryQueue> byParent;
 
-    /** How many permits of a semaphore are held below a node, if any. */
+    /** The number of held semaphore permits per parent node, if any. */
     private final PersistentMap<String, Integer> leases;
 
     final AttemptIndex attempts;
@@ -49,17 +49,17 @@ final class QueueIndex {
         return queue == null ? EntryQueue.EMPTY : queue;
     }
 
-    /** The nodes that have one, in no particular order. */
+    /** Returns the nodes that have a queue, in no particular order. */
     Collection<String> parents() {
         return byParent.keySet();
     }
 
-    /** How many nodes have one. */
+    /** Returns the number of queues. */
     int count() {
         return byParent.size();
     }
 
-    /** Paths of all entries whose names pass, sorted; looks at all of them. */
+    /** Returns the sorted paths of the entries whose names match. Scans all entries. */
     List<String> find(Predicate<String> name) {
         List<String> found = new ArrayList<>();
         byParent.forEach((parent, queue) -> {
@@ -73,7 +73,7 @@ final class QueueIndex {
         return found;
     }
 
-    /** A node has been made. */
+    /** Returns the index after a node was created. */
     QueueIndex adding(String parent, String name) {
         EntryName entry = EntryName.parse(name);
         if (entry == null) {
@@ -95,7 +95,7 @@ final class QueueIndex {
                 attempts.removing(parent, name));
     }
 
-    /** An entry that a snapshot has. */
+    /** A queue entry from a snapshot. */
     record Loaded(String name, EntryName entry, long czxid) {
         static @Nullable Loaded of(String name, NodeView node) {
             EntryName entry = EntryName.parse(name);
@@ -103,10 +103,7 @@ final class QueueIndex {
         }
     }
 
-    /**
-     * Adds all entries of one node at once, in any order. It sorts the list, so that they are added in the order in
-     * which they were made.
-     */
+    /** Adds all entries of one node. Sorts the given list so that they are added in creation order. */
     QueueIndex loading(String parent, List<Loaded> entries) {
         entries.sort(Comparator.comparingLong(Loaded::czxid));
         EntryQueue queue = EntryQueue.EMPTY;
@@ -118,27 +115,26 @@ final class QueueIndex {
         return new QueueIndex(byParent.putting(parent, queue), leases, all);
     }
 
-    /** All permits that are held below one node at once. */
+    /** Sets the number of permits held under one node. */
     QueueIndex loadingLeases(String parent, int count) {
         return counting(parent, count);
     }
 
     /**
-     * Finds the entries in queues of locks that belong to one attempt to take a lock. Immutable; follows from the
-     * nodes. A client that has lost its connection asks whether its entries are there. If thousands do so at once, each
-     * can't look through a queue of thousands.
+     * An immutable index of queue entries by acquisition attempt, derived from the nodes. After a connection loss,
+     * clients look up their entries, and thousands of them cannot each scan a queue of thousands.
      */
     static final class AttemptIndex {
         static final AttemptIndex EMPTY = new AttemptIndex(ExtensionsKt.persistentHashMapOf());
 
-        /** By their path without the number. More than one if the attempt was made in several sessions. */
+        /** Keyed by path without the sequence number. An attempt that spanned several sessions has several names. */
         private final PersistentMap<String, List<String>> names;
 
         private AttemptIndex(PersistentMap<String, List<String>> names) {
             this.names = names;
         }
 
-        /** Names of the entries below {@code parent} that are {@code prefix} and a number. */
+        /** Returns the names under {@code parent} that consist of {@code prefix} and a sequence number. */
         List<String> names(String parent, String prefix) {
             return names.getOrDefault(ZPath.child(parent, prefix), List.of());
         }

@@ -4,16 +4,16 @@ import io.latchkey.protocol.EntryName;
 import java.util.Comparator;
 
 /**
- * The position of an entry in a lock's queue: by rising rank, then exclusive entries before shared ones, then by name.
+ * The position of an entry in a lock queue: by ascending rank, then exclusive before shared, then by name.
  *
- * @param rank the number in the name, with the higher bits that it lacks
+ * @param rank the sequence number, extended to 64 bits
  */
 public record QueuePosition(long rank, String name) implements Comparable<QueuePosition> {
     private static final Comparator<QueuePosition> ORDER = Comparator.comparingLong(QueuePosition::rank)
             .thenComparing(QueuePosition::shared)
             .thenComparing(QueuePosition::name);
 
-    /** A reader may take the place of a writer that is about to go: until then the writer holds it. */
+    /** A reader may share the rank of a writer that is about to release. The writer holds the lock until then. */
     private boolean shared() {
         EntryName entry = EntryName.parse(name);
         return entry != null && entry.shared();

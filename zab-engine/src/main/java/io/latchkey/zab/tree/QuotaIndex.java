@@ -8,9 +8,8 @@ import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much lies below each node that has a quota: {@code /a} has one while there is a node {@code
- * /zookeeper/quota/a/zookeeper_limits}. Of quotas within each other the innermost counts. All of it follows from the
- * nodes, so it is in no snapshot and no digest.
+ * The usage under each node with a quota. {@code /a} has a quota while {@code /zookeeper/quota/a/zookeeper_limits}
+ * exists, and the innermost of nested quotas applies. Derived from the nodes, so snapshots and the digest exclude it.
  */
 final class QuotaIndex {
     static final QuotaIndex EMPTY = new QuotaIndex(ExtensionsKt.persistentHashMapOf());
@@ -21,7 +20,7 @@ final class QuotaIndex {
         this.byPath = byPath;
     }
 
-    /** Of a tree that has been loaded. */
+    /** Builds the index for a loaded tree. */
     static QuotaIndex of(ZNode root) {
         QuotaIndex index = EMPTY;
         ZNode top = DataTree.find(root, Quotas.TOP);
@@ -58,14 +57,14 @@ final class QuotaIndex {
             for (String name : once.childNames()) {
                 ZNode child = once.child(name);
                 if (child != null) {
-                    left.push(child); // depth first: what waits is bounded by the widest nodes on one way down
+                    left.push(child); // Depth first, so the stack is bounded by the widest nodes on one path.
                 }
             }
         }
         return new QuotaUse(nodes, bytes);
     }
 
-    /** The node at or above {@code path} whose quota counts there; null if none does. */
+    /** Returns the node at or above {@code path} whose quota applies, or null if there is none. */
     @Nullable
     String nearest(String path) {
         if (byPath.isEmpty()) {
@@ -79,13 +78,13 @@ final class QuotaIndex {
         return null;
     }
 
-    /** Null if the node has no quota. */
+    /** Returns null if the node has no quota. */
     @Nullable
     QuotaUse use(String path) {
         return byPath.get(path);
     }
 
-    /** @param root of the tree that has the node already */
+    /** @param root the root of a tree that already contains the node */
     QuotaIndex created(ZNode root, String path, int bytes) {
         String limited = Quotas.limitedBy(path);
         return limited == null ? changed(path, 1, bytes) : with(limited, measure(DataTree.find(root, limited)));

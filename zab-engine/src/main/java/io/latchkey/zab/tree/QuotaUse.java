@@ -1,9 +1,9 @@
 package io.latchkey.zab.tree;
 
 /**
- * What lies at and below a node that has a quota.
+ * The usage of the subtree of a node with a quota.
  *
- * @param nodes that node included
- * @param bytes of their data
+ * @param nodes the node count, including that node
+ * @param bytes the total data size
  */
 public record QuotaUse(long nodes, long bytes) {}

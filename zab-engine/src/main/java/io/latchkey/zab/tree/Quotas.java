@@ -2,7 +2,7 @@ package io.latchkey.zab.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where ZooKeeper's clients put quotas, and read what is used of them. */
+/** The paths where ZooKeeper clients set quotas and read their usage. */
 public final class Quotas {
     static final String TOP = "/zookeeper/quota";
 
@@ -11,7 +11,7 @@ public final class Quotas {
 
     private Quotas() {}
 
-    /** The node that has its limits at {@code path}; null if that is no place for limits. */
+    /** Returns the node whose limits are stored at {@code path}, or null if it is not a limits path. */
     static @Nullable String limitedBy(String path) {
         return subject(path, LIMITS);
     }
@@ -26,7 +26,7 @@ public final class Quotas {
         return TOP + path + LIMITS;
     }
 
-    /** What the node at {@code path} tells of a quota's use, in ZooKeeper's words; null if it is no such node. */
+    /** Returns the content of a quota statistics node in ZooKeeper's format, or null if {@code path} is not one. */
     public static @Nullable String statistics(DataTree tree, String path) {
         String subject = subject(path, STATS);
         QuotaUse use = subject == null ? null : tree.quotaUse(subject);

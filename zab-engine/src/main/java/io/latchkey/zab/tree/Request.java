@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to change the tree: well-formed, but not yet decided. The leader's {@link Preparer} turns it into the
- * {@link Txn} that says what happens. Paths are as the client sent them; the leader checks them with {@link ZPath}.
+ * A well-formed request to change the tree. The leader's {@link Preparer} turns it into a {@link Txn}. Paths are as the
+ * client sent them, and the leader validates them with {@link ZPath}.
  */
 public sealed interface Request {
     /** Expected version that matches every version. */
     int ANY_VERSION = -1;
 
-    /** What a client may want of one node. */
+    /** A client operation on one node. */
     sealed interface OfNode extends Request {
         String path();
     }
@@ -27,45 +27,42 @@ public sealed interface Request {
 
     record SetAcl(String path, List<Acl> acl, int version) implements OfNode {}
 
-    /** Changes nothing, but fails unless the znode exists in this version. */
+    /** Fails unless the znode exists with this version. Changes nothing. */
     record Check(String path, int version) implements OfNode {}
 
-    /** All of {@code ops} or none; ops are Create, Delete, SetData, Check and Refused only. */
+    /** Applies {@code ops} atomically. Only Create, Delete, SetData, Check and Refused are allowed. */
     record Multi(List<Request> ops) implements Request {}
 
     /**
-     * Makes an entry in each of these queues of locks, or in none. Queues that are missing are made too. The result has
-     * all nodes that were made, the entries last, in the order of {@code entries}; it is empty if the entries were
-     * there already.
+     * Atomically creates an entry in each of these lock queues, creating missing queues. The result lists all created
+     * nodes, with the entries last in the order of {@code entries}, and is empty if the entries already existed.
      *
-     * @param entries of different queues, at least one
-     * @param acl of all that is made
-     * @param onlyIfFree fails with {@link ErrorCode#NOT_EMPTY} unless all are granted at once
-     * @param retried whether the session may have these entries already, by a request whose answer was lost: then
-     *     nothing is made
+     * @param entries at least one entry, each for a different queue
+     * @param acl the ACL of all created nodes
+     * @param onlyIfFree whether to fail with {@link ErrorCode#NOT_EMPTY} unless all are granted immediately
+     * @param retried whether the session may already have these entries from a request whose response was lost, in
+     *     which case nothing is created
      */
     record Acquire(List<NewEntry> entries, List<Acl> acl, boolean onlyIfFree, boolean retried) implements Request {}
 
     /**
-     * An entry to be made in a queue.
+     * A queue entry to create.
      *
-     * @param queue path of the node whose children are the queue
-     * @param containers how many nodes at the end of that path are made, as containers, where they are missing; 0 for
-     *     none
-     * @param prefix what the entry's name begins with, as in {@code _c_UUID-lock-}: it tells the attempt that it is of,
-     *     and its end whether it is exclusive ({@code lock-}, {@code __WRIT__}) or shared ({@code __READ__})
-     * @param data of the entry, by which others may know its owner
+     * @param queue the path of the queue's parent node
+     * @param containers how many trailing nodes of that path to create as containers if missing, or 0 for none
+     * @param prefix the name prefix, such as {@code _c_UUID-lock-}. It identifies the attempt, and its suffix marks the
+     *     entry as exclusive ({@code lock-}, {@code __WRIT__}) or shared ({@code __READ__})
+     * @param data the entry's data, which may describe its owner
      */
     record NewEntry(String queue, int containers, String prefix, byte @Nullable [] data) {
-        /** Whether it would be granted as soon as it is there. */
+        /** Returns whether the entry would be granted immediately. */
         public boolean isFree(DataTree tree) {
             return tree.queue(queue).isFree(EntryName.isSharedPrefix(prefix));
         }
 
         /**
-         * Name of the entry that an earlier request of the same attempt has made in that session; null if there is
-         * none. Entries of other sessions don't count, even if they belong to the same attempt: they are deleted with
-         * their session.
+         * Returns the name of the entry that an earlier request of this attempt created in the session, or null.
+         * Entries of the same attempt in other sessions are ignored, because they are deleted with their session.
          */
         public @Nullable String findEntry(DataTree tree, long sessionId) {
             for (String name : tree.attempt(queue, prefix)) {
@@ -79,37 +76,37 @@ public sealed interface Request {
     }
 
     /**
-     * Takes permits of a semaphore if they are free and nobody waits for some. Otherwise makes an entry in its queue.
-     * Nodes above that are missing are made too. The result has all nodes that were made, the permits or the entry
-     * last; it is empty if they were there already.
+     * Acquires semaphore permits if they are available and no client is waiting, otherwise creates a queue entry.
+     * Missing ancestors are created. The result lists all created nodes, with the permits or the entry last, and is
+     * empty if they already existed.
      *
-     * @param entry in the queue, which is the node {@code locks} below the semaphore's; exclusive. The permits have the
-     *     same prefix with {@code lease-} at its end, and the same data
-     * @param count how many, at least 1
-     * @param initialMax how many there are if the node {@code max} does not say, at least 0
-     * @param acl of all that is made
-     * @param onlyIfFree fails with {@link ErrorCode#NOT_EMPTY} instead of making an entry
-     * @param retried whether the session may have them already, by a request whose answer was lost
+     * @param entry an exclusive entry in the semaphore's {@code locks} queue. The permits have the same data, and the
+     *     same prefix ending in {@code lease-}
+     * @param count the number of permits, at least 1
+     * @param initialMax the limit if the {@code max} node does not specify one, at least 0
+     * @param acl the ACL of all created nodes
+     * @param onlyIfFree whether to fail with {@link ErrorCode#NOT_EMPTY} instead of queuing
+     * @param retried whether the session may already have them from a request whose response was lost
      */
     record TakePermits(NewEntry entry, int count, int initialMax, List<Acl> acl, boolean onlyIfFree, boolean retried)
             implements Request {
-        /** Whether they would be granted now. */
+        /** Returns whether the permits would be granted now. */
         public boolean isFree(DataTree tree) {
             Permits permits = Permits.withQueue(entry.queue());
             return permits != null && permits.isFree(tree, count, initialMax);
         }
 
-        /** Paths of the permits that this request has taken in the name of that session, sorted. Looks through all. */
+        /** Returns the sorted paths of the permits that this request acquired for the session. Scans all permits. */
         public List<String> findHeld(DataTree tree, long sessionId) {
             Permits permits = Permits.withQueue(entry.queue());
             return permits == null ? List.of() : permits.held(tree, EntryName.permitPrefix(entry.prefix()), sessionId);
         }
     }
 
-    /** Ordered behind every earlier write, so that a read after it sees them: a transaction that changes nothing. */
+    /** A no-op transaction, ordered after all earlier writes so that a subsequent read sees them. */
     record Sync() implements Request {}
 
-    /** A request that a connection refused before it came here; it still takes its place in the session's order. */
+    /** A request that the connection already rejected. It keeps its position in the session's order. */
     record Refused(ErrorCode why) implements Request {}
 
     record OpenSession(long id, byte[] password, int timeoutMs) implements Request {}
@@ -118,34 +115,30 @@ public sealed interface Request {
 
     record CloseSession(long id) implements Request {}
 
-    /** The leader's own: the session was silent for too long. */
+    /** Issued by the leader when a session times out. */
     record ExpireSession(long id) implements Request {}
 
     /**
-     * Change the members of the ensemble. The leader turns it into a {@link StoreMembers}.
+     * Changes the cluster's membership. The leader turns it into a {@link StoreMembers}.
      *
-     * @param members all that there are to be, in the form of the tree's {@link StoreMembers#PATH}; labels of disks do
-     *     not matter
-     * @param fromZxid fails unless the last change was that transaction; 0 if there was none, or -1 if it doesn't
-     *     matter
+     * @param members the complete new membership in the format of {@link StoreMembers#PATH}; disk labels are ignored
+     * @param fromZxid the expected zxid of the last change, 0 if there was none, or -1 for any
      */
     record Reconfigure(byte[] members, long fromZxid) implements Request {}
 
-    /** Hand leadership over to that server, or to whichever is best if it is 0. */
+    /** Transfers leadership to the given server, or to the best candidate if it is 0. */
     record TransferLeadership(int successor) implements Request {}
 
     /**
-     * The leader's own: store the configuration that comes into force with this transaction.
+     * Issued by the leader to store the configuration that takes effect with this transaction.
      *
-     * @param zooKeeperText for {@link #ZOOKEEPER_PATH}, null to leave it as it is
+     * @param zooKeeperText the content of {@link #ZOOKEEPER_PATH}, or null to leave it unchanged
      */
     record StoreMembers(byte[] members, byte @Nullable [] zooKeeperText) implements Request {
         public static final String PATH = "/latchkey/members";
         public static final String ZOOKEEPER_PATH = "/zookeeper/config";
     }
 
-    /**
-     * The leader's own: delete the container if it is still empty and once had a child, or a node whose time is over.
-     */
+    /** Issued by the leader to delete a container that once had a child and is still empty, or an expired TTL node. */
     record ReapContainer(String path) implements Request {}
 }

@@ -5,31 +5,31 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What a new ensemble begins with when it gets the tree of an old one. Clients have done more since that tree was
- * saved, so none of them may continue from it: their sessions have ended, as if by their timeouts, and with them what
- * they held. Who belonged to the old ensemble is forgotten.
+ * Builds the initial tree of a new cluster from the tree of an old one. Clients have moved on since that tree was
+ * saved, so none may resume from it: all sessions are expired and their ephemerals deleted. The old membership is
+ * discarded.
  *
- * <p>The result follows from the arguments alone, so that every server can make it for itself.
+ * <p>The result is a pure function of the arguments, so each server can compute it independently.
  */
 public final class RestoredTreeFactory {
     private static final byte[] NO_BYTES = {};
 
     private final Preparer preparer;
 
-    /** @param rules that a leader asks, since some nodes end */
+    /** @param rules the leader's write rules, which apply to the deletions */
     public RestoredTreeFactory(List<WriteRule> rules) {
         this.preparer = new Preparer(rules);
     }
 
     /**
-     * The tree to begin with.
+     * Returns the initial tree.
      *
-     * @param zxid of the first thing that happens to it, above all that anybody has seen
-     * @param without paths of nodes that go too, with all below them; may be missing
+     * @param zxid the zxid of its first transaction, above any that a client has seen
+     * @param without subtrees to delete as well; they need not exist
      */
     public DataTree of(DataTree old, long zxid, Collection<String> without) {
         ZNode members = old.node(Request.StoreMembers.ZOOKEEPER_PATH);
-        long timeMs = members == null ? 0 : members.stat().mtime(); // any will do that is the same everywhere
+        long timeMs = members == null ? 0 : members.stat().mtime(); // Any value works if it is the same on all servers.
         DataTree tree = old;
         long next = zxid;
         List<Long> sessions = old.sessions().stream().map(Session::id).sorted().toList();

@@ -3,14 +3,14 @@ package io.latchkey.zab.tree;
 import io.latchkey.protocol.ErrorCode;
 import java.util.List;
 
-/** What a transaction did, for the one who asked for it. */
+/** The result of a transaction, for its requester. */
 public sealed interface Result {
-    /** Why the request failed; {@link ErrorCode#OK} if it did not. */
+    /** Returns the error, or {@link ErrorCode#OK} on success. */
     default ErrorCode error() {
         return ErrorCode.OK;
     }
 
-    /** Done, and there is nothing to tell. */
+    /** Success without a value. */
     record Done() implements Result {}
 
     record Created(String path, Stat stat) implements Result {}
@@ -26,7 +26,10 @@ public sealed interface Result {
         }
     }
 
-    /** One result for each op; all {@link Failed} if one failed: OK before it, RUNTIME_INCONSISTENCY after it. */
+    /**
+     * One result per operation. If one failed, all are {@link Failed}, with OK before it and RUNTIME_INCONSISTENCY
+     * after it.
+     */
     record Multi(List<Result> ops) implements Result {
         @Override
         public ErrorCode error() {

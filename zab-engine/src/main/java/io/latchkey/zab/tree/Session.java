@@ -5,11 +5,11 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * A client's session, as replicated. There may be very many, so the password is two numbers, and not an array.
+ * A replicated client session. There can be very many, so the password is stored as two longs instead of an array.
  *
  * @param passwordBegin the first half of {@link #password}
- * @param attachment zxid of the transaction that opened the session or attached it to another connection last; a
- *     request that carries an older one belongs to a connection that the session has left
+ * @param attachment the zxid of the transaction that opened the session or last attached it to a connection. A request
+ *     with an older value comes from a stale connection
  */
 public record Session(long id, long passwordBegin, long passwordEnd, int timeoutMs, long attachment) {
     static final int PASSWORD_BYTES = 16;
@@ -21,7 +21,7 @@ public record Session(long id, long passwordBegin, long passwordEnd, int timeout
         this(id, (long) EIGHT.get(password, 0), (long) EIGHT.get(password, Long.BYTES), timeoutMs, attachment);
     }
 
-    /** 16 random bytes; who knows id and password may attach. */
+    /** Returns the 16 random bytes that, together with the id, authorize attaching to the session. */
     public byte[] password() {
         byte[] password = new byte[PASSWORD_BYTES];
         EIGHT.set(password, 0, passwordBegin);

@@ -1,10 +1,10 @@
 package io.latchkey.zab.tree;
 
 /**
- * What a client learns about a znode beside its data; the fields and their meaning are ZooKeeper's.
+ * The metadata of a znode, with ZooKeeper's fields and semantics.
  *
- * @param cversion changes of the child list, creates and deletes both counted
- * @param ephemeralOwner id of the session that the znode lives with, 0 when it is not ephemeral
+ * @param cversion the number of child creations and deletions
+ * @param ephemeralOwner the owning session's id, or 0 if the znode is not ephemeral
  */
 public record Stat(
         long czxid,
@@ -18,13 +18,13 @@ public record Stat(
         int dataLength,
         int numChildren,
         long pzxid) {
-    /** The same of a node that does not show all of its children. */
+    /** Returns a copy for a node whose children are partly hidden. */
     public Stat withChildren(int newCversion, int count) {
         return new Stat(
                 czxid, mzxid, ctime, mtime, version, newCversion, aversion, ephemeralOwner, dataLength, count, pzxid);
     }
 
-    /** The same of a node whose data is made when it is read. */
+    /** Returns a copy for a node whose data is generated on read. */
     public Stat withDataLength(int bytes) {
         return new Stat(
                 czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, bytes, numChildren, pzxid);

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Children as a snapshot has them, in blocks; the first change to one of a block moves all of it to a map. */
+/** Children loaded from a snapshot, in blocks. The first change to a child moves its whole block to a map. */
 final class StoredChildren implements Children {
     /**
-     * Of more blocks no second copy is made: for a moment it would take more room than all of them do when they are
-     * kept.
+     * With more blocks, no transient copy is made, because it would temporarily use more memory than retaining all of
+     * them.
      */
     private static final int PASSING_BLOCKS_MAX = 16;
 
-    /** By rising names. */
+    /** In ascending name order. */
     private final PackedChildren[] blocks;
 
-    /** How many children the blocks have. */
+    /** The number of children in the blocks. */
     private final int inBlocks;
 
     private final TrieChildren others;
@@ -30,7 +30,7 @@ final class StoredChildren implements Children {
         this.others = others;
     }
 
-    /** @param blocks by rising names */
+    /** @param blocks in ascending name order */
     static Children of(List<PackedChildren> blocks) {
         int size = 0;
         for (PackedChildren block : blocks) {
@@ -109,7 +109,7 @@ final class StoredChildren implements Children {
         return new StoredChildren(copies, inBlocks, others);
     }
 
-    /** The same children, with those of a block in the map. */
+    /** Returns the same children with one block moved to the map. */
     private Children without(int at) {
         TrieChildren more = blocks[at].addedTo(others);
         if (blocks.length == 1) {
@@ -121,7 +121,7 @@ final class StoredChildren implements Children {
         return new StoredChildren(rest, inBlocks - blocks[at].size, more);
     }
 
-    /** The block that has the child if there is one; -1 if it can only be among the others. */
+    /** Returns the index of the block that would contain the child, or -1 if it can only be in the map. */
     private int blockOf(String name) {
         int low = 0;
         int high = blocks.length - 1;

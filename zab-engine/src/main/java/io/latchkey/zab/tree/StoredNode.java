@@ -1,16 +1,16 @@
 package io.latchkey.zab.tree;
 
-/** A node as a snapshot has it. The reader uses the same object again for the next node. */
+/** A node in a snapshot. The reader reuses the instance for the next node. */
 public interface StoredNode extends NodeView {
     String name();
 
-    /** How many nodes follow that are its children. */
+    /** Returns the number of its children, which follow it. */
     @Override
     int childCount();
 
-    /** Where its bytes are, never to be changed. */
+    /** Returns the chunk that contains the node, which must not be modified. */
     byte[] chunk();
 
-    /** Where in the {@link #chunk} they begin. */
+    /** Returns the node's offset in the {@link #chunk}. */
     int offset();
 }

@@ -3,11 +3,11 @@ package io.latchkey.zab.tree;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads nodes again that a {@link TreeLoader} has been given by their place alone. For any thread. */
+/** Rereads nodes that a {@link TreeLoader} recorded only by position. Thread-safe. */
 public interface StoredNodes {
     /**
-     * @param chunks those that the nodes are in, without a gap
-     * @param offset where the first one begins in the first of them
+     * @param chunks the consecutive chunks that contain the nodes
+     * @param offset the offset of the first node in the first chunk
      */
     void read(List<byte[]> chunks, int offset, int count, Consumer<StoredNode> each);
 }

@@ -3,10 +3,10 @@ package io.latchkey.zab.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request and in whose name it comes.
+ * A request and the identity that it is made with.
  *
- * @param sessionId the session it belongs to, or 0 for the server's own (HTTP API, leader's housekeeping)
- * @param attachment the {@link Session#attachment} of the connection it came by; ignored when {@code sessionId} is 0
+ * @param sessionId its session, or 0 for the server's own requests (HTTP API, leader housekeeping)
+ * @param attachment the {@link Session#attachment} of its connection; ignored if {@code sessionId} is 0
  */
 public record Submission(
         long sessionId,
@@ -14,15 +14,15 @@ public record Submission(
         Caller caller,
         @Nullable Note note,
         Request request) {
-    /** A request of the server's own, to which no ACL and no session applies. */
+    /** Creates a server request, which bypasses ACLs and has no session. */
     public static Submission ofServer(Request request) {
         return new Submission(0, 0, Caller.SERVER, null, request);
     }
 
     /**
-     * What a person says about a change; kept with the revision that it makes.
+     * User-supplied metadata that is stored with the resulting version.
      *
-     * @param restores the earlier version that the change brings back, or 0
+     * @param restores the earlier version that the change rolls back to, or 0
      */
     public record Note(String author, String comment, int restores) {
         public Note(String author, String comment) {

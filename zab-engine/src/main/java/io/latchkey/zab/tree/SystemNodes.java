@@ -3,9 +3,9 @@ package io.latchkey.zab.tree;
 import io.latchkey.protocol.ZPath;
 import java.util.List;
 
-/** The nodes that every tree has from the start, and what clients may not do to them. */
+/** The nodes that every tree starts with, and the restrictions on them. */
 final class SystemNodes {
-    /** The server's own data: clients may read it, and only the server writes it. */
+    /** The server's own data, which is read-only for clients. */
     static final String RESERVED = "/latchkey";
 
     static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
@@ -27,7 +27,7 @@ final class SystemNodes {
         return edit.tree();
     }
 
-    /** Whether nobody may delete the node at this path. */
+    /** Returns whether the node at this path cannot be deleted. */
     static boolean isFixed(String path) {
         return switch (path) {
             case "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config", RESERVED, "/latchkey/history" -> true;
@@ -35,7 +35,7 @@ final class SystemNodes {
         };
     }
 
-    /** Whether only the server itself may change what is at this path. */
+    /** Returns whether only the server may modify this path. */
     static boolean isReserved(String path) {
         return ZPath.isAtOrBelow(path, RESERVED);
     }

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long a node lives after its data was set last, unless it has children. The node keeps it as the last entry of its
- * ACL, one that grants nothing to anybody: every version of the journal, of snapshots and of the links between servers
- * can carry that, as ZooKeeper's can carry it in the owner.
+ * The TTL of a node, after which it is deleted if its data is unchanged and it has no children. It is stored as a final
+ * ACL entry that grants nothing, which every version of the journal, snapshot and peer formats can carry. ZooKeeper
+ * similarly stores it in the owner field.
  */
 public final class TimeToLive {
-    /** The longest, some 34 years. */
+    /** The maximum, about 34 years. */
     public static final long MS_MAX = 0xff_ffff_ffffL;
 
-    /** No client's ACL may have it. */
+    /** Not allowed in client ACLs. */
     public static final String SCHEME = "latchkey-ttl";
 
     private TimeToLive() {}
@@ -24,13 +24,13 @@ public final class TimeToLive {
         return List.copyOf(all);
     }
 
-    /** In ms; 0 for a node that lives until it is deleted. */
+    /** Returns the TTL in milliseconds, or 0 if the node has none. */
     public static long of(List<Acl> acl) {
         Acl last = acl.isEmpty() ? null : acl.get(acl.size() - 1);
         return last != null && isTimeToLive(last) ? Long.parseLong(last.id().id()) : 0;
     }
 
-    /** The ACL as clients know it. */
+    /** Returns the ACL as clients see it. */
     public static List<Acl> without(List<Acl> acl) {
         return of(acl) == 0 ? acl : acl.subList(0, acl.size() - 1);
     }
@@ -41,7 +41,7 @@ public final class TimeToLive {
                 && entry.id().id().matches("[1-9][0-9]{0,12}");
     }
 
-    /** Whether the leader is to delete the node now. */
+    /** Returns whether the leader should delete the node now. */
     public static boolean isOver(ZNode node, long nowMs) {
         long ms = of(node.acl());
         return ms > 0 && node.childCount() == 0 && nowMs - node.mtime() > ms;

@@ -7,12 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digest of a tree is the sum (modulo 2^64) of a hash of each node and of each session. A sum does not depend on
- * the order, so a change costs one subtraction and one addition, and equal trees have equal digests whatever their
- * history.
+ * The digest of a tree is the sum, modulo 2^64, of the hashes of its nodes and sessions. The sum is order-independent,
+ * so a change costs one subtraction and one addition, and equal trees have equal digests regardless of their history.
  */
 public final class TreeDigest {
-    /** The hash of the root's path; {@link #path} goes on from the parent's. */
+    /** The hash of the root path. {@link #path} extends the parent's hash. */
     static final long ROOT_PATH = 0xcbf2_9ce4_8422_2325L;
 
     private static final long PRIME = 0x100_0000_01b3L;
@@ -23,12 +22,12 @@ public final class TreeDigest {
 
     private TreeDigest() {}
 
-    /** Of an absolute path; the root's is {@link #ROOT_PATH}. */
+    /** Hashes an absolute path. The root's hash is {@link #ROOT_PATH}. */
     static long path(String path) {
         return path.length() <= 1 ? ROOT_PATH : roll(ROOT_PATH, path);
     }
 
-    /** Of the path of a child. */
+    /** Hashes the path of a child. */
     static long path(long parentPath, String name) {
         return roll((parentPath ^ '/') * PRIME, name);
     }
@@ -37,17 +36,17 @@ public final class TreeDigest {
         return data == null ? content(acl) : content(data, 0, data.length, acl);
     }
 
-    /** Of a node whose data lies somewhere in these bytes, and of its ACL. */
+    /** Hashes a node's data, given as an array slice, and its ACL. */
     public static long content(byte[] bytes, int from, int length, List<Acl> acl) {
         return mix(bytes(bytes, from, length), acl(acl));
     }
 
-    /** Of a node whose data is null. */
+    /** Hashes the content of a node whose data is null. */
     public static long content(List<Acl> acl) {
         return mix(NULL_DATA, acl(acl));
     }
 
-    /** What a node adds to the digest of its tree; {@code pathHash} as {@link #path} has it. */
+    /** Returns a node's contribution to the digest. {@code pathHash} comes from {@link #path}. */
     static long node(long pathHash, NodeView node) {
         long h = mix(pathHash, node.contentHash());
         h = mix(h, node.czxid());
@@ -66,7 +65,7 @@ public final class TreeDigest {
         return mix(mix(mix(mix(SESSION, s.id()), bytes(password, 0, password.length)), s.timeoutMs()), s.attachment());
     }
 
-    /** Spreads each bit of both over the whole result; the order of the two matters. */
+    /** Mixes every bit of both inputs into the result. Not commutative. */
     static long mix(long hash, long value) {
         long z = hash * 0x9e37_79b9_7f4a_7c15L + value;
         z = (z ^ (z >>> 30)) * 0xbf58_476d_1ce4_e5b9L;

@@ -11,8 +11,8 @@ import kotlinx.collections.immutable.PersistentSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree on its way to the next one: applies what a transaction says and decides nothing. Mutable, used by one thread,
- * thrown away; the trees that it starts from and yields are values.
+ * A mutable, single-use builder that applies transactions to an immutable tree to produce the next one. It makes no
+ * decisions of its own. Not thread-safe.
  */
 final class TreeEdit {
     private final long zxid;
@@ -31,7 +31,7 @@ final class TreeEdit {
     private NamespaceIndex namespaces;
     private PersistentSet<String> reapable;
     private PersistentSet<String> timeToLivePaths;
-    /** The tree as it is now; null if nobody has asked for it since the last step. */
+    /** The cached current tree, or null if it has not been requested since the last step. */
     private @Nullable DataTree made;
 
     TreeEdit(DataTree from, long zxid, long timeMs) {
@@ -53,7 +53,7 @@ final class TreeEdit {
         made = from;
     }
 
-    /** The next transaction's edit: {@code zxid} must come after the tree's own. */
+    /** Starts the edit of the next transaction. {@code zxid} must exceed the tree's. */
     static TreeEdit next(DataTree from, long zxid, long timeMs) {
         if (zxid <= from.zxid()) {
             throw new InconsistentStateException("zxid " + Long.toHexString(zxid) + " is not after the tree's zxid "
@@ -62,12 +62,12 @@ final class TreeEdit {
         return new TreeEdit(from, zxid, timeMs);
     }
 
-    /** As {@link #tree}, but before the first step the one that it starts from, with its zxid. */
+    /** Like {@link #tree}, but returns the original tree, with its zxid, before the first step. */
     DataTree soFar() {
         return made == null ? tree() : made;
     }
 
-    /** The tree as it is now; later steps don't change it. */
+    /** Returns the current tree, which later steps do not affect. */
     DataTree tree() {
         DataTree tree = made;
         if (tree == null || tree.zxid() != zxid) {
@@ -84,7 +84,7 @@ final class TreeEdit {
         return List.copyOf(changes);
     }
 
-    /** A view, which must not be kept. */
+    /** Returns a view that must not be retained. */
     List<Change> changesSoFar() {
         return Collections.unmodifiableList(changes);
     }
@@ -94,7 +94,7 @@ final class TreeEdit {
         return DataTree.find(root, path);
     }
 
-    /** Does what {@code txn} says; what does not fit is an {@link InconsistentStateException}. */
+    /** Applies {@code txn}, or throws {@link InconsistentStateException} if it is not applicable. */
     Result apply(Txn txn) {
         made = null;
         if (txn instanceof Txn.SetData t) {
@@ -177,7 +177,7 @@ final class TreeEdit {
         return new Result.Created(path, node.stat());
     }
 
-    /** Adds a node that no transaction made: it counts nowhere as created. */
+    /** Adds a node outside of any transaction, without counting it as created. */
     void createSystemNode(Txn.Create txn) {
         String parentPath = ZPath.parent(txn.path());
         Way way = Way.to(parentPath, root);
@@ -204,7 +204,7 @@ final class TreeEdit {
 
     /** Accounts for the memory of a znode that is created ({@code was} is null), changed or deleted. */
     private void charge(String path, @Nullable ZNode was, @Nullable ZNode now) {
-        String name = was == null || now == null ? ZPath.name(path) : ""; // the name of a changed znode cancels out
+        String name = was == null || now == null ? ZPath.name(path) : ""; // The name of a changed znode cancels out.
         long memory = (now == null ? 0 : DataTree.memoryBytes(path.length(), name, now))
                 - (was == null ? 0 : DataTree.memoryBytes(path.length(), name, was));
         memoryBytes += memory;
@@ -314,7 +314,7 @@ final class TreeEdit {
         return new Result.Done();
     }
 
-    /** Puts a tombstone in the entry's place, so that nobody gets the lock yet. Its last holder can still be read. */
+    /** Replaces the entry with a tombstone, which blocks the lock and keeps its last holder readable. */
     private void createTombstone(String path, ZNode entry) {
         create(new Txn.Create(LockDelay.tombstone(path), entry.data(), entry.acl(), NodeKind.TOMBSTONE, 0));
     }
@@ -327,7 +327,7 @@ final class TreeEdit {
         return session;
     }
 
-    /** Most nodes have the open list or their parent's: one copy of it will do. */
+    /** Deduplicates an ACL. Most nodes have the open ACL or their parent's. */
     private static List<Acl> shared(List<Acl> acl, ZNode near) {
         if (acl.equals(Acl.OPEN)) {
             return Acl.OPEN;
@@ -335,14 +335,14 @@ final class TreeEdit {
         return acl.equals(near.acl()) ? near.acl() : List.copyOf(acl);
     }
 
-    /** Puts {@code next} in the place of the node at the end of the way. */
+    /** Replaces the node at the end of the path with {@code next}. */
     private void replace(String path, Way way, ZNode next) {
         long pathHash = TreeDigest.path(path);
         digest += next.digest(pathHash) - way.node.digest(pathHash);
         root = way.rootWith(next);
     }
 
-    /** The way from the root to a node that a transaction changes. The nodes on it change too, from the bottom up. */
+    /** The nodes from the root to a changed node, which are copied bottom up. */
     private static final class Way {
         private final String path;
         private final PathPart part;
@@ -383,7 +383,7 @@ final class TreeEdit {
             return new InconsistentStateException("znode " + path + " not found");
         }
 
-        /** The root of a tree that has {@code next} in the node's place. */
+        /** Returns the root of a tree in which {@code next} replaces the node. */
         ZNode rootWith(ZNode next) {
             ZNode changed = next;
             int to = path.length();

@@ -13,9 +13,9 @@ import kotlinx.collections.immutable.PersistentSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a whole tree from its sessions and then its nodes: each node is followed by its children, in the order of
- * their names. Everything is checked, since it may come from a damaged file. What no tree can have is an
- * {@link IllegalArgumentException}. Not for use by several threads; of no use after {@link #finish}.
+ * Builds a tree from its sessions and then its nodes, each followed by its children in name order. The input may come
+ * from a corrupt file, so it is fully validated and invalid input causes an {@link IllegalArgumentException}. Not
+ * thread-safe, and unusable after {@link #finish}.
  */
 public final class TreeLoader {
     private final long zxid;
@@ -38,8 +38,8 @@ public final class TreeLoader {
     private long sessionScopedBytes;
 
     /**
-     * @param zxid the one that the tree is of
-     * @param source reads what {@link #leaf} was given once more, when somebody asks for it
+     * @param zxid the tree's zxid
+     * @param source rereads the nodes passed to {@link #leaf} on first access
      */
     public TreeLoader(long zxid, StoredNodes source) {
         this.zxid = zxid;
@@ -53,7 +53,7 @@ public final class TreeLoader {
         digest += TreeDigest.session(session);
     }
 
-    /** A node without children, which stays in its bytes until somebody asks for it or for one beside it. */
+    /** Adds a childless node, which stays serialized until it or a neighbor is accessed. */
     public void leaf(StoredNode node) {
         Open above = open.peek();
         if (above == null) {
@@ -66,7 +66,7 @@ public final class TreeLoader {
         closeFull();
     }
 
-    /** @param node its {@code childCount} says how many children follow */
+    /** @param node a node whose {@code childCount} gives the number of children that follow */
     public void node(String name, NodeView node) {
         if (node.childCount() < 0) {
             throw new IllegalArgumentException("negative child count");
@@ -151,7 +151,7 @@ public final class TreeLoader {
         ephemerals = ephemerals.adding(owner, path);
     }
 
-    /** @param expectedDigest {@link DataTree#digest} of the tree that was written */
+    /** @param expectedDigest the {@link DataTree#digest} of the tree that was written */
     public DataTree finish(long expectedDigest) {
         DataTree tree = finish();
         if (digest != expectedDigest) {
@@ -161,7 +161,7 @@ public final class TreeLoader {
         return tree;
     }
 
-    /** A tree that comes from elsewhere, so that nobody knows its digest yet. */
+    /** Finishes an imported tree, whose digest is not known. */
     public DataTree finish() {
         ZNode top = root;
         if (top == null || !open.isEmpty()) {
@@ -173,7 +173,7 @@ public final class TreeLoader {
         return new DataTree(zxid, top, totals, sessions.build(), indexes);
     }
 
-    /** A node whose children are still coming. */
+    /** A node whose children are still being loaded. */
     private final class Open {
         private final String name;
         private final ZNode bare;
@@ -202,7 +202,7 @@ public final class TreeLoader {
                     !isInNamespace && pathLength <= NamespaceIndex.TOP_LENGTH_MAX && NamespaceIndex.isAbove(path());
         }
 
-        /** Whether a child of this name may come now. */
+        /** Verifies that a child with this name may come next. */
         void checkNext(String child) {
             String problem = ZPath.nameProblem(child);
             if (problem != null || pathLength + 1 + child.length() > ZPath.STORED_LENGTH_MAX) {
@@ -214,7 +214,7 @@ public final class TreeLoader {
             }
         }
 
-        /** A child, with all that is below it. */
+        /** Accounts for a child and its subtree. */
         void enter(String child, NodeView node) {
             QueueIndex.Loaded entry = QueueIndex.Loaded.of(child, node);
             if (entry != null) {
@@ -244,14 +244,14 @@ public final class TreeLoader {
     }
 
     /**
-     * Makes {@link PackedChildren}s of the children of one node, which come by rising names. Leaves stay as they are stored,
-     * unless there are few between others.
+     * Groups the children of one node, in ascending name order, into {@link PackedChildren}s. Leaves stay serialized,
+     * except for short runs between other nodes.
      */
     private static final class BlockBuilder {
-        /** Bytes of data in a block, so that nobody waits long until it is made. */
+        /** Limits the data in a block so that materializing it is fast. */
         private static final int DATA_BYTES_MAX = 1 << 18;
 
-        /** So few leaves are made, for the sake of fewer blocks. */
+        /** Runs of this few leaves are materialized, to reduce the number of blocks. */
         private static final int FEW = 32;
 
         private final StoredNodes source;
@@ -272,7 +272,7 @@ public final class TreeLoader {
             this.source = source;
         }
 
-        /** The child that came last, empty if there is none. */
+        /** Returns the name of the last child, or an empty string if there is none. */
         String last() {
             return last;
         }

@@ -6,7 +6,7 @@ import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
 
-/** Children in a persistent map, which shares with its predecessor what has not changed. */
+/** Children in a persistent map with structural sharing. */
 final class TrieChildren implements Children {
     static final TrieChildren EMPTY = new TrieChildren(ExtensionsKt.persistentHashMapOf());
 
@@ -16,7 +16,7 @@ final class TrieChildren implements Children {
         this.map = map;
     }
 
-    /** With all these, none of which is among them. */
+    /** Returns a copy with these children added. None may already be present. */
     TrieChildren with(String[] names, ZNode[] nodes) {
         PersistentMap.Builder<String, ZNode> builder = map.builder();
         for (int i = 0; i < names.length; i++) {
@@ -30,7 +30,7 @@ final class TrieChildren implements Children {
         return map.get(name);
     }
 
-    /** The map finds a part of a path like the name that it equals. */
+    /** Relies on a path part being equal to the corresponding name. */
     @Override
     @SuppressWarnings("CollectionIncompatibleType")
     public @Nullable ZNode get(PathPart name) {
@@ -52,7 +52,7 @@ final class TrieChildren implements Children {
         return new TrieChildren(map.putting(name, child));
     }
 
-    /** As {@link #get}; the map keeps the name that it has. */
+    /** Looks up the child like {@link #get}. The map keeps its existing key. */
     @Override
     @SuppressWarnings("unchecked")
     public TrieChildren replacing(PathPart name, ZNode child) {

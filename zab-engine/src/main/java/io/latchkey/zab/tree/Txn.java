@@ -4,25 +4,27 @@ import io.latchkey.protocol.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to the tree: decided by the leader, applied by every replica without deciding anything again. */
+/** A state change that the leader has decided and every replica applies deterministically. */
 public sealed interface Txn {
-    /** {@code path} is the final one, sequence included; {@code ephemeralOwner} is 0 unless the kind is EPHEMERAL. */
+    /**
+     * {@code path} is final, including any sequence number. {@code ephemeralOwner} is 0 unless the kind is EPHEMERAL.
+     */
     record Create(String path, byte @Nullable [] data, List<Acl> acl, NodeKind kind, long ephemeralOwner)
             implements Txn {}
 
     record Delete(String path) implements Txn {}
 
-    /** {@code version} is the one that the znode has afterwards. */
+    /** {@code version} is the resulting version of the znode. */
     record SetData(String path, byte @Nullable [] data, int version) implements Txn {}
 
     record SetAcl(String path, List<Acl> acl, int version) implements Txn {}
 
-    /** A check that held, or a sync: takes a zxid and changes nothing. */
+    /** A successful check or a sync. Consumes a zxid and changes nothing. */
     record Noop() implements Txn {}
 
     record Multi(List<Txn> ops) implements Txn {}
 
-    /** {@code main} and what a {@link WriteRule} adds to it; the client sees the result of {@code main}. */
+    /** {@code main} plus the additions of a {@link WriteRule}. The client sees the result of {@code main}. */
     record Extended(Txn main, List<Txn> also) implements Txn {}
 
     record OpenSession(long id, byte[] password, int timeoutMs) implements Txn {}
@@ -30,38 +32,38 @@ public sealed interface Txn {
     record AttachSession(long id) implements Txn {}
 
     /**
-     * The session and its ephemerals go in one step; the txn lists what it deletes (ZOOKEEPER-3145).
+     * Atomically removes the session and its listed ephemerals (ZOOKEEPER-3145).
      *
-     * @param delayed which of {@code ephemerals}, by rising index, leave a {@link NodeKind#TOMBSTONE} in their place
+     * @param delayed the ascending indexes of the {@code ephemerals} that leave a {@link NodeKind#TOMBSTONE}
      */
     record CloseSession(long id, List<String> ephemerals, boolean expired, List<Integer> delayed) implements Txn {
-        /** Nothing is left. */
+        /** Creates a close that leaves no tombstones. */
         public CloseSession(long id, List<String> ephemerals, boolean expired) {
             this(id, ephemerals, expired, List.of());
         }
     }
 
     /**
-     * A {@link CloseSession} of a session with so many ephemerals that their names might not fit into a transaction,
-     * which would leave it to live for ever (ZOOKEEPER-4306): all that it has at that zxid go, sorted by path.
+     * A {@link CloseSession} for a session whose ephemeral paths might not fit in a transaction, which would prevent it
+     * from ever closing (ZOOKEEPER-4306). Deletes all its ephemerals at that zxid, sorted by path.
      */
     record CloseCrowdedSession(long id, boolean expired, List<Integer> delayed) implements Txn {}
 
     /**
-     * The request was refused: logged all the same, so that each session's replies keep their order.
+     * A rejected request. It is still logged, so that each session's responses stay in order.
      *
-     * @param ops for a multi, the result of each of its ops; otherwise empty
+     * @param ops for a multi, the result of each operation; otherwise empty
      */
     record Failed(ErrorCode why, List<ErrorCode> ops) implements Txn {}
 
     /**
      * A transaction as it is proposed, journaled and applied.
      *
-     * @param originServer the server that a client's request came in by
-     * @param originNumber that server's number of the request, so that it can answer it; 0 when nobody waits
-     * @param sessionId the session of the request, or 0
-     * @param timeMs the leader's wall clock in ms since 1970, never going back within an epoch
-     * @param digest {@link DataTree#digest} after this transaction, as the leader computed it
+     * @param originServer the server that received the client's request
+     * @param originNumber that server's correlation number, or 0 if no requester is waiting
+     * @param sessionId the request's session, or 0
+     * @param timeMs the leader's wall clock in epoch milliseconds, monotonic within an epoch
+     * @param digest the {@link DataTree#digest} after this transaction, as computed by the leader
      */
     record TxnRecord(int originServer, long originNumber, long sessionId, long timeMs, long digest, Txn txn) {}
 }

@@ -3,7 +3,7 @@ package io.latchkey.zab.tree;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a transaction does, for people: kind and path, no data. */
+/** Formats a transaction for display, with its type and path but no data. */
 public final class TxnFormatter {
     private static final int PATH_CHARS_MAX = 200;
     private static final int OPS_MAX = 5;

@@ -7,72 +7,77 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds transactions to a client's, to be committed with it or not at all, or refuses it. Runs on the leader only, on
- * the engine thread, against the tree ahead; must be a pure function of its arguments.
+ * Rejects a client's transaction, or adds transactions that commit atomically with it. Runs only on the leader, on the
+ * engine thread, against the speculative tree. Must be a pure function of its arguments.
  */
 public interface WriteRule {
     /**
-     * Asked before anything else is looked at, so that whoever may not do this does not learn what there is.
+     * Authorizes an operation. Called before any other check, so that an unauthorized client learns nothing about the
+     * tree.
      *
-     * @param op one Create, Delete, SetData, SetAcl or Check, as the client has sent it; its path may be malformed
-     * @return null if the client may do it
+     * @param op a Create, Delete, SetData, SetAcl or Check as the client sent it; its path may be malformed
+     * @return null if the operation is allowed
      */
     default @Nullable ErrorCode forbids(DataTree before, Request op, Context context) {
         return null;
     }
 
     /**
-     * Asked before {@link #also}, with the same arguments.
+     * Validates an operation. Called before {@link #also}, with the same arguments.
      *
-     * @return null if {@code op} may be done
+     * @return null if {@code op} is allowed
      */
     default @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
         return null;
     }
 
     /**
-     * Asked once a request as a whole is decided, for each node that it makes.
+     * Authorizes each created node once the whole request is prepared.
      *
-     * @param after the tree as the whole request would leave it
-     * @return null if it may be left like this
+     * @param after the tree after the whole request
+     * @return null if the result is allowed
      */
     default @Nullable ErrorCode forbidsResult(DataTree after, Request.Create made, Context context) {
         return null;
     }
 
     /**
+     * Returns the transactions to add to an operation.
+     *
      * @param before the tree just before {@code op}
-     * @param op one Create, Delete, SetData or SetAcl; the ops of a multi come one by one, each with its own tree
-     * @return what to apply right after {@code op}; empty if the rule has nothing to say
+     * @param op a Create, Delete, SetData or SetAcl; the operations of a multi are passed individually, each with its
+     *     own tree
+     * @return the transactions to apply right after {@code op}, possibly none
      */
     default List<Txn> also(DataTree before, Txn op, Context context) {
         return List.of();
     }
 
     /**
-     * Asked once for each request that is not refused, after all its ops and what rules have added to them.
+     * Called once per accepted request, after all its operations and the rules' additions.
      *
      * @param before the tree before the request
-     * @param after the tree as the request leaves it
-     * @param changes that it makes, in order
-     * @return what to apply too; must touch nothing that an op of the request touches
+     * @param after the tree after the request
+     * @param changes the request's changes, in order
+     * @return additional transactions, which must not touch anything that the request's operations touch
      */
     default List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         return List.of();
     }
 
     /**
-     * Asked last, once for each request that is not refused yet; never for the end of a session, which always succeeds.
+     * Validates the whole request. Called last, once per request that is not yet rejected, and never for a session
+     * close, which always succeeds.
      *
-     * @param after the tree with all that the request and the rules do
-     * @param changes that lead to it, in order
-     * @return null if it may be done
+     * @param after the tree after the request and all additions
+     * @param changes the changes that lead to it, in order
+     * @return null if the request is allowed
      */
     default @Nullable ErrorCode refusesAll(DataTree before, DataTree after, List<Change> changes) {
         return null;
     }
 
-    /** The circumstances of an op. */
+    /** The context of an operation. */
     record Context(
             long zxid,
             long timeMs,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node of the tree, immutable: data, ACL, Stat and children. */
+/** An immutable tree node: data, ACL, Stat and children. */
 public final class ZNode implements NodeView {
     private final byte @Nullable [] data;
     private final List<Acl> acl;
@@ -19,7 +19,7 @@ public final class ZNode implements NodeView {
     private final long ctime;
     private final long mtime;
     private final long creates;
-    /** Of data and ACL, kept because a change of a child changes this node's digest but neither of them. */
+    /** The hash of the data and ACL. Cached because a child change alters this node's digest but neither of them. */
     private final long contentHash;
 
     private final Children children;
@@ -41,7 +41,7 @@ public final class ZNode implements NodeView {
         children = f.children;
     }
 
-    /** For {@link #restored}, which makes many nodes at once: so it makes no {@link Fields} first. */
+    /** Used by {@link #restored}, which creates nodes in bulk and so avoids allocating {@link Fields}. */
     private ZNode(NodeView n) {
         data = n.data();
         acl = n.acl();
@@ -59,7 +59,7 @@ public final class ZNode implements NodeView {
         children = Children.NONE;
     }
 
-    /** The data as last set, or null when it was set to null; shared, never changed. */
+    /** Returns the data, which may be null. The array is shared and must not be modified. */
     @Override
     public byte @Nullable [] data() {
         return data;
@@ -97,7 +97,7 @@ public final class ZNode implements NodeView {
         return children.size();
     }
 
-    /** Names without path, in no particular order. */
+    /** Returns the child names in no particular order. */
     public Collection<String> childNames() {
         return children.names();
     }
@@ -116,14 +116,14 @@ public final class ZNode implements NodeView {
         return creates;
     }
 
-    /** Calls {@code action} with each child that has children itself, in no particular order. */
+    /** Calls {@code action} for each child that has children, in no particular order. */
     public void forEachParent(Consumer<ZNode> action) {
         children.forEachParent(action);
     }
 
     /**
-     * The same node, for one who looks at all of its children once: a node that was read from a snapshot keeps nothing
-     * in memory that had to be made for that.
+     * Returns a view for a one-time traversal of the children. Children that it materializes from a snapshot are not
+     * retained.
      */
     public ZNode passing() {
         Children once = children.passing();
@@ -180,19 +180,19 @@ public final class ZNode implements NodeView {
         return contentHash;
     }
 
-    /** This node's share of the tree's digest; {@code pathHash} as {@link TreeDigest#path} computes it. */
+    /** Returns this node's contribution to the tree digest. {@code pathHash} comes from {@link TreeDigest#path}. */
     long digest(long pathHash) {
         return TreeDigest.node(pathHash, this);
     }
 
-    /** The same node with this child in the place of the one of that name. */
+    /** Returns a copy with the named child replaced. */
     ZNode withReplaced(PathPart name, ZNode child) {
         Fields f = new Fields(this);
         f.children = children.replacing(name, child);
         return new ZNode(f);
     }
 
-    /** The same node with one more child, which does not count as created. */
+    /** Returns a copy with an additional child that does not count as created. */
     ZNode withChild(String name, ZNode child) {
         Fields f = new Fields(this);
         f.children = children.putting(name, child);
@@ -243,7 +243,7 @@ public final class ZNode implements NodeView {
         return new ZNode(f);
     }
 
-    /** A node as a snapshot has it, without its children. */
+    /** Creates a node from a snapshot, without its children. */
     static ZNode restored(NodeView stored) {
         return new ZNode(stored);
     }
@@ -254,7 +254,7 @@ public final class ZNode implements NodeView {
         return new ZNode(f);
     }
 
-    /** What a node is made from; lives only as long as one constructor call. */
+    /** Constructor arguments, which live only for one call. */
     private static final class Fields {
         private byte @Nullable [] data;
         private List<Acl> acl;

@@ -1,8 +1,8 @@
 /**
- * The replicated state as an immutable value, and the rules that turn requests into transactions.
+ * The immutable replicated state, and the rules that turn requests into transactions.
  *
- * <p>{@link DataTree} may be read on any thread. On the leader {@link Preparer} decides what a {@link Request} does,
- * and {@link Txn} says it; every server applies that without deciding anything again.
+ * <p>{@link DataTree} is thread-safe. On the leader, {@link Preparer} turns a {@link Request} into a {@link Txn}, which
+ * every server applies deterministically.
  */
 @NullMarked
 package io.latchkey.zab.tree;

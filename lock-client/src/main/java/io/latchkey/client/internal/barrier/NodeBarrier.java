@@ -10,13 +10,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A barrier is a node that exists or not. */
+/** A barrier that is closed while its znode exists. */
 public final class NodeBarrier implements DBarrier {
     private final SharedClientState core;
     private final NodeWatches watches;
     private final RecipePath at;
 
-    /** By its name. */
     public NodeBarrier(SharedClientState core, NodeWatches watches, String name) {
         this.core = core;
         this.watches = watches;

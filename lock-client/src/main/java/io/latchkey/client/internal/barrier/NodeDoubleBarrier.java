@@ -34,16 +34,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A double barrier is a node with a child for each member, and a child {@code ready} that says that they are in. */
+/**
+ * A double barrier: a znode with one child per member, and a {@code ready} child that signals that the members have
+ * entered.
+ */
 public final class NodeDoubleBarrier implements DDoubleBarrier {
-    /** One transaction checks all members, so there must not be too many. */
+    /** Bounded because one transaction checks all members. */
     private static final int MEMBERS_MAX = 1_000;
 
     private final NodeWatches watches;
     private final RecipePath at;
     private final int members;
 
-    /** By its name. */
     public NodeDoubleBarrier(SharedClientState core, NodeWatches watches, String name, int members) {
         List<String> levels = Arrays.asList(name.split("/", -1));
         if (levels.lastIndexOf(EnterAttempt.READY) > 0) {
@@ -85,17 +87,16 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
     }
 
     /**
-     * The attempt of one member to get in. It makes its own node and counts the members. The member that completes the
-     * number makes the node {@code ready}, in a transaction that checks each member. The others see that {@code ready}
-     * is younger than their own node, and only that tells them that they are in. An older {@code ready} may be left
-     * over, or belong to members that are leaving.
+     * One member's attempt to enter. It creates its node and counts the members. The member that completes the count
+     * creates {@code ready}, in a transaction that checks every member. The others have entered only if {@code ready}
+     * is newer than their own node. An older {@code ready} may be stale or belong to members that are leaving.
      */
     private static final class EnterAttempt extends Recipe<Optional<Attendance>> {
-        /** The name of the node that says that members are in. */
+        /** The name of the node that signals that the members have entered. */
         static final String READY = "ready";
 
         private final int members;
-        /** The zxid that has created the own node; 0 before it was seen. */
+        /** The creation zxid of this member's node, or 0 until it has been observed. */
         private long since;
 
         EnterAttempt(NodeWatches watches, RecipePath at, int members, Duration atMost) {
@@ -125,7 +126,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                 return new Done<>(Optional.of(enter(ready)));
             } else if (seen.version(own) > 0 || seen.unwanted()) {
                 return new Leave<>(
-                        Optional.empty()); // it was marked before it was counted, or nobody wants it to be in
+                        Optional.empty()); // It was marked before being counted, or the attempt was cancelled.
             }
             List<String> others = new ArrayList<>(seen.names());
             others.removeAll(List.of(own, READY));
@@ -141,15 +142,16 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                 }
             }
             if (seen.late()) {
-                return new Write<>(ZkRequest.writeNode(path(own), owner(), -1)); // marks it: nobody counts it any more
+                return new Write<>(
+                        ZkRequest.writeNode(path(own), owner(), -1)); // Mark the node so that it is no longer counted.
             } else if (ready != 0 && others.isEmpty()) {
-                // left over by members that died: Curator's clients would think that somebody is in
+                // Left by crashed members. Curator clients would assume that members are inside.
                 return new Write<>(List.of(unchanged(seen), ZkRequest.deleteNode(path(READY), -1)));
             }
-            return new Until<>(READY, ready); // the next member to come counts again
+            return new Until<>(READY, ready); // The next member to arrive recounts.
         }
 
-        /** Some children may be no members, or be about to leave. */
+        /** Returns false for children that are not members or are about to leave. */
         private static boolean isCounted(@Nullable NodeStat child) {
             return child != null && child.ephemeralOwner() != 0 && child.version() == 0;
         }
@@ -183,20 +185,18 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
     }
 
     /**
-     * The attempt of one member to leave, in Curator's way. The member that is first by name stays until all
-     * others have gone. The others remove their nodes at once and wait for the first. So each waits for one
-     * node only, and the last one removes {@code ready} together with its own node. Members that are younger
-     * than the {@code ready} of the beginning do not count: they came for the next round.
+     * One member's attempt to leave, using Curator's algorithm. The first member by name stays until all others have
+     * left. The others delete their nodes immediately and wait for the first. Each thus watches only one node, and the
+     * last deletes {@code ready} together with its own node. Members newer than the initial {@code ready} belong to the
+     * next round and are ignored.
      */
     private static final class LeaveAttempt extends Recipe<Boolean> {
         private static final String READY = EnterAttempt.READY;
-        /** Stands for the zxid of a node that is no member or is gone. It counts as younger than all others. */
+        /** The zxid of a node that is deleted or not a member. Compares as newer than all others. */
         private static final long NO_MEMBER = Long.MAX_VALUE;
 
         private final ServerSession session;
-        /**
-         * The zxids that created the members' nodes. Each name is used only once, so it is looked at only once.
-         */
+        /** The creation zxids of the members' nodes. Names are never reused, so each is read only once. */
         private final Map<String, Long> ages = new HashMap<>();
 
         private long ready;
@@ -209,7 +209,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             this.ready = ready;
         }
 
-        /** The member was lost, so it can't leave. */
+        /** Fails the attempt because the membership was lost. */
         void failLost() {
             fail(wasLost());
         }
@@ -233,7 +233,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             int before = there ? -1 - Collections.binarySearch(others, own) : others.size();
             String other = findOlder(others.subList(0, before));
             boolean first = there && other == null;
-            if (first) { // waits for the last, and so on
+            if (first) { // Wait for the last member, and repeat.
                 Collections.reverse(others);
                 other = findOlder(others.subList(0, others.size() - before));
             }
@@ -246,8 +246,8 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             } else if (seen.late()) {
                 return new Done<>(false);
             } else if (first && seen.version(own) == 0) {
-                return new Write<>(
-                        ZkRequest.writeNode(path(own), owner(), -1)); // marks it: nobody counts it as one that comes
+                return new Write<>(ZkRequest.writeNode(
+                        path(own), owner(), -1)); // Mark the node so that it is not counted as arriving.
             }
             return new Until<>(other, ages.get(other));
         }
@@ -256,7 +256,9 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             return child == null || child.ephemeralOwner() == 0 ? NO_MEMBER : child.czxid();
         }
 
-        /** The first of those that was in before {@code ready}, or may have been; null if none was. */
+        /**
+         * Returns the first member that entered, or may have entered, before {@code ready}, or null if there is none.
+         */
         private @Nullable String findOlder(List<String> names) {
             return names.stream()
                     .filter(name -> ages.getOrDefault(name, 0L) < ready)
@@ -265,8 +267,8 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         }
 
         /**
-         * Nobody is left to wait for. Removes {@code ready}, unless others are in because of it. It may also be
-         * left over: when two members leave at once, each may take the other for the last.
+         * Leaves as the last member, deleting {@code ready} unless other members entered through it. It may also be
+         * left behind if two members leave concurrently and each assumes that the other is last.
          */
         private Step<Boolean> goLast(Folder seen, boolean there, List<String> others) {
             long present = seen.czxid(READY);
@@ -283,11 +285,11 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         @Override
         protected void giveBack(Boolean allLeft) {
-            // there is nothing to give back
+            // Nothing to release.
         }
     }
 
-    /** A member that is in, until it leaves or its node is gone. */
+    /** A member that has entered, until it leaves or its node is deleted. */
     private static final class EnteredMember implements Attendance {
         private enum State {
             IN,
@@ -306,7 +308,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         private final Consumer<NodeState> sightListener = this::onSight;
         private final SessionListener sessionListener = this::onSession;
 
-        /** Takes over a member that is known to be in. */
+        /** Wraps a member that is known to have entered. */
         EnteredMember(NodeWatches watches, RecipePath at, String own, ServerSession home, long ready) {
             this.core = watches.core();
             this.watches = watches;
@@ -316,9 +318,9 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             this.leaving = new LeaveAttempt(watches, at, own, home, ready);
         }
 
-        // ---- on the loop
+        // Event loop methods.
 
-        /** Begins to watch whether the node goes. */
+        /** Starts watching for the node's deletion. */
         void listen() {
             core.session().addListener(sessionListener);
             watches.add(at.path() + "/" + own, sightListener);
@@ -351,7 +353,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             }
         }
 
-        // ---- for the application
+        // Application methods.
 
         @Override
         public boolean isValid() {
@@ -372,7 +374,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         private LeaveAttempt leaving(long millis) {
             if (state.get() == State.IN && !home.alive()) {
-                core.onLoop(() -> lose(LossReason.SESSION_EXPIRED)); // the loop has not come to it yet
+                core.onLoop(() -> lose(LossReason.SESSION_EXPIRED)); // The event loop has not processed the expiry yet.
             } else if (state.compareAndSet(State.IN, State.LEAVING)) {
                 core.onLoop(() -> {
                     forget();

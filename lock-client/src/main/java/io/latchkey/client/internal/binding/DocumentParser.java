@@ -19,9 +19,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Reads documents. The end of a key says of which form its value is. Any thread. */
+/** Parses documents, choosing the format by the key's extension. Thread-safe. */
 public enum DocumentParser {
-    /** As {@link Properties} reads it. */
+    /** Parsed by {@link Properties}. */
     PROPERTIES(Pattern.compile("(?i).*\\.properties")) {
         @Override
         PropertyTree parse(String text) throws ValueConversionException {
@@ -38,14 +38,14 @@ public enum DocumentParser {
             return tree;
         }
     },
-    /** With SnakeYAML, if the application has that. */
+    /** Parsed by SnakeYAML, if it is on the class path. */
     YAML(Pattern.compile("(?i).*\\.ya?ml")) {
         @Override
         PropertyTree parse(String text) throws ValueConversionException {
             return new YamlText().parse(text);
         }
     },
-    /** YAML, but for one escape, and for tabs, which JSON has only where spaces may be. */
+    /** Parsed as YAML, after adjusting one escape sequence and tabs, which JSON allows only as whitespace. */
     JSON(Pattern.compile("(?i).*\\.json")) {
         @Override
         PropertyTree parse(String text) throws ValueConversionException {
@@ -65,10 +65,10 @@ public enum DocumentParser {
     }
 
     /**
-     * By the name of a key.
+     * Returns the format for a key.
      *
-     * @throws IllegalArgumentException if it does not tell
-     * @throws IllegalStateException    if the application lacks the library for this form
+     * @throws IllegalArgumentException if the extension is not supported
+     * @throws IllegalStateException if the required library is missing
      */
     public static DocumentParser of(String key) {
         for (DocumentParser form : values()) {
@@ -94,30 +94,30 @@ public enum DocumentParser {
     abstract PropertyTree parse(String text) throws ValueConversionException;
 
     /**
-     * Reads one.
+     * Parses a document.
      *
-     * @throws ValueConversionException if it has an error; the message has the line, and nothing of the text
+     * @throws ValueConversionException on a syntax error; the message has the line number but none of the text
      */
     public PropertyTree read(String text) throws ValueConversionException {
         return parse(text);
     }
 
     /**
-     * Reads YAML, for applications that have SnakeYAML; only this class knows it. Scalars stay the texts that they are:
-     * {@code 1.10} is no number before somebody asks for one. For one document.
+     * Parses one YAML document. The only class that depends on SnakeYAML. Scalars keep their text, so {@code 1.10}
+     * becomes a number only on request.
      */
     private static final class YamlText {
-        /** What aliases may make of a document. */
+        /** Limits the expansion of aliases. */
         private static final int PLACES_MAX = 1_000_000;
 
         private final IdentityHashMap<Node, Part> done = new IdentityHashMap<>();
 
-        /** @param places in the tree; 0 while it is being made */
+        /** @param places the number of nodes in the tree, or 0 while it is being built */
         private record Part(PropertyTree tree, int places) {}
 
         PropertyTree parse(String text) throws ValueConversionException {
             LoaderOptions options = new LoaderOptions();
-            options.setMaxAliasesForCollections(Integer.MAX_VALUE); // what they make is counted here
+            options.setMaxAliasesForCollections(Integer.MAX_VALUE); // Alias expansion is limited here instead.
             Node root;
             try {
                 root = new Yaml(options).compose(new StringReader(text));
@@ -188,7 +188,7 @@ public enum DocumentParser {
             return places;
         }
 
-        /** What {@code <<} names; the names that are there already win. */
+        /** Merges the target of {@code <<}. Existing names take precedence. */
         private int merge(PropertyTree tree, Node from, String path, int before) throws ValueConversionException {
             int places = before;
             if (from instanceof SequenceNode several) {

@@ -3,16 +3,15 @@ package io.latchkey.client.internal.binding;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
 
-/** Texts that begin with {@code {cipher}}. */
+/** Handles values that start with {@code {cipher}}. */
 public final class EncryptedValues {
     private EncryptedValues() {}
 
-    /** Whether a text is one. */
     public static boolean is(String text) {
         return text.startsWith(AesCipher.PREFIX);
     }
 
-    /** @throws ValueConversionException with the reason */
+    /** @throws ValueConversionException if decryption fails */
     public static String decrypt(String text, ConfigCipher cipher) throws ValueConversionException {
         try {
             return cipher.decrypt(text.substring(AesCipher.PREFIX.length()));

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list as one text has it, with commas.
+ * The type of a comma-separated list.
  *
  * @param element a boxed type
  */
 public record ListParser(Class<?> element) implements Type {
 
-    /** Null if one of them is no such element. */
+    /** Returns null if any element is invalid. */
     @Nullable
     List<Object> parse(String text) {
         List<Object> all = new ArrayList<>();
@@ -26,7 +26,7 @@ public record ListParser(Class<?> element) implements Type {
         return List.copyOf(all);
     }
 
-    /** For messages. */
+    /** Returns a description for messages. */
     @Override
     public String toString() {
         return "a list of " + element.getSimpleName();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Placeholders {
     private static final String OPEN = "${";
-    /** More than any value may have: texts can grow by each level of placeholders. */
+    /** Exceeds the maximum value size. Limits growth through nested placeholders. */
     private static final int CHARACTERS_MAX = 1_000_000;
 
     private final Function<String, @Nullable Source> sources;
@@ -25,22 +25,22 @@ public final class Placeholders {
     /**
      * The value of a key.
      *
-     * @param text   null if it has none
-     * @param secret whether nobody may see it. What looks like a placeholder in a password is a part of it
+     * @param text null if it has none
+     * @param secret whether the value is secret, in which case it is not searched for placeholders
      */
     public record Source(@Nullable String text, boolean secret) {}
 
     /**
-     * What came of it.
+     * The result of a resolution.
      *
-     * @param text   null if it could not be filled in
-     * @param fault  why not; null if it was
-     * @param secret whether a secret is part of it
-     * @param uses   the keys that it depends on, whether they exist or not
+     * @param text null if resolution failed
+     * @param fault the reason, or null on success
+     * @param secret whether the result contains a secret
+     * @param uses the keys that it depends on, whether or not they exist
      */
     public record Filled(@Nullable String text, @Nullable String fault, boolean secret, Set<String> uses) {}
 
-    /** Why a text can't be filled in. */
+    /** Thrown when a text cannot be resolved. */
     private static final class FaultException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -49,20 +49,20 @@ public final class Placeholders {
         }
     }
 
-    /** One text that is being filled in. */
+    /** The state of one resolution. */
     private record Work(List<String> path, Set<String> uses, boolean[] secret) {}
 
-    /** @param sources null for a key that does not exist */
+    /** @param sources returns null for a key that does not exist */
     public Placeholders(Function<String, @Nullable Source> sources) {
         this.sources = sources;
     }
 
-    /** Whether there is anything to fill in. */
+    /** Returns whether the text contains a placeholder. */
     public static boolean isIn(@Nullable String text) {
         return text != null && text.contains(OPEN);
     }
 
-    /** The value of a key, filled in. */
+    /** Returns the resolved value of a key. */
     public Filled fill(String key) {
         Work work = new Work(new ArrayList<>(), new HashSet<>(), new boolean[1]);
         try {
@@ -72,7 +72,7 @@ public final class Placeholders {
         }
     }
 
-    /** @return null if there is no such key */
+    /** @return null if the key does not exist */
     private @Nullable String valueOf(String key, Work work) throws FaultException {
         work.uses().add(key);
         if (work.path().contains(key)) {
@@ -148,7 +148,7 @@ public final class Placeholders {
         return filled(inner.substring(colon + 1), work);
     }
 
-    /** Where the placeholder ends that begins there. Its default may have others. */
+    /** Returns the end of the placeholder that starts at {@code open}. Its default may contain nested placeholders. */
     private static int end(String text, int open) throws FaultException {
         int depth = 0;
         for (int i = open; i < text.length(); i++) {

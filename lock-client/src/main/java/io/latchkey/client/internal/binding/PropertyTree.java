@@ -13,38 +13,38 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts at levels, as keys have them by their names, and documents by their form. In the names of levels neither the
- * case of letters nor dashes and underscores count. One thread; afterwards, when nothing is added any more, any thread.
+ * A tree of text values, built from key names or a document's structure. Level names ignore case, dashes and
+ * underscores. Built by one thread, and then safe for concurrent reads.
  */
 public final class PropertyTree {
     private static final Pattern LEVELS = Pattern.compile("[./\\[\\]]+");
 
     private final String place;
-    /** By the names as they are written. */
+    /** The children, by their original names. */
     final Map<String, PropertyTree> below = new LinkedHashMap<>();
 
     private @Nullable String text;
     private @Nullable String fault;
     private boolean secret;
 
-    /** @param place what messages call it */
+    /** @param place the location for error messages */
     public PropertyTree(String place) {
         this.place = place;
     }
 
-    /** The names of the levels of a key: {@code servers[0].host} has three. */
+    /** Splits a key into levels. {@code servers[0].host} has three. */
     public static List<String> levels(String key) {
         List<String> levels = new ArrayList<>(List.of(LEVELS.split(key)));
         levels.removeIf(String::isEmpty);
         return levels;
     }
 
-    /** What counts of the name of a level. */
+    /** Normalizes a level name. */
     static String uniform(String level) {
         return level.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Whether these levels of a key are those of the prefix, or below them. */
+    /** Returns whether the levels start with the prefix. */
     public static boolean isBelow(List<String> levels, List<String> prefix) {
         if (levels.size() < prefix.size()) {
             return false;
@@ -57,12 +57,12 @@ public final class PropertyTree {
         return true;
     }
 
-    /** The place of that name below this one; it is made if there is none. */
+    /** Returns the named child, creating it if necessary. */
     public PropertyTree at(String level, String itsPlace) {
         return below.computeIfAbsent(level, name -> new PropertyTree(itsPlace));
     }
 
-    /** The place that many levels below this one; it is made if there is none. */
+    /** Returns the descendant at the given levels, creating it if necessary. */
     public PropertyTree at(List<String> levels, String itsPlace) {
         PropertyTree found = this;
         for (String level : levels) {
@@ -71,12 +71,12 @@ public final class PropertyTree {
         return found;
     }
 
-    /** Gives it a text. */
+    /** Sets the text. */
     public void set(String value) {
         text = value;
     }
 
-    /** Keeps its text out of messages. */
+    /** Omits the text from messages. */
     public void hide() {
         secret = true;
     }
@@ -85,7 +85,7 @@ public final class PropertyTree {
         return secret;
     }
 
-    /** Decrypts what is encrypted here and below. */
+    /** Decrypts the encrypted values in this subtree. */
     public void decrypt(ConfigCipher cipher) {
         eachText((name, leaf) -> {
             String encrypted = leaf.text;
@@ -101,17 +101,17 @@ public final class PropertyTree {
         });
     }
 
-    /** Says why it has no text. */
+    /** Records why this node has no text. */
     public void spoil(String reason) {
         fault = reason;
     }
 
-    /** What messages call it. */
+    /** Returns the location for error messages. */
     public String place() {
         return place;
     }
 
-    /** Null if there is none here, but perhaps some below. */
+    /** Returns the text, or null if this node has none. Descendants may still have one. */
     public @Nullable String text() throws ValueConversionException {
         if (fault != null) {
             throw new ValueConversionException(place, fault);
@@ -131,7 +131,7 @@ public final class PropertyTree {
         return !below.isEmpty();
     }
 
-    /** In the order of their numbers. */
+    /** Returns the children in index order. */
     Collection<PropertyTree> items() throws ValueConversionException {
         Map<Integer, PropertyTree> byNumber = new TreeMap<>();
         for (Map.Entry<String, PropertyTree> each : below.entrySet()) {
@@ -145,10 +145,10 @@ public final class PropertyTree {
     }
 
     /**
-     * Finds a place by a name, however that is written.
+     * Finds a child by normalized name.
      *
      * @return null if there is none
-     * @throws ValueConversionException if two have this name
+     * @throws ValueConversionException if the name is ambiguous
      */
     public @Nullable PropertyTree find(String level) throws ValueConversionException {
         String wanted = uniform(level);
@@ -167,7 +167,7 @@ public final class PropertyTree {
         return found;
     }
 
-    /** All texts, with the names of the levels below this one, joined by dots. */
+    /** Visits all texts with their relative paths, joined by dots. */
     public void eachText(BiConsumer<String, PropertyTree> visitor) {
         below.forEach((name, child) -> {
             if (child.text != null || child.fault != null) {

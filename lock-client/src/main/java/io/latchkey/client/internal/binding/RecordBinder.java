@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes records of texts: each component has the text at the place of its name. If there is none, it has the value of
- * its {@link ConfigDefault}, or that which the record's constructor without parameters gives it. Any thread.
+ * Binds text values to records by component name. A missing value falls back to the component's {@link ConfigDefault},
+ * or to the value from the record's no-argument constructor. Thread-safe.
  */
 public final class RecordBinder {
     private static final Pattern LIST_SEPARATOR = Pattern.compile("\\s*,\\s*");
@@ -34,11 +34,11 @@ public final class RecordBinder {
     private RecordBinder() {}
 
     /**
-     * Makes a value of that type: a record, or whatever a component of one may be.
+     * Binds a record or any supported component type.
      *
-     * @param path what messages call the place
-     * @throws ValueConversionException      when the texts are no such value; the message says which, without the text
-     * @throws IllegalArgumentException when such a type can't be made of texts, whatever they are
+     * @param path the location for error messages
+     * @throws ValueConversionException if a value is invalid; the message names it but omits its text
+     * @throws IllegalArgumentException if the type is not supported
      */
     public static Object bind(Type type, PropertyTree tree, String path) throws ValueConversionException {
         Object bound = value(type, tree.isMissing() && !isRecord(type) ? null : tree, path, null);
@@ -48,12 +48,12 @@ public final class RecordBinder {
         return bound;
     }
 
-    /** How a key is named for a component: {@code max-size} for {@code maxSize}. */
+    /** Returns the key name for a component, such as {@code max-size} for {@code maxSize}. */
     static String dashed(String component) {
         return INNER_CAPITAL.matcher(component).replaceAll("-").toLowerCase(Locale.ROOT);
     }
 
-    /** Splits {@code a, b}; an empty text has no parts. */
+    /** Splits {@code a, b}. An empty text has no elements. */
     public static List<String> split(String text) {
         return text.isBlank() ? List.of() : List.of(LIST_SEPARATOR.split(text.strip(), -1));
     }
@@ -66,7 +66,7 @@ public final class RecordBinder {
         return type instanceof Class<?> known && known.isRecord();
     }
 
-    /** Null if there is nothing at that place, and no default. */
+    /** Returns null if there is neither a value nor a default. */
     private static @Nullable Object value(
             Type type, @Nullable PropertyTree tree, String path, @Nullable Object fallback)
             throws ValueConversionException {
@@ -147,7 +147,7 @@ public final class RecordBinder {
         }
         Map<String, PropertyTree> values = new LinkedHashMap<>();
         if (types[1] instanceof Class<?> valueType && !valueType.isRecord()) {
-            tree.eachText(values::put); // names with dots are names here
+            tree.eachText(values::put); // Dots are part of the name here.
         } else {
             values.putAll(tree.below);
         }
@@ -158,7 +158,7 @@ public final class RecordBinder {
         return Collections.unmodifiableMap(map);
     }
 
-    /** @param fallback a record of that type with the values of what is missing; null for none */
+    /** @param fallback a record that supplies missing values, or null */
     private static Object record(Class<?> type, @Nullable PropertyTree tree, String path, @Nullable Object fallback)
             throws ValueConversionException {
         Object defaults = fallback != null ? fallback : defaultsOf(type);
@@ -199,7 +199,7 @@ public final class RecordBinder {
         }
     }
 
-    /** By the constructor without parameters. */
+    /** Creates the defaults with the no-argument constructor. */
     private static @Nullable Object defaultsOf(Class<?> type) {
         if (type.getRecordComponents().length == 0) {
             return null;
@@ -209,13 +209,13 @@ public final class RecordBinder {
             constructor.setAccessible(true);
             return constructor.newInstance();
         } catch (NoSuchMethodException e) {
-            return null; // most records have none
+            return null; // Most records have none.
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("cannot create the defaults of " + type.getName(), e);
         }
     }
 
-    /** Whichever annotation of that name it is. */
+    /** Accepts any annotation with that simple name. */
     private static boolean isNullable(RecordComponent component) {
         return !component.getType().isPrimitive()
                 && Stream.of(
@@ -245,7 +245,7 @@ public final class RecordBinder {
         }
     }
 
-    /** What the record's constructor says of its values, without these. */
+    /** Returns the message of the record constructor's exception, with the values redacted. */
     private static String refusal(@Nullable Throwable cause, @Nullable PropertyTree tree) {
         String message = cause == null ? null : cause.getMessage();
         if (message == null || tree == null) {
@@ -261,7 +261,7 @@ public final class RecordBinder {
         if (secret[0]) {
             return "rejected by the record's constructor (message omitted because it may contain a secret)";
         }
-        hidden.sort((a, b) -> b.length() - a.length()); // so that no part of one is left behind
+        hidden.sort((a, b) -> b.length() - a.length()); // Longest first, so that no fragment of a value remains.
         for (String text : hidden) {
             message = text.isBlank() ? message : message.replace(text.strip(), "…");
         }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns one text into one value. Any thread. */
+/** Converts text to scalar values. Thread-safe. */
 public final class ScalarConverter {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h|d)");
     private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.of(
@@ -43,23 +43,23 @@ public final class ScalarConverter {
 
     private ScalarConverter() {}
 
-    /** The class of what {@link #parse} returns: for {@code int} it is Integer. */
-    @SuppressWarnings("unchecked") // int.class is a Class<Integer>
+    /** Returns the boxed type that {@link #parse} produces, such as Integer for {@code int}. */
+    @SuppressWarnings("unchecked") // The type argument of int.class is Integer.
     public static <T> Class<T> boxed(Class<T> type) {
         return (Class<T>) BOXES.getOrDefault(type, type);
     }
 
-    /** Whether a single text can be of that type. */
+    /** Returns whether the type is a supported scalar type. */
     public static boolean knows(Class<?> type) {
         return PARSERS.containsKey(boxed(type)) || type.isEnum() || factory(type) != null;
     }
 
     /**
-     * Converts.
+     * Converts text.
      *
-     * @param type a boxed one
-     * @return null if the text is no value of the type
-     * @throws IllegalArgumentException when the type is not supported
+     * @param type a boxed type
+     * @return null if the text is invalid for the type
+     * @throws IllegalArgumentException if the type is not supported
      */
     public static @Nullable Object parse(String text, Class<?> type) {
         Function<String, Object> parser = PARSERS.get(type);
@@ -86,12 +86,14 @@ public final class ScalarConverter {
         }
     }
 
-    /** Converts to a type that {@link #knows} or to a {@link ListParser}; null if the text is no such value. */
+    /**
+     * Converts to a type that {@link #knows} accepts, or to a {@link ListParser}. Returns null if the text is invalid.
+     */
     public static @Nullable Object parse(String text, Type type) {
         return type instanceof ListParser list ? list.parse(text) : parse(text, boxed((Class<?>) type));
     }
 
-    /** What the text should have been, for people. */
+    /** Describes the expected format, for messages. */
     public static String wanted(Type type) {
         if (!(type instanceof Class<?> known)) {
             return type.toString();
@@ -102,12 +104,12 @@ public final class ScalarConverter {
                 : WANTED.getOrDefault(boxed, "a " + boxed.getSimpleName());
     }
 
-    /** Its name in short, for people. */
+    /** Returns a short type name for messages. */
     public static String nameOf(Type type) {
         return type instanceof Class<?> known ? known.getSimpleName() : type.toString();
     }
 
-    /** By which a class makes a value of text, as that of LocalDate does. */
+    /** Returns the class's static factory method for text, such as that of LocalDate. */
     private static @Nullable Method factory(Class<?> type) {
         return Stream.of("of", "valueOf", "parse")
                 .flatMap(name -> Arrays.stream(type.getMethods())

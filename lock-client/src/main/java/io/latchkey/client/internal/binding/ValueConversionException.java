@@ -2,7 +2,10 @@ package io.latchkey.client.internal.binding;
 
 import java.io.Serial;
 
-/** Texts make no value of the type that is wanted. The message never repeats them, since they may be secrets. */
+/**
+ * Thrown when text cannot be converted to the requested type. The message never contains the text, which may be a
+ * secret.
+ */
 public final class ValueConversionException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -10,23 +13,21 @@ public final class ValueConversionException extends Exception {
     private final String place;
 
     /**
-     * Names the key.
-     *
-     * @param place  the key, or a place in a document; "" if it is not a single one
-     * @param reason what is wrong with it, as in {@code is not a number}
+     * @param place the key or document path, or "" if there is no single one
+     * @param reason the problem, such as {@code is not a number}
      */
     public ValueConversionException(String place, String reason) {
         super(place.isEmpty() ? reason : place + " " + reason);
         this.place = place;
     }
 
-    /** The message, which is always there. */
+    /** Returns the message, which is never null. */
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());
     }
 
-    /** The key, or a place in a document; "" if it is not a single one. */
+    /** Returns the key or document path, or "" if there is no single one. */
     public String place() {
         return place;
     }

@@ -1,4 +1,4 @@
-/** Makes numbers, lists and records of the texts that keys have. Knows no servers. Not part of the public interface. */
+/** Converts text values to numbers, lists and records, independently of any server. Internal API. */
 @NullMarked
 package io.latchkey.client.internal.binding;
 

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A view on a mirror: conversions and listeners. */
+/** The view over a key cache, which adds conversions and listeners. */
 public final class DefaultConfigView implements ConfigView {
     private static final Logger LOG = LoggerFactory.getLogger(DefaultConfigView.class);
     private static final long LISTENER_SECONDS = 10;
@@ -63,7 +63,7 @@ public final class DefaultConfigView implements ConfigView {
     private final KeyCache mirror;
     private final LocalKeyTable store;
     private final ValueResolver layers;
-    /** What each part of the application refuses. */
+    /** The values rejected by each part of the application. */
     final RejectedValues refusals = new RejectedValues(this::present, this::refusalsChanged);
 
     // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
@@ -72,7 +72,7 @@ public final class DefaultConfigView implements ConfigView {
 
     private final KeyTypeRegistry uses = new KeyTypeRegistry(refusals);
 
-    /** Records that the application has asked for. They follow as long as the view does. */
+    /** The bound records, which stay live as long as the view. */
     private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();
 
     private final Map<String, LiveDocument> documents = new ConcurrentHashMap<>();
@@ -81,11 +81,11 @@ public final class DefaultConfigView implements ConfigView {
 
     private final List<ListenerDispatcher> listeners = new CopyOnWriteArrayList<>();
     private final SerialExecutor turns;
-    /** Keys whose values are no text, each with the last value that the log has named. */
+    /** Keys with non-text values, each with the last value that was logged. */
     private final Map<String, Long> leftOut = new ConcurrentHashMap<>();
 
-    private Loop.@Nullable Timer looking; // loop only
-    /** Zxid up to which the copy has everything; loop only. */
+    private Loop.@Nullable Timer looking; // Confined to the event loop.
+    /** The zxid up to which the copy is complete. Confined to the event loop. */
     private long completed;
 
     private DefaultConfigView(SharedClientState core, TreeWatches trees, KeyPath prefix, ViewOptions options) {
@@ -103,7 +103,7 @@ public final class DefaultConfigView implements ConfigView {
         this.turns = new SerialExecutor(core.callbacks());
     }
 
-    /** Opens a view, which begins to read at once. Any thread. */
+    /** Opens a view and starts loading immediately. Thread-safe. */
     public static DefaultConfigView open(
             SharedClientState core, TreeWatches trees, KeyPath prefix, ViewOptions options) {
         DefaultConfigView view = new DefaultConfigView(core, trees, prefix, options);
@@ -111,7 +111,7 @@ public final class DefaultConfigView implements ConfigView {
         return view;
     }
 
-    /** The same, with a listener that is there before the first value. */
+    /** Opens a view with a listener that is registered before the first value. */
     public static DefaultConfigView open(
             SharedClientState core,
             TreeWatches trees,
@@ -137,7 +137,7 @@ public final class DefaultConfigView implements ConfigView {
         core.onLoop(this::start);
     }
 
-    /** All values have been read for the first time. */
+    /** Handles the completion of the initial load. */
     private void judge() {
         String reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
         fixed.keySet().forEach(key -> refuse(fixed, key, reason));
@@ -147,11 +147,11 @@ public final class DefaultConfigView implements ConfigView {
     private void start() {
         mirror.start();
         if (snapshots != null && core.session().state() == ConnectionState.CONNECTING) {
-            core.callbacks().execute(this::load); // no server has ever answered this client
+            core.callbacks().execute(this::load); // No server has ever responded to this client.
         }
     }
 
-    /** What the servers say of a key, whatever the application sees; null if it is not published. */
+    /** Returns the published value of a key, ignoring overrides, or null if it is not published. */
     private @Nullable StoredValue published(String key) {
         return fixed.containsKey(key) ? layers.hidden(key) : present(key);
     }
@@ -162,7 +162,7 @@ public final class DefaultConfigView implements ConfigView {
         }
     }
 
-    /** Has the values of the snapshot until a server answers. Returns whether there is one. */
+    /** Serves the snapshot until a server responds. Returns whether a snapshot exists. */
     private boolean load() {
         ConfigSnapshotFile.Contents saved = snapshots == null ? null : snapshots.read();
         if (saved != null) {
@@ -281,14 +281,14 @@ public final class DefaultConfigView implements ConfigView {
         return read(key, new ListParser(ScalarConverter.boxed(type)), fallback);
     }
 
-    /** @param type of which the fallback is */
+    /** @param type the type of the fallback */
     @SuppressWarnings("unchecked")
     private <T extends @Nullable Object> T read(String key, Type type, T fallback) {
         StoredValue value = present(key);
         if (value == null) {
             return fallback;
         }
-        Object known = value.known(type); // most reads end here: nothing is allocated, and little is looked at
+        Object known = value.known(type); // Fast path for most reads, without allocation.
         if (known != null) {
             return (T) known;
         }
@@ -314,9 +314,9 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     /**
-     * The value, or if that is not of the type, the last good one.
+     * Returns the converted value, or the last valid one if conversion fails.
      *
-     * @param otherwise if no good one is known
+     * @param otherwise the result if no valid value is known
      */
     @SuppressWarnings("unchecked")
     <T extends @Nullable Object> T usable(String key, StoredValue value, Type type, T otherwise) {
@@ -325,7 +325,7 @@ public final class DefaultConfigView implements ConfigView {
             return (T) converted;
         }
         if (value.isNews()) {
-            // without the value: it may have been published here by mistake, as a password
+            // Omit the value, which may be a secret published by mistake.
             LOG.warn(
                     "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
                     key,
@@ -338,7 +338,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback) {
-        uses.note(key, type); // from now on, what can't be read as such is refused
+        uses.note(key, type); // From now on, values that cannot be converted to this type are rejected.
         LiveValue<T> value = new LiveValue<>(this, key, type, fallback);
         value.get();
         return value;
@@ -357,7 +357,7 @@ public final class DefaultConfigView implements ConfigView {
             made.get();
             return made;
         });
-        @SuppressWarnings("unchecked") // of the type that it was made for
+        @SuppressWarnings("unchecked") // It has the type that it was created for.
         ConfigValue<T> typed = (ConfigValue<T>) record;
         return typed;
     }
@@ -376,7 +376,7 @@ public final class DefaultConfigView implements ConfigView {
         return register(listener, new ListenerDispatcher(prefix(), listener, theirs, false, new Hearing(listener)));
     }
 
-    /** Looks at a live value in time, so that the servers hear whether it can be used. */
+    /** Evaluates a live value eagerly, so that the servers learn whether it is usable. */
     record Following(Runnable look) implements ConfigListener {
         @Override
         public void onReady(ConfigView view) {
@@ -389,7 +389,7 @@ public final class DefaultConfigView implements ConfigView {
         }
     }
 
-    /** What becomes of what a listener is told. */
+    /** Handles the outcome of a listener call. */
     private final class Hearing implements ListenerDispatcher.Outcome {
         private final ConfigListener listener;
 
@@ -409,7 +409,10 @@ public final class DefaultConfigView implements ConfigView {
                 keys().forEach(key -> refuse(listener, key, reason));
             } else {
                 StoredValue now = present(on.key());
-                if (on.version() == (now == null ? LocalKeyTable.GONE : now.version)) { // else it hears of a later one
+                if (on.version()
+                        == (now == null
+                                ? LocalKeyTable.GONE
+                                : now.version)) { // Otherwise the listener will receive a later change.
                     refusals.refuse(listener, on.key(), now, reason);
                 }
             }
@@ -436,7 +439,7 @@ public final class DefaultConfigView implements ConfigView {
         };
     }
 
-    /** Looks for listeners that do not return, so that the others no longer wait for them. */
+    /** Detects stuck listeners, so that the others stop waiting for them. */
     private void lookForStuckListeners() {
         for (ListenerDispatcher listener : listeners) {
             if (listener.turnsOutStuck(LISTENER_SECONDS) && listener.inTurn) {
@@ -449,7 +452,7 @@ public final class DefaultConfigView implements ConfigView {
         core.onLoop(mirror::refusalsChanged);
     }
 
-    /** The copy has everything up to there. It counts as taken when all listeners have returned. */
+    /** Records that the copy is complete up to the zxid. It is acknowledged once all listeners have returned. */
     private void complete(long zxid) {
         completed = zxid;
         if (listeners.isEmpty()) {
@@ -497,14 +500,14 @@ public final class DefaultConfigView implements ConfigView {
         unread.accept(this, key);
     }
 
-    /** A part of the application does not use the present value of a key. */
+    /** Records that a part of the application rejects the current value of a key. */
     void refuse(Object who, String key, String reason) {
         refusals.refuse(who, key, present(key), reason);
     }
 
     /**
-     * Builds the entries of a receipt. Receipts are truncated, so the newest values come first, and warnings, which do
-     * not affect the delivery status, come last.
+     * Builds the entries of an acknowledgment. The list is truncated, so the newest values come first, and warnings,
+     * which do not affect the delivery status, come last.
      */
     private List<SubscribeRequest.Refused> refusedNow() {
         Comparator<SubscribeRequest.Refused> newestFirst = Comparator.comparingLong(entry -> -zxidOf(entry.key()));

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the keys below one path. Servers that push fill it; at others, as ZooKeeper's, the client watches and
- * reads. Which it is may change with each connection, since servers are upgraded one after the other. Loop only.
+ * Maintains a local copy of the keys under one path. It uses server push where supported, and otherwise watches and
+ * reads, as with ZooKeeper. The mode may change with each connection during a rolling upgrade. Confined to the event
+ * loop.
  */
 final class KeyCache {
     private final SharedClientState core;
@@ -41,10 +42,10 @@ final class KeyCache {
     private boolean ending;
 
     /**
-     * @param store      the copy
-     * @param refused    gives the values that the application does not use
-     * @param onComplete called with the zxid up to which the copy has everything, if the server wants to know what
-     *                   becomes of the values; {@link #taken} tells it
+     * @param store the local copy
+     * @param refused supplies the values that the application rejects
+     * @param onComplete called with the zxid up to which the copy is complete, if the server tracks delivery; {@link
+     *     #taken} acknowledges it
      */
     KeyCache(
             SharedClientState core,
@@ -66,7 +67,7 @@ final class KeyCache {
         pushed.taken(zxid);
     }
 
-    /** Other values are refused than before. */
+    /** Reports that the set of rejected values has changed. */
     void refusalsChanged() {
         pushed.report();
     }
@@ -85,10 +86,10 @@ final class KeyCache {
         store.close(new ServiceUnavailableException(name + ": the view has been closed"));
     }
 
-    /** The process ends, though perhaps not at once. */
+    /** Notifies the server that the process is shutting down, though possibly not immediately. */
     private CompletableFuture<?> sayGoodbye() {
         if (watching) {
-            return CompletableFuture.completedFuture(false); // who watches is in no list
+            return CompletableFuture.completedFuture(false); // Servers do not track watch-based clients.
         }
         ending = true;
         store.outdated();
@@ -133,8 +134,8 @@ final class KeyCache {
     }
 
     /**
-     * Fills a copy with what servers push: all values at first, then each change with its value. After a reconnect it
-     * says what it has, and gets only what it has missed. Loop only.
+     * Fills the copy from server pushes: first all values, then each change. After a reconnect it sends its position
+     * and receives only what it missed. Confined to the event loop.
      */
     private static final class PushedMirror {
         private static final Logger LOG = LoggerFactory.getLogger(PushedMirror.class);
@@ -143,7 +144,7 @@ final class KeyCache {
         private final LocalKeyTable store;
         private final KeyPath prefix;
         private final SharedClientState core;
-        /** What the names of the keys begin with at the servers, as in {@code db/}. */
+        /** The key prefix on the servers, such as {@code db/}. */
         private final String below;
 
         private final Supplier<List<SubscribeRequest.Refused>> refused;
@@ -152,7 +153,7 @@ final class KeyCache {
         private final List<LocalKeyTable.Update> parts = new ArrayList<>();
         private boolean restarting;
         private long held = -1;
-        /** By which the servers know this copy; the same on all connections. */
+        /** The subscription id, which is the same on all connections. */
         private int id;
 
         private long client;
@@ -162,9 +163,9 @@ final class KeyCache {
         private boolean toReport;
 
         /**
-         * @param refused    gives the values that the application does not use, with the keys of the view
-         * @param onUnknown  called if the server does not push, or not there
-         * @param onComplete called with the zxid when the copy has everything up to there; {@link #taken} follows
+         * @param refused supplies the rejected values, with keys relative to the view
+         * @param onUnknown called if the server does not support push, or not for this path
+         * @param onComplete called with the zxid up to which the copy is complete; followed by {@link #taken}
          */
         PushedMirror(
                 SharedClientState core,
@@ -185,7 +186,7 @@ final class KeyCache {
                     : "";
         }
 
-        /** There is a new connection. */
+        /** Subscribes on a new connection. */
         void follow(ServerSession current) {
             if (id == 0) {
                 id = session.pushes().add(this::onPush);
@@ -199,7 +200,7 @@ final class KeyCache {
                     new SubscribeRequest.Who(client, core.application(), core.owner(), core.labels());
             session.submit(SubscribeRequest.follow(id, prefix.path(), held, who), current, outcome -> {
                 if (outcome.ok()) {
-                    report(); // the server may not know yet what this client has
+                    report(); // The server may not know this client's status yet.
                 } else if (following == current && !isLost(outcome.code())) {
                     LOG.debug("the server does not push {}: {}", prefix.key(), outcome.code());
                     following = null;
@@ -214,17 +215,17 @@ final class KeyCache {
                     || code == ResultCode.CLOSED;
         }
 
-        /** Others fill the copy now, so it is not known what it has. */
+        /** Discards the position, because another source now fills the copy. */
         void forget() {
             held = -1;
         }
 
-        /** The connection is lost. */
+        /** Handles a lost connection. */
         void stop() {
             following = null;
         }
 
-        /** Nobody needs the copy any more. Completes when the server knows. */
+        /** Unsubscribes. Completes when the server has been notified. */
         CompletableFuture<?> leave() {
             ServerSession last = following;
             following = null;
@@ -240,13 +241,13 @@ final class KeyCache {
             return told;
         }
 
-        /** The application has taken everything up to there, but for what it refuses. */
+        /** Acknowledges that the application has applied everything up to the zxid, except the rejected values. */
         void taken(long zxid) {
             taken = Math.max(taken, zxid);
             report();
         }
 
-        /** One report at a time: while it is under way, more may have been taken. */
+        /** Sends an acknowledgment. Only one is in flight, and more may be applied in the meantime. */
         void report() {
             ServerSession current = following;
             if (current == null || taken < 0) {

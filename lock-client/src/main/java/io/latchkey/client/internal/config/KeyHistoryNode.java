@@ -5,8 +5,8 @@ import io.latchkey.protocol.HistoryKeyEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node by which Latchkey's servers count the versions of a key: the key's version is the version of this node plus
- * 1. It goes on when the key is deleted and made again. See docs/use/configuration-center.md.
+ * Locates the history node with which Latchkey servers version a key. The key's version is this node's version plus 1,
+ * and continues when the key is deleted and re-created. See docs/use/configuration-center.md.
  */
 public final class KeyHistoryNode {
     private static final String CONFIG = "/config";
@@ -14,7 +14,8 @@ public final class KeyHistoryNode {
     private KeyHistoryNode() {}
 
     /**
-     * The history node of a key. Null where servers count no versions: outside of {@code /config}, and below a chroot.
+     * Returns the key's history node, or null where keys are not versioned: outside of {@code /config} and under a
+     * chroot.
      */
     static @Nullable String of(SharedClientState core, String path) {
         boolean counted = core.options().configRoot().equals(CONFIG)
@@ -22,7 +23,7 @@ public final class KeyHistoryNode {
         return counted ? of(path) : null;
     }
 
-    /** The history node of the key whose value is at that path; null for a namespace. */
+    /** Returns the history node of the key at this path, or null for a namespace. */
     public static @Nullable String of(String path) {
         int namespace = CONFIG.length() + 1;
         int slash = path.indexOf('/', namespace);

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a key, or all keys under a prefix, live.
+ * The location of a key or key prefix.
  *
- * @param root the node above all configuration
- * @param key  a namespace and perhaps further levels
+ * @param root the root znode of all configuration
+ * @param key a namespace, optionally followed by further levels
  */
 public record KeyPath(String root, String key) {
 
@@ -16,12 +16,12 @@ public record KeyPath(String root, String key) {
         ZPath.requireBelow(root, key);
     }
 
-    /** The node. */
+    /** Returns the znode path. */
     public String path() {
         return root + "/" + key;
     }
 
-    /** All nodes above it, the topmost first. */
+    /** Returns the ancestor paths, top down. */
     List<String> parents() {
         List<String> parents = new ArrayList<>();
         String path = path();

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads keys with the version that users see. Servers that keep no history, as ZooKeeper, count no versions of keys;
- * there it is the version of the node. Loop only.
+ * Reads keys with their user-visible version. On servers without history, such as ZooKeeper, that is the znode version.
+ * Confined to the event loop.
  */
 final class KeyReader {
     private final SharedClientState core;
@@ -22,11 +22,11 @@ final class KeyReader {
     }
 
     /**
-     * How a read ended.
+     * The result of a read.
      *
-     * @param node    null unless the code is {@link ResultCode#OK}
-     * @param version of the key
-     * @param zxid    up to which the server had the tree
+     * @param node null unless the code is {@link ResultCode#OK}
+     * @param version the key's version
+     * @param zxid the zxid of the server's tree
      */
     record Read(ResultCode code, ZkRequest.@Nullable NodeData node, int version, long zxid) {}
 
@@ -61,7 +61,7 @@ final class KeyReader {
         return history != null ? of(history) : node == null ? 0 : node.stat().version();
     }
 
-    /** The version of the key that has this history node. */
+    /** Returns the version of the key with this history node. */
     static int of(NodeStat history) {
         return history.version() + 1;
     }

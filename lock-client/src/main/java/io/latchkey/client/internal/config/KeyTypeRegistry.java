@@ -8,25 +8,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As what the application reads each key. So it is known at once whether it can use a new value, and what it has
- * instead. Any thread.
+ * Records the types that the application reads each key as, so that a new value can be validated immediately and the
+ * last valid value is known. Thread-safe.
  */
 final class KeyTypeRegistry {
-    /** In place of a good value where none is known. */
+    /** A placeholder for when no valid value is known. */
     private static final Object NONE = new Object();
 
-    /** Who refuses values that have a fault whatever they are read as. */
+    /** The rejection source for values that are invalid for every type. */
     private static final Object ANY = new Object();
 
     private final RejectedValues refusals;
-    /** The last good value of each use. */
+    /** The last valid value per key and type. */
     private final Map<String, Map<Type, Object>> byKey = new ConcurrentHashMap<>();
 
     KeyTypeRegistry(RejectedValues refusals) {
         this.refusals = refusals;
     }
 
-    /** From now on, what can't be read as such is refused. */
+    /** Registers a type. Values that cannot be converted to it are rejected from now on. */
     void note(String key, Type type) {
         goodOf(key).putIfAbsent(type, NONE);
     }
@@ -35,7 +35,7 @@ final class KeyTypeRegistry {
         return byKey.computeIfAbsent(key, name -> new ConcurrentHashMap<>());
     }
 
-    /** Null if the value is no text, or not of that type; then the servers are told. */
+    /** Converts the value, or reports it to the servers and returns null if it is not text or is invalid. */
     @Nullable
     Object convert(String key, StoredValue value, Type type) {
         Object converted = value.as(type);
@@ -48,18 +48,18 @@ final class KeyTypeRegistry {
         return converted;
     }
 
-    /** The last good value before this one, which is not good; null if none is known. */
+    /** Returns the last valid value before this invalid one, or null if none is known. */
     @Nullable
     Object lastGood(String key, StoredValue value, Type type) {
         Object known = goodOf(key).getOrDefault(type, NONE);
         if (!NONE.equals(known)) {
             return known;
         }
-        StoredValue good = value.good(); // it came when nobody had read the key as such yet
+        StoredValue good = value.good(); // It arrived before the key was first read as this type.
         return good == null ? null : good.as(type);
     }
 
-    /** A key has another value, or none. To be called for one change after the other. */
+    /** Handles a changed or deleted key. Must be called for one change at a time, in order. */
     void changed(String key, @Nullable StoredValue value) {
         Map<Type, Object> uses = byKey.getOrDefault(key, Map.of());
         boolean good = true;

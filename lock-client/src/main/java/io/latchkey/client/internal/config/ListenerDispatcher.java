@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A listener that is told of one change after the other, and may never return from a call. */
+/** Dispatches changes sequentially to one listener, which may block indefinitely. */
 final class ListenerDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerDispatcher.class);
 
-    /** As the key of what is no change; no key has this name. */
+    /** The key of a progress marker. No real key has this name. */
     private static final String MARK = "\0";
 
-    /** The same, when all values have been read for the first time; messages have it without the zero. */
+    /** The key of the initial load marker. Log messages omit its zero character. */
     private static final String READY = "\0all keys";
 
     private final String prefix;
@@ -30,30 +30,30 @@ final class ListenerDispatcher {
     final boolean inTurn;
     private final Outcome outcome;
     private volatile long heard = Long.MAX_VALUE;
-    /** The change that the listener is being told now. */
+    /** The change currently being dispatched. */
     private volatile @Nullable ConfigChange hearing;
 
     private final AtomicInteger calls = new AtomicInteger();
     private int callsSeen;
     private boolean stuck;
 
-    /** What becomes of what the listener is told. On the listener's executor. */
+    /** Receives the outcome of each dispatch, on the listener's executor. */
     interface Outcome {
-        /** All values have been read. */
+        /** Called after the initial load. */
         void ready();
 
         /**
-         * The listener has failed.
+         * Called when the listener throws.
          *
-         * @param on null if it was on what was read first
+         * @param on the change, or null for the initial load
          */
         void failed(@Nullable ConfigChange on, Throwable problem);
 
-        /** {@link #heard} has changed. */
+        /** Called when {@link #heard} has changed. */
         void heard();
     }
 
-    /** @param inTurn whether others wait for it to return */
+    /** @param inTurn whether other listeners wait for this one to return */
     ListenerDispatcher(String prefix, ConfigListener listener, Executor executor, boolean inTurn, Outcome outcome) {
         this.outcome = outcome;
         this.prefix = prefix;
@@ -66,12 +66,12 @@ final class ListenerDispatcher {
         backlog.add(change);
     }
 
-    /** All values have been read for the first time. */
+    /** Signals the initial load. */
     void ready() {
         backlog.add(new ConfigChange(READY, null, null, 0, 0));
     }
 
-    /** All changes up to this zxid have been added. */
+    /** Marks that all changes up to this zxid have been queued. */
     void mark(long zxid) {
         if (heard == Long.MAX_VALUE) {
             heard = 0;
@@ -79,7 +79,7 @@ final class ListenerDispatcher {
         backlog.add(new ConfigChange(MARK, null, null, 0, zxid));
     }
 
-    /** The last mark that the listener has passed; the greatest number if there was none. */
+    /** Returns the last marker that the listener has passed, or the maximum value if there was none. */
     long heard() {
         return heard;
     }
@@ -101,7 +101,7 @@ final class ListenerDispatcher {
         } catch (RuntimeException e) {
             LOG.error("a listener of {} failed on a change of {}", prefix, name(change), e);
             failed(change, e);
-        } catch (Error e) { // the executor's affair, but the value is not in use
+        } catch (Error e) { // The executor handles the error, but the value is not in use.
             failed(change, e);
             throw e;
         } finally {
@@ -118,9 +118,9 @@ final class ListenerDispatcher {
     }
 
     /**
-     * Checks whether the listener has been busy with the same change since the last check. The log tells it once.
+     * Checks whether the listener has been handling the same change since the last check, and logs this once.
      *
-     * @return true if this is the first check that finds the listener stuck
+     * @return true if this is the first check that finds it stuck
      */
     boolean turnsOutStuck(long seconds) {
         int call = calls.get();
@@ -142,9 +142,8 @@ final class ListenerDispatcher {
     }
 
     /**
-     * Changes on their way to one listener, in order. When the listener falls far behind, changes of the same key are
-     * joined into one. So even for a very slow listener, not much more than one change for each key waits. Any thread;
-     * never blocks.
+     * An ordered queue of changes for one listener. If the listener falls far behind, changes to the same key are
+     * coalesced, which bounds the queue at about one change per key. Thread-safe and non-blocking.
      */
     static final class Backlog {
         static final int APART_MAX = 1_000;
@@ -161,7 +160,7 @@ final class ListenerDispatcher {
             changes.add(change);
         }
 
-        /** Joins the changes of each key. The joined change stands where the newest one stood. */
+        /** Coalesces the changes of each key at the position of its newest change. */
         private void fold(Deque<ConfigChange> waiting) {
             if (waiting.size() <= foldAbove) {
                 return;
@@ -178,13 +177,11 @@ final class ListenerDispatcher {
             }
             waiting.clear();
             waiting.addAll(folded.values());
-            // to join them again is worth the work only when about as many new changes have come
+            // Coalescing again only pays off after about as many new changes.
             foldAbove = Math.max(APART_MAX, 2 * waiting.size());
         }
 
-        /**
-         * Whether the changes of a key cancel each other out. For values that are no text, this can't be known here.
-         */
+        /** Returns whether a key's changes cancel out. This cannot be determined here for non-text values. */
         private static boolean isUndone(@Nullable String before, ConfigChange last) {
             return Objects.equals(before, last.after()) && (before != null || last.version() == LocalKeyTable.GONE);
         }

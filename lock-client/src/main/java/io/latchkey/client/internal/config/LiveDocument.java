@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A key whose value is a document, read again when it changes. Any thread. */
+/** A key whose value is a document, reparsed when it changes. Thread-safe. */
 final class LiveDocument implements ConfigDocument {
     private static final Logger LOG = LoggerFactory.getLogger(LiveDocument.class);
 
@@ -26,7 +26,7 @@ final class LiveDocument implements ConfigDocument {
     private final DocumentParser form;
     private final @Nullable ConfigCipher cipher;
     private final Map<Place, Part<?>> parts = new ConcurrentHashMap<>();
-    /** Held by who reads the document or makes something of it, so that an error is told once. */
+    /** Held while parsing or binding, so that an error is reported only once. */
     private final ReentrantLock reading = new ReentrantLock();
 
     private volatile Seen last = new Seen(null, new PropertyTree(""));
@@ -34,10 +34,10 @@ final class LiveDocument implements ConfigDocument {
     private record Place(
             String path, Class<?> type, @Nullable Object fallback) {}
 
-    /** @param tree of the last value without errors */
+    /** @param tree the tree of the last valid value */
     private record Seen(@Nullable StoredValue stored, PropertyTree tree) {}
 
-    /** @throws IllegalArgumentException if the name does not tell what the document is */
+    /** @throws IllegalArgumentException if the key has no supported file extension */
     LiveDocument(DefaultConfigView view, String key, @Nullable ConfigCipher cipher) {
         this.cipher = cipher;
         this.view = view;
@@ -95,7 +95,7 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    /** @param secret whether a part of the text is, as messages about errors repeat parts of it */
+    /** @param secret whether the text contains a secret, since error messages quote parts of it */
     private PropertyTree parse(String text, boolean secret) throws ValueConversionException {
         try {
             return form.read(text);
@@ -111,14 +111,14 @@ final class LiveDocument implements ConfigDocument {
 
     @Override
     public <T extends @Nullable Object> ConfigValue<T> at(String path, Class<T> type, T fallback) {
-        @SuppressWarnings("unchecked") // of the type that it was made for
+        @SuppressWarnings("unchecked") // It has the type that it was created for.
         ConfigValue<T> part = (ConfigValue<T>)
                 parts.computeIfAbsent(new Place(path, type, fallback), place -> new Part<>(path, type, fallback));
-        part.get(); // so that the servers hear of it if what is there can't be used
+        part.get(); // Evaluate now, so that an unusable value is reported to the servers.
         return part;
     }
 
-    /** What stands at one place. */
+    /** The live value at one path in the document. */
     private final class Part<T extends @Nullable Object> implements ConfigValue<T> {
         private final String path;
         private final List<String> levels;
@@ -158,7 +158,7 @@ final class LiveDocument implements ConfigDocument {
             }
         }
 
-        @SuppressWarnings("unchecked") // int.class gives an Integer
+        @SuppressWarnings("unchecked") // int.class yields an Integer.
         private T bind(PropertyTree tree, T lastGood) {
             try {
                 PropertyTree found = tree;
@@ -180,7 +180,7 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    /** @param tree of which the value was made, or would have been if it could */
+    /** @param tree the tree that was last bound, successfully or not */
     private record Bound<T extends @Nullable Object>(
             @Nullable PropertyTree tree, T value) {}
 }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A record that is made of the keys below a prefix, and made again when they change. All of it comes from one moment,
- * so keys that change together are never seen one without the other. Any thread.
+ * A record bound to the keys under a prefix, and rebound when they change. It is built from a consistent state, so keys
+ * that change together are always seen together. Thread-safe.
  */
 final class LiveRecord<T> implements ConfigValue<T> {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRecord.class);
@@ -29,7 +29,7 @@ final class LiveRecord<T> implements ConfigValue<T> {
     private final String prefix;
     private final List<String> levels;
     private final Class<T> type;
-    /** By which it refuses keys; the same if it is tried again. */
+    /** The identity under which it rejects keys, which is stable across retries. */
     private final Object who;
 
     private final ReentrantLock making = new ReentrantLock();
@@ -37,15 +37,16 @@ final class LiveRecord<T> implements ConfigValue<T> {
     private volatile Seen<T> last;
 
     /**
-     * What was seen last.
+     * The last observed state.
      *
-     * @param stamp  of the values in the store
-     * @param keys   with the values that were seen
-     * @param bound  with the values that the record was made of; others than these if the record can't be made of them
+     * @param stamp the store's stamp
+     * @param keys the observed values
+     * @param bound the values that the record was built from, which differ from {@code keys} if those could not be
+     *     bound
      */
     private record Seen<T>(long stamp, Map<String, StoredValue> keys, Map<String, StoredValue> bound, T value) {}
 
-    /** @throws ConfigFormatException if no record can be made of what the keys hold now */
+    /** @throws ConfigFormatException if the current values cannot be bound */
     LiveRecord(DefaultConfigView view, LocalKeyTable store, String prefix, Class<T> type) {
         this.view = view;
         this.store = store;
@@ -105,13 +106,13 @@ final class LiveRecord<T> implements ConfigValue<T> {
     }
 
     /**
-     * The record keeps all of its values, so it does not use any that has changed, or gone, since it could be made. The
-     * key that is to blame may be an old one, or be missing.
+     * Rejects every key that changed or was deleted since the last successful binding, because the record keeps all its
+     * old values. The offending key may be an old or a missing one.
      */
     private void refuse(ValueConversionException why, Map<String, StoredValue> bound, Map<String, StoredValue> now) {
         Set<String> keys = new HashSet<>(bound.keySet());
         keys.removeAll(now.keySet());
-        // what is missing has the name of the record's component, which may not be how the key was written
+        // A missing entry is named after the record component, which may differ from the key's spelling.
         List<String> place = PropertyTree.levels(why.place());
         if (!place.isEmpty()
                 && keys.stream().noneMatch(gone -> PropertyTree.isBelow(PropertyTree.levels(gone), place))) {
@@ -127,7 +128,7 @@ final class LiveRecord<T> implements ConfigValue<T> {
         keys.forEach(key -> view.refuse(who, key, why.getMessage()));
     }
 
-    @SuppressWarnings("NullAway") // the record follows
+    @SuppressWarnings("NullAway") // The record is set below.
     private Seen<T> keysNow() {
         return store.consistently(stamp -> {
             Map<String, StoredValue> found = new TreeMap<>();
@@ -141,7 +142,7 @@ final class LiveRecord<T> implements ConfigValue<T> {
     }
 
     private boolean isMine(String key) {
-        boolean may = prefix.isEmpty() // most keys differ in the first character
+        boolean may = prefix.isEmpty() // Most keys differ in the first character.
                 || (!key.isEmpty() && Character.toLowerCase(key.charAt(0)) == Character.toLowerCase(prefix.charAt(0)));
         return may && PropertyTree.isBelow(PropertyTree.levels(key), levels);
     }

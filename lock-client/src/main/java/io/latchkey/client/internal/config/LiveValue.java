@@ -5,9 +5,9 @@ import io.latchkey.client.Registration;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The handle on one key. */
+/** A live handle to one key. */
 final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
-    /** An entry, and the value it was converted to. */
+    /** An entry and its converted value. */
     private record Seen<T extends @Nullable Object>(
             @Nullable StoredValue stored, T value) {}
 
@@ -15,7 +15,7 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
     private final String key;
     private final Class<T> type;
     private final T fallback;
-    /** The last conversion. Threads may overwrite each other's; the next {@link #get} converts again then. */
+    /** The last conversion. Races are benign: the next {@link #get} converts again. */
     private volatile Seen<T> last;
 
     LiveValue(DefaultConfigView view, String key, Class<T> type, T fallback) {

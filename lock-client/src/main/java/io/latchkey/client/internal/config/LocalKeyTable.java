@@ -18,20 +18,20 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copy of the keys below one path, whoever fills it. Any thread may read; only the loop writes. Values that were
- * changed together change together for a reader who asks by {@link #consistently}.
+ * The local copy of the keys under one path. Any thread may read, but only the event loop writes. Readers that use
+ * {@link #consistently} see multi-key changes atomically.
  */
 final class LocalKeyTable {
-    /** As the version of a key that is not there. */
+    /** The version of a key that does not exist. */
     static final int GONE = -1;
 
     private final ValueResolver layers;
     private final Consumer<List<ConfigChange>> changes;
     private final Runnable onNews;
     final Map<String, StoredValue> entries = new ConcurrentHashMap<>();
-    /** Completes on the loop after the first full reading. */
+    /** Completes on the event loop after the initial load. */
     final CompletableFuture<Void> ready = new CompletableFuture<>();
-    /** Odd while values change. */
+    /** A sequence lock, odd while values are changing. */
     private final AtomicLong stamp = new AtomicLong();
 
     private volatile long zxid;
@@ -40,11 +40,11 @@ final class LocalKeyTable {
     private volatile ConfigView.State state = ConfigView.State.LOADING;
 
     /**
-     * An empty copy.
+     * Creates an empty copy.
      *
-     * @param layers  lie between what is applied and what is seen
-     * @param changes is told, on the loop, of all that changed at once
-     * @param onNews  called on the loop when the servers have told all that there is, and it is worth keeping
+     * @param layers transform the published values into the visible ones
+     * @param changes receives each atomic set of changes, on the event loop
+     * @param onNews called on the event loop when the copy is complete and worth persisting
      */
     LocalKeyTable(ValueResolver layers, Consumer<List<ConfigChange>> changes, Runnable onNews) {
         this.layers = layers;
@@ -52,18 +52,18 @@ final class LocalKeyTable {
         this.onNews = onNews;
     }
 
-    /** A value, or with null the removal of a key. */
+    /** A new value, or a deletion if the value is null. */
     record Update(String key, @Nullable StoredValue value, long zxid) {}
 
-    /** Differs whenever values have changed. */
+    /** Returns a stamp that changes whenever values change. */
     long stamp() {
         return stamp.get();
     }
 
     /**
-     * What a reader makes of the values as they are at one moment. It may be asked more than once.
+     * Runs a reader against a consistent state of the values. It may be invoked more than once.
      *
-     * @param reader gets the {@link #stamp} of that moment
+     * @param reader receives the {@link #stamp} of that state
      */
     <T> T consistently(LongFunction<T> reader) {
         while (true) {
@@ -76,7 +76,7 @@ final class LocalKeyTable {
         }
     }
 
-    /** Of the newest change. */
+    /** Returns the zxid of the latest change. */
     long zxid() {
         return zxid;
     }
@@ -85,7 +85,7 @@ final class LocalKeyTable {
         return state;
     }
 
-    /** Nothing comes any more. Who still waits for the first reading is told why. */
+    /** Stops updates and fails any wait for the initial load with the given cause. */
     void close(ServiceUnavailableException why) {
         state = ConfigView.State.CLOSED;
         ready.completeExceptionally(why);
@@ -105,13 +105,13 @@ final class LocalKeyTable {
         }
     }
 
-    /** When the values were written to a file, if they come from there; null if they come from servers. */
+    /** Returns the time of the snapshot that the values come from, or null if they come from a server. */
     @Nullable
     Instant snapshotTime() {
         return snapshotTime;
     }
 
-    /** Has what a file has, until a server answers. What was read of servers already counts more. */
+    /** Serves a snapshot's values until a server responds. Values already read from a server take precedence. */
     boolean load(ConfigSnapshotFile.Contents saved) {
         if (ready.isDone()) {
             return false;
@@ -120,7 +120,7 @@ final class LocalKeyTable {
                 .filter(key -> !entries.containsKey(key.name()))
                 .map(key -> new Update(key.name(), StoredValue.of(key.value(), key.version(), key.zxid()), key.zxid()))
                 .toList());
-        zxid = 0; // the servers may have begun anew since then
+        zxid = 0; // The cluster may have been restored since then.
         if (!isClosed()) {
             state = ConfigView.State.STALE;
             snapshotTime = saved.written();
@@ -129,7 +129,7 @@ final class LocalKeyTable {
         return true;
     }
 
-    /** All keys as they were published last. */
+    /** Returns all keys as last published. */
     List<SnapshotEntry> published() {
         List<SnapshotEntry> keys = new ArrayList<>();
         layers.published(entries)
@@ -137,7 +137,7 @@ final class LocalKeyTable {
         return keys;
     }
 
-    /** There is no connection, or the values can't be read just now. */
+    /** Marks the copy as stale because it is disconnected or cannot be read. */
     void outdated() {
         if (state == ConfigView.State.LIVE) {
             state = ConfigView.State.STALE;
@@ -148,7 +148,7 @@ final class LocalKeyTable {
         return state == ConfigView.State.CLOSED;
     }
 
-    /** Removes all keys but these. */
+    /** Removes all other keys. */
     void keepOnly(Set<String> met) {
         List<Update> gone = new ArrayList<>();
         for (String key : entries.keySet()) {
@@ -188,7 +188,7 @@ final class LocalKeyTable {
         tellNews();
     }
 
-    /** Null if the key holds the same as before. */
+    /** Returns null if the value is unchanged. */
     private @Nullable ConfigChange apply(Update update) {
         StoredValue value = update.value();
         if (value == null) {

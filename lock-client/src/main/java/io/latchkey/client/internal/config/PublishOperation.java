@@ -21,9 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One change of one key. It is never sent twice: if the answer is lost, the outcome is unknown, and the change fails.
- */
+/** A write to one key. It is never resent: if the response is lost, it fails with an unknown outcome. */
 public final class PublishOperation {
     private static final int ABSENT = -1;
     private static final int VALUE_BYTES_MAX = 1_000_000;
@@ -45,7 +43,7 @@ public final class PublishOperation {
         this.writes = new KeyWrites(core, key, options);
     }
 
-    /** Sets a value; completes on the loop with the new version. */
+    /** Sets a value. Completes on the event loop with the new version. */
     public static CompletableFuture<Integer> put(
             SharedClientState core, KeyPath key, String value, PublishOptions options) {
         byte[] data = value.getBytes(StandardCharsets.UTF_8);
@@ -58,7 +56,7 @@ public final class PublishOperation {
         return publication.result;
     }
 
-    /** Removes a key; completes on the loop with whether it existed. */
+    /** Deletes a key. Completes on the event loop with whether it existed. */
     public static CompletableFuture<Boolean> remove(SharedClientState core, KeyPath key, PublishOptions options) {
         if (options.expectedVersion() == ABSENT) {
             throw new IllegalArgumentException("cannot remove key " + key.key() + " with PublishOptions.ifAbsent()");
@@ -78,7 +76,7 @@ public final class PublishOperation {
         return removed;
     }
 
-    /** Removes the value of a key that has other keys below it. The node stays: without data it is a folder. */
+    /** Clears the value of a key that has other keys under it. The node remains as a directory without data. */
     private static void empty(
             SharedClientState core, KeyPath key, KeyWrites writes, CompletableFuture<Boolean> removed) {
         writes.changeSeen(version -> ZkRequest.writeNode(key.path(), null, version), outcome -> {
@@ -139,7 +137,7 @@ public final class PublishOperation {
             start();
             return;
         }
-        // a folder is no key, so a value may be set there
+        // A node without data is not a key, so a value may be set on it.
         core.session().submit(ZkRequest.readNode(key.path(), null), null, outcome -> {
             if (outcome.ok() && outcome.get().data() == null) {
                 int version = outcome.get().stat().version();
@@ -188,9 +186,9 @@ public final class PublishOperation {
     }
 
     /**
-     * Writes to one key, each under the condition that was asked for, and with its author and comment. Versions are
-     * those of the key's history, which the transaction checks beside the write. Where servers keep no history, they
-     * are the versions of the node. Loop only.
+     * Performs conditional writes to one key, with author and comment. Versions are those of the key's history node,
+     * which is checked in the same transaction, or znode versions on servers without history. Confined to the event
+     * loop.
      */
     private static final class KeyWrites {
         private static final int ANY = -1;
@@ -212,9 +210,9 @@ public final class PublishOperation {
         }
 
         /**
-         * Changes the key if it has the expected version, or whatever its version is if none is expected.
+         * Writes the key if it has the expected version, or unconditionally if none is expected.
          *
-         * @param write makes the request, on condition that the node has the given version
+         * @param write creates the request, conditional on the given znode version
          */
         <R> void changeSeen(IntFunction<ZkRequest<R>> write, Consumer<RequestResult<R>> then) {
             int expected = options.expectedVersion();
@@ -223,7 +221,7 @@ public final class PublishOperation {
             } else if (!counted || history == null) {
                 change(write.apply(expected), then);
             } else if (expected == 0) {
-                // versions that are counted begin with 1, those of nodes with 0
+                // Key versions start at 1, znode versions at 0.
                 core.session().submit(ZkRequest.nodeExists(history, null), null, outcome -> {
                     if (outcome.code() == ResultCode.NO_NODE) {
                         change(write.apply(0), then);
@@ -244,7 +242,7 @@ public final class PublishOperation {
             }
         }
 
-        /** Changes the key, whatever its version. If there is a guard, its lock must be held. */
+        /** Writes the key regardless of its version, subject to any lock guard. */
         <R> void change(ZkRequest<R> write, Consumer<RequestResult<R>> then) {
             submit(guards(null), write, then);
         }
@@ -260,7 +258,7 @@ public final class PublishOperation {
             return guards;
         }
 
-        /** All writes go through here, so that none is sent without its guards. */
+        /** Submits a write. All writes use this method, so that none omits its guards. */
         private <R> void submit(List<Guard> guards, ZkRequest<R> write, Consumer<RequestResult<R>> then) {
             if (guards.isEmpty()) {
                 send(write, then);
@@ -271,7 +269,7 @@ public final class PublishOperation {
                 if (reply != null
                         && reply.failed() != null
                         && reply.failed().path().equals(history)) {
-                    counted = reply.code() != ResultCode.NO_NODE; // ZooKeeper has no history
+                    counted = reply.code() != ResultCode.NO_NODE; // ZooKeeper has no history.
                 }
                 then.accept(new RequestResult<>(
                         reply == null ? outcome.code() : reply.code(),
@@ -281,10 +279,7 @@ public final class PublishOperation {
             });
         }
 
-        /**
-         * Sends a write with its author and comment. Servers that can't store these get the write alone, since the
-         * change matters more.
-         */
+        /** Sends a write with its author and comment, or without them if the server cannot store them. */
         private <R> void send(ZkRequest<R> write, Consumer<RequestResult<R>> then) {
             if (!noted) {
                 core.session().submit(write, null, then);
@@ -301,9 +296,9 @@ public final class PublishOperation {
             });
         }
 
-        // ---- the new version
+        // Resolving the new version.
 
-        /** Completes the result with the version that the write with this zxid has made. */
+        /** Completes the result with the version created by the write with this zxid. */
         void tellVersion(int ofNode, long zxid, CompletableFuture<Integer> result) {
             if (history == null) {
                 result.complete(ofNode);
@@ -311,7 +306,7 @@ public final class PublishOperation {
             }
             read(history, result, outcome -> {
                 if (!outcome.ok()) {
-                    result.complete(ofNode); // there is none
+                    result.complete(ofNode); // There is no history node.
                 } else if (outcome.get().mzxid() <= zxid) {
                     result.complete(KeyReader.of(outcome.get()));
                 } else {
@@ -321,8 +316,8 @@ public final class PublishOperation {
         }
 
         /**
-         * Somebody has changed the key again since. So this looks for the revision that was made by our transaction:
-         * each revision is a node.
+         * Searches the version nodes for the one created by this transaction, because the key has been changed again
+         * since.
          */
         private void search(String revisions, int version, long zxid, CompletableFuture<Integer> result) {
             read(revisions + "/" + version, result, outcome -> {
@@ -339,7 +334,7 @@ public final class PublishOperation {
                 if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                     then.accept(outcome);
                 } else if (outcome.code() == ResultCode.UNAVAILABLE) {
-                    versionUnknown(result, outcome.code()); // it has waited for a connection as long as requests may
+                    versionUnknown(result, outcome.code()); // The request timeout for a connection has elapsed.
                 } else {
                     core.repeatAfter(
                             outcome.code(), () -> read(path, result, then), code -> versionUnknown(result, code));

@@ -11,25 +11,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that the application does not use, so that it goes on with others. Each part of it speaks for itself: that one
- * can use a value does not hide that another can't. Any thread.
+ * Tracks the values that the application rejects. Rejections are recorded per source, so that one part accepting a
+ * value does not hide another part's rejection. Thread-safe.
  */
 final class RejectedValues {
-    /** What a person has to act on comes first. */
+    /** Orders reasons that require action first. */
     private static final Comparator<String> GRAVEST = Comparator.comparing(WhyUnused::of);
 
     private final Map<String, Map<Object, Entry>> byKey = new ConcurrentHashMap<>();
     private final Function<String, @Nullable StoredValue> present;
     private final Runnable onChange;
 
-    /** @param judged null if it is that there is no value */
+    /** @param judged the rejected value, or null if the key's absence is rejected */
     private record Entry(@Nullable StoredValue judged, String reason) {}
 
     /**
-     * Nothing is refused yet.
-     *
-     * @param present the value that a key has now; null for none. What was said of another one does not count.
-     * @param onChange called by the thread that makes the change
+     * @param present returns a key's current value, or null; rejections of other values are ignored
+     * @param onChange called on the thread that makes the change
      */
     RejectedValues(Function<String, @Nullable StoredValue> present, Runnable onChange) {
         this.present = present;
@@ -37,11 +35,11 @@ final class RejectedValues {
     }
 
     /**
-     * A part of the application does not use a value.
+     * Records a rejection.
      *
-     * @param who    equal for the same part
-     * @param judged null if it is that there is no value
-     * @param reason without the value, which may be a secret; see {@link WhyUnused}
+     * @param who the source, compared by equality
+     * @param judged the rejected value, or null if the key's absence is rejected
+     * @param reason must not contain the value, which may be a secret; see {@link WhyUnused}
      */
     void refuse(Object who, String key, @Nullable StoredValue judged, String reason) {
         Entry now = new Entry(judged, reason);
@@ -56,19 +54,19 @@ final class RejectedValues {
         }
     }
 
-    /** That part of the application uses the present value of this key, or the key is gone. */
+    /** Clears the source's rejection of a key, because it uses the current value or the key was deleted. */
     void accept(Object who, String key) {
         if (!byKey.isEmpty() && remove(who, key)) {
             onChange.run();
         }
     }
 
-    /** That part of the application uses all present values, or is gone itself. */
+    /** Clears all rejections of the source. */
     void acceptAll(Object who) {
         acceptAllBut(who, Set.of());
     }
 
-    /** That part of the application uses the present values of all keys but these. */
+    /** Clears the source's rejections of all keys except the given ones. */
     void acceptAllBut(Object who, Set<String> refused) {
         boolean news = false;
         for (String key : byKey.keySet()) {
@@ -89,7 +87,7 @@ final class RejectedValues {
         return news[0];
     }
 
-    /** The reasons by key. */
+    /** Returns the reasons by key. */
     Map<String, String> reasons() {
         Map<String, String> reasons = new TreeMap<>();
         byKey.forEach((key, all) -> {

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes several keys in one transaction. It looks first which nodes there are, and again if others were faster. It is
- * never sent again after its answer was lost: then the outcome is unknown. Loop only.
+ * Changes several keys in one transaction. It first reads which nodes exist, and rereads after a concurrent update. It
+ * is never resent after a lost response, whose outcome is unknown. Confined to the event loop.
  */
 public final class ReleaseAttempt {
     private static final int ANY = -1;
@@ -29,10 +29,10 @@ public final class ReleaseAttempt {
     private static final int ROUNDS_MAX = 16;
 
     /**
-     * One change.
+     * A change to one key.
      *
-     * @param data null to remove the key
-     * @param expectedVersion as {@link PublishOptions#expectedVersion}
+     * @param data the value, or null to delete the key
+     * @param expectedVersion see {@link PublishOptions#expectedVersion}
      */
     public record Change(KeyPath key, byte @Nullable [] data, int expectedVersion) {}
 
@@ -40,7 +40,7 @@ public final class ReleaseAttempt {
     private final List<Change> changes;
     private final PublishOptions options;
     private final CompletableFuture<Long> result = new CompletableFuture<>();
-    /** Keys to remove that have others below them: they lose their value, and stay as folders. */
+    /** Deleted keys that have other keys under them. They lose their value but remain as directories. */
     private final Set<String> folders = new HashSet<>();
 
     private boolean noted;
@@ -53,7 +53,7 @@ public final class ReleaseAttempt {
         this.noted = options.author() != null || !options.comment().isEmpty();
     }
 
-    /** Completes on the loop with the zxid of the transaction, 0 if there was nothing to do. */
+    /** Completes on the event loop with the transaction's zxid, or 0 if nothing changed. */
     public static CompletableFuture<Long> start(
             SharedClientState core, Collection<Change> changes, PublishOptions options) {
         ReleaseAttempt attempt = new ReleaseAttempt(core, changes, options);
@@ -61,7 +61,7 @@ public final class ReleaseAttempt {
         return attempt.result;
     }
 
-    /** Asks for all nodes that the changes may concern. */
+    /** Reads all nodes that the changes may affect. */
     private void look() {
         if (++rounds > ROUNDS_MAX) {
             result.completeExceptionally(
@@ -101,15 +101,15 @@ public final class ReleaseAttempt {
         }
     }
 
-    /** The parts of the transaction, and what they are for. */
+    /** The operations of the transaction and their purposes. */
     private final class Plan {
-        /** Nodes that exist, and whether they have a value. */
+        /** The existing nodes, and whether each has a value. */
         private final Map<String, Boolean> found;
 
         private final List<ZkRequest<?>> parts = new ArrayList<>();
-        /** Which change the part is a condition of. */
+        /** Maps an operation index to the change that it is a precondition of. */
         private final Map<Integer, Integer> conditions = new HashMap<>();
-        /** Which path the part removes. */
+        /** Maps an operation index to the path that it deletes. */
         private final Map<Integer, String> removed = new HashMap<>();
 
         private final Set<String> made = new HashSet<>();
@@ -119,7 +119,7 @@ public final class ReleaseAttempt {
             this.found = found;
         }
 
-        /** @return which change can't be made, as far as that is known; -1 if all can */
+        /** @return the index of a change that is known to be impossible, or -1 if there is none */
         int fill() {
             if (options.guard() != null) {
                 parts.add(ZkRequest.checkNode(options.guard().path(), ANY));
@@ -181,7 +181,7 @@ public final class ReleaseAttempt {
         }
     }
 
-    /** Servers that can't store author and comment get the changes alone, since these matter more. */
+    /** Sends the transaction, without author and comment if the server cannot store them. */
     private void send(Plan plan, ZkRequest<Transaction.MultiReply> multi) {
         if (!noted) {
             core.session().submit(multi, null, outcome -> onAnswer(plan, outcome));
@@ -214,7 +214,7 @@ public final class ReleaseAttempt {
             conflict(condition);
         } else {
             switch (reply.code()) {
-                case NO_NODE, NODE_EXISTS -> look(); // others were faster
+                case NO_NODE, NODE_EXISTS -> look(); // Concurrent update.
                 case NOT_EMPTY -> {
                     folders.add(plan.removed.getOrDefault(reply.faulty(), ""));
                     look();
@@ -233,7 +233,7 @@ public final class ReleaseAttempt {
                 "key " + wanted.key().key() + ": expected " + what + "; no part of the release was applied"));
     }
 
-    /** Names the first key, for all. */
+    /** Fails the release, naming only its first key. */
     private void fail(ResultCode code) {
         result.completeExceptionally(
                 PublishOperation.failure(core, changes.get(0).key(), code));

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the keys of a view to a file when they have changed, at most once a second, and reads them when no server
- * answers. Loop only, but for {@link #read}.
+ * Writes a view's keys to a file after changes, at most once per second, and reads them when no server responds.
+ * Confined to the event loop, except for {@link #read}.
  */
 final class SnapshotPersister {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPersister.class);
@@ -28,14 +28,14 @@ final class SnapshotPersister {
     private boolean due;
     private boolean failing;
 
-    /** @param keys as they were published last */
+    /** @param keys supplies the keys as last published */
     SnapshotPersister(SharedClientState core, Path dir, KeyPath prefix, Supplier<List<SnapshotEntry>> keys) {
         this.core = core;
         this.file = new ConfigSnapshotFile(dir, prefix.path());
         this.keys = keys;
     }
 
-    /** There are other keys than those that were written last. */
+    /** Signals that the keys differ from those last written. */
     void changed() {
         due = true;
         if (!busy) {
@@ -67,9 +67,9 @@ final class SnapshotPersister {
                     failure.toString());
         }
         failing = failure != null;
-        due |= failing; // on Windows a scanner may have the old file open for a moment
+        due |= failing; // On Windows, a virus scanner may briefly hold the old file open.
         if (core.session().state() == ConnectionState.CLOSED) {
-            return; // the loop has no more turns
+            return; // The event loop has stopped.
         }
         var unused = core.loop().after(PAUSE_MILLIS, () -> {
             busy = false;
@@ -79,7 +79,7 @@ final class SnapshotPersister {
         });
     }
 
-    /** Null if there is no file, or none that can be used; then the log says why. Any thread. */
+    /** Returns null if the file is missing or unusable; the latter is logged. Thread-safe. */
     ConfigSnapshotFile.@Nullable Contents read() {
         try {
             return file.read();

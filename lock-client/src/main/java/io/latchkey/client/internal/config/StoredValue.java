@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a key holds: text in UTF-8, perhaps behind a byte-order mark, or in UTF-16 with one; or bytes that are no text.
- * It remembers what it was converted to last, so that reading it again costs nothing. Any thread.
+ * The value of a key: UTF-8 text with an optional byte order mark, UTF-16 text with one, or binary data. Caches its
+ * last conversion. Thread-safe.
  */
 final class StoredValue {
     private static final char UNREADABLE = '\uFFFD';
@@ -22,34 +22,32 @@ final class StoredValue {
     private static final int UTF_16_MARK = 0xfeff;
     private static final int UTF_16_MARK_REVERSED = 0xfffe;
 
-    /** Null if the value is no text. */
+    /** Null if the value is not text. */
     final @Nullable String text;
-    /** Why there is no text, if it is not for its encoding. */
+    /** Why there is no text, if the cause is not the encoding. */
     final @Nullable String fault;
 
     private final byte @Nullable [] bytes;
-    /** Whether messages must not have the text. */
+    /** Whether the text must be omitted from messages. */
     final boolean secret;
 
     final int version;
     final long zxid;
     private final Optional<String> found;
-    /** Threads may overwrite each other's, and convert again then. */
+    /** Races are benign and only repeat a conversion. */
     private @Nullable Converted last;
 
     private volatile boolean told;
     private volatile @Nullable StoredValue good;
 
-    /** @param value null if the text is no value of that type */
+    /** @param value null if the text cannot be converted to the type */
     private record Converted(Type type, @Nullable Object value) {}
 
     /**
-     * With a text, or without.
-     *
-     * @param text  null if the value is no text
-     * @param fault why there is no text, if it is not for its encoding
-     * @param bytes as they are stored; null if they are the text in UTF-8
-     * @param secret whether messages must not have the text
+     * @param text null if the value is not text
+     * @param fault why there is no text, if the cause is not the encoding
+     * @param bytes the stored bytes, or null if they are the text in UTF-8
+     * @param secret whether the text must be omitted from messages
      */
     private StoredValue(
             @Nullable String text,
@@ -67,12 +65,12 @@ final class StoredValue {
         this.found = Optional.ofNullable(text);
     }
 
-    /** The same key, for which the application sees another text than was published. */
+    /** Returns a copy whose visible text differs from the published one. */
     StoredValue with(@Nullable String seen, @Nullable String why, boolean hidden, long newest) {
         return new StoredValue(seen, why, toBytes(), hidden, version, newest);
     }
 
-    /** What it was converted to last; null if that was another type, or did not work. */
+    /** Returns the cached conversion, or null if it was to another type or failed. */
     @Nullable
     Object known(Type type) {
         if (type == String.class) {
@@ -82,7 +80,7 @@ final class StoredValue {
         return known != null && known.type().equals(type) ? known.value() : null;
     }
 
-    /** Converts; null if there is no such value in it. */
+    /** Converts the value, or returns null if it is invalid. */
     @Nullable
     Object as(Type type) {
         if (type == String.class) {
@@ -96,26 +94,26 @@ final class StoredValue {
         return known.value();
     }
 
-    /** Whether the application has not been told yet that it can't use this value. */
+    /** Returns whether this unusable value has not been reported yet. */
     boolean isNews() {
         boolean news = !told;
         told = true;
         return news;
     }
 
-    /** The last value before this one that the application could use, while it can't use this one. */
+    /** Returns the last usable value before this one, while this one is unusable. */
     @Nullable
     StoredValue good() {
         return good;
     }
 
-    /** This value takes the place of another one. It is not known yet whether the application can use it. */
+    /** Links this value to the one it replaces, before it is known to be usable. */
     void follow(StoredValue before) {
         StoredValue older = before.good;
         good = older != null || holdsTheSameAs(before) ? older : before;
     }
 
-    /** The application can use it. */
+    /** Marks the value as usable. */
     void accept() {
         good = null;
     }
@@ -165,7 +163,7 @@ final class StoredValue {
         return bytes != null ? bytes.clone() : String.valueOf(text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What to tell people when there is no text. */
+    /** Returns the error message for a value that is not text. */
     String whyNoText(String key) {
         if (fault != null) {
             return "key " + key + " " + fault;
@@ -174,10 +172,10 @@ final class StoredValue {
     }
 
     /**
-     * The text.
+     * Returns the text.
      *
-     * @param prefix of the view, for the message only
-     * @throws ConfigFormatException if it is no text
+     * @param prefix the view's prefix, used only in the message
+     * @throws ConfigFormatException if the value is not text
      */
     Optional<String> found(String prefix, String key) {
         if (text == null) {
@@ -186,7 +184,7 @@ final class StoredValue {
         return found;
     }
 
-    /** @throws ConfigFormatException if it is no text */
+    /** @throws ConfigFormatException if the value is not text */
     ConfigEntry entry(String key) {
         if (text == null) {
             throw new ConfigFormatException(whyNoText(key));

@@ -8,18 +8,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Tells of another value when a change of a key has led to one. One thread at a time. */
+/** Notifies a listener when a key change results in a different value. Not thread-safe. */
 final class ValueListener<T extends @Nullable Object> implements ConfigListener {
     private final RejectedValues refusals;
     private final ConfigValue<T> value;
     private final Predicate<String> concerns;
     private final BiConsumer<T, T> listener;
-    /** What the listener was told last. */
+    /** The last value passed to the listener. */
     private T before;
 
     private @Nullable RuntimeException failure;
 
-    /** @param concerns whether the value may depend on that key */
+    /** @param concerns tests whether the value may depend on a key */
     ValueListener(
             RejectedValues refusals, ConfigValue<T> value, Predicate<String> concerns, BiConsumer<T, T> listener) {
         this.refusals = refusals;
@@ -40,7 +40,7 @@ final class ValueListener<T extends @Nullable Object> implements ConfigListener 
             before = now;
             tell(was, now);
         } else if (failure != null) {
-            throw failure; // what the listener has failed on is made of this key too
+            throw failure; // The value that the listener failed on also depends on this key.
         }
     }
 

@@ -19,30 +19,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies between the values of the servers and those that the application sees. One thread, that which writes the
- * copy of the keys.
+ * Transforms published values into the values that the application sees. Confined to the thread that writes the local
+ * copy.
  */
 final class ValueResolver {
-    /** What the application sees whatever the servers say. */
+    /** Overrides that take precedence over published values. */
     private final Map<String, String> fixed;
 
-    /** What the servers say of these; any thread may read. */
+    /** The published values of the overridden keys. Readable by any thread. */
     private final Map<String, StoredValue> hidden = new ConcurrentHashMap<>();
 
     private final @Nullable ConfigCipher cipher;
     private boolean begun;
     private final boolean placeholders;
-    /** Values with placeholders, as they were published. */
+    /** Values with placeholders, as published. */
     private final Map<String, StoredValue> templates = new HashMap<>();
-    /** The keys that each of them depends on. */
+    /** The keys that each template depends on. */
     private final Map<String, Set<String>> uses = new HashMap<>();
 
     /**
-     * Layers that are empty yet.
-     *
-     * @param fixed        values that count whatever the servers say
-     * @param cipher       decrypts values; null leaves them as they are
-     * @param placeholders whether to fill them in
+     * @param fixed overrides that take precedence over published values
+     * @param cipher decrypts values, or null to leave them encrypted
+     * @param placeholders whether to resolve placeholders
      */
     ValueResolver(Map<String, String> fixed, @Nullable ConfigCipher cipher, boolean placeholders) {
         this.fixed = fixed;
@@ -51,9 +49,9 @@ final class ValueResolver {
     }
 
     /**
-     * Makes changes for the application of those of the servers.
+     * Converts published updates into visible updates.
      *
-     * @param shown the values that the application sees now
+     * @param shown the currently visible values
      */
     List<LocalKeyTable.Update> over(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
         List<LocalKeyTable.Update> visible = fixed.isEmpty() ? updates : hide(updates);
@@ -96,13 +94,13 @@ final class ValueResolver {
         return visible;
     }
 
-    /** What the servers say of a key that the application sees otherwise; null if it is not published. Any thread. */
+    /** Returns the published value of an overridden key, or null if it is not published. Thread-safe. */
     @Nullable
     StoredValue hidden(String key) {
         return hidden.get(key);
     }
 
-    /** What the servers have, of which the application sees this. */
+    /** Returns the published values behind the given visible ones. */
     Map<String, StoredValue> published(Map<String, StoredValue> shown) {
         Map<String, StoredValue> published = new TreeMap<>(shown);
         published.keySet().removeAll(fixed.keySet());
@@ -159,7 +157,7 @@ final class ValueResolver {
         return value == null ? null : new Source(value.text, value.secret);
     }
 
-    /** @param newest of the changes that led to this one */
+    /** @param newest the zxid of the latest change that contributed to this one */
     private LocalKeyTable.Update update(String key, Filled filled, long newest, @Nullable StoredValue before) {
         StoredValue template = Objects.requireNonNull(templates.get(key));
         long since = before != null && Objects.equals(before.text, filled.text()) ? before.zxid : newest;

@@ -22,12 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a copy by watching a subtree and reading what changes. Loop only.
+ * Fills the local copy by watching a subtree and reading what changes. Confined to the event loop.
  *
- * <p>There is no gap: the watch is set before the first read, and on one connection a change is reported before any
- * reply that shows it, so replies and events only need to be applied in the order in which they come. After a reconnect
- * the watch is set again, but events in between are lost. So everything is read again, and a key that is not found
- * again has been removed.
+ * <p>No change is missed: the watch is set before the first read, and a connection reports a change before any response
+ * that reflects it, so responses and events are simply applied in arrival order. Events are lost during a reconnect, so
+ * everything is then reread, and keys that are no longer found are removed.
  */
 final class WatchBasedKeyCache {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBasedKeyCache.class);
@@ -44,7 +43,7 @@ final class WatchBasedKeyCache {
     private boolean stopped = true;
     private @Nullable Round round;
 
-    /** One reading of the whole tree. */
+    /** One full read of the subtree. */
     private static final class Round {
         private final ServerSession session;
         private final Deque<String> todo = new ArrayDeque<>();
@@ -78,14 +77,14 @@ final class WatchBasedKeyCache {
         round = null;
     }
 
-    /** A connection that is lost takes its answers along; the watch tells of the next one, and everything is read. */
+    /** Responses are lost with their connection. The watch reports the next connection, which triggers a full read. */
     private void onState(ConnectionState now, @Nullable ServerSession serverSession) {
         if (now != ConnectionState.CONNECTED) {
             round = null;
         }
     }
 
-    /** Reads everything, if there is a connection. The next connection calls this again. */
+    /** Reads everything if connected. Each new connection calls this again. */
     private void load() {
         ServerSession serverSession = session.serverSession();
         if (session.state() == ConnectionState.CONNECTED && serverSession != null) {
@@ -176,10 +175,7 @@ final class WatchBasedKeyCache {
         }
     }
 
-    /**
-     * Something could not be read. If the connection is gone, the next one reads everything again; otherwise this does,
-     * after a pause.
-     */
+    /** Handles a failed read by reloading after a pause, or on the next connection if this one is lost. */
     private void missed(String path, ResultCode code) {
         round = null;
         if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED || code == ResultCode.CLOSED) {
@@ -208,7 +204,7 @@ final class WatchBasedKeyCache {
         store.apply(List.of(new LocalKeyTable.Update(key, null, zxid)));
     }
 
-    /** The root itself, should it have a value, is the key "". */
+    /** Returns the key for a path. The root's own value, if any, has the key "". */
     private String key(String path) {
         return path.length() <= root.length() ? "" : path.substring(root.length() + 1);
     }

@@ -1,4 +1,4 @@
-/** The mirror behind configuration views, and publishing. Not part of the public interface. */
+/** The key cache behind configuration views, and publishing. Internal API. */
 @NullMarked
 package io.latchkey.client.internal.config;
 

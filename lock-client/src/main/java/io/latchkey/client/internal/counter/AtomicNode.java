@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node whose data many clients change, each change exactly once. Changes that come while a write is under way are put
- * together into the next one.
+ * A znode that many clients update, each update exactly once. Updates that arrive during a write are batched into the
+ * next one.
  *
- * <p>For each write the data are read, the changes are applied to them, and the result is written on condition that the
- * version is still the same. If somebody else was faster, this is done again. All state belongs to the loop.
+ * <p>Each write reads the data, applies the updates, and stores the result with a version check, retrying on conflict.
+ * All state is confined to the event loop.
  */
 final class AtomicNode {
     private static final int BATCH_MAX = 1_000;
@@ -40,12 +40,12 @@ final class AtomicNode {
     private final Deque<Ticket<?>> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    /** What was seen: data null and version -1 when there is no node. */
+    /** The observed node. The data is null and the version is -1 if it does not exist. */
     record Seen(byte @Nullable [] data, int version) {
         static final Seen NOTHING = new Seen(null, -1);
     }
 
-    /** A change on its way. */
+    /** A pending update. */
     private static final class Ticket<T> {
         private final NodeUpdate<T> change;
         private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -55,7 +55,7 @@ final class AtomicNode {
             this.change = change;
         }
 
-        /** Applies this change to the data that the changes before it have made. */
+        /** Applies this update to the result of the preceding ones. */
         byte @Nullable [] decide(byte @Nullable [] data) {
             try {
                 NodeUpdate.Step<T> step = change.apply(data);
@@ -74,7 +74,7 @@ final class AtomicNode {
         }
     }
 
-    /** @param what what it is, for errors */
+    /** @param what a description for error messages */
     AtomicNode(SharedClientState core, String what, RecipePath at, WriteMarkers receipts) {
         this.core = core;
         this.what = what;
@@ -82,7 +82,7 @@ final class AtomicNode {
         this.receipts = receipts;
     }
 
-    /** Does a change; completes on the loop. Any thread. */
+    /** Applies an update. Completes on the event loop. Thread-safe. */
     <T> CompletableFuture<T> change(NodeUpdate<T> change) {
         Ticket<T> ticket = new Ticket<>(change);
         core.onLoop(() -> {
@@ -95,12 +95,12 @@ final class AtomicNode {
         return ticket.result;
     }
 
-    /** Removes the node, whatever it holds; completes on the loop. Any thread. */
+    /** Deletes the node unconditionally. Completes on the event loop. Thread-safe. */
     CompletableFuture<Void> delete() {
         return at.remove(core, what);
     }
 
-    /** @param seen the node after the last write, if that is known; null to read it */
+    /** @param seen the node after the last write, or null to read it */
     private void next(@Nullable Seen seen) {
         if (waiting.isEmpty()) {
             busy = false;
@@ -118,7 +118,7 @@ final class AtomicNode {
         }
     }
 
-    /** Some changes that are written together. */
+    /** A batch of updates that are written together. */
     private final class Round {
         private final List<Ticket<?>> batch;
         private int rounds;
@@ -127,7 +127,7 @@ final class AtomicNode {
             this.batch = batch;
         }
 
-        /** Reads the node, after a sync: the answer to the caller may rest on this read alone. */
+        /** Reads the node after a sync, because the caller's result may depend on this read alone. */
         void look() {
             if (++rounds > ROUNDS_MAX) {
                 fail(new LatchkeyException(what + ": giving up after " + ROUNDS_MAX
@@ -166,7 +166,7 @@ final class AtomicNode {
             }
         }
 
-        /** Others were faster, or nothing was written: the changes are tried anew. */
+        /** Retries the batch after a conflict or an unapplied write. */
         private void again() {
             long millis = core.random().nextLong(1L << Math.min(rounds, PAUSE_DOUBLINGS_MAX));
             if (millis == 0 || core.session().state() == ConnectionState.CLOSED) {
@@ -187,9 +187,9 @@ final class AtomicNode {
         }
 
         /**
-         * One write, on condition of the node's version, done exactly once. The same transaction writes a mark into a
-         * receipt. When an answer is lost, the write is sent again: because of the condition it can't be done twice. If
-         * it is refused then, the receipt tells whether the earlier sending had succeeded.
+         * An exactly-once conditional write. The same transaction writes a mark to a marker node. After a lost response
+         * the write is resent, and the version check prevents it from applying twice. If it is then rejected, the
+         * marker shows whether the earlier attempt succeeded.
          */
         private final class Write {
             private final Seen base;
@@ -211,7 +211,7 @@ final class AtomicNode {
                     if (taken != null) {
                         send(taken);
                     } else if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED) {
-                        again(); // nothing was written
+                        again(); // Nothing was written.
                     } else {
                         fail(ClientExceptions.of(core, what, code));
                     }
@@ -239,7 +239,7 @@ final class AtomicNode {
                         send(into);
                     }
                     case THROTTLED, UNAVAILABLE -> core.loop().after(AGAIN_MILLIS, () -> send(into));
-                    case SESSION_EXPIRED -> lookWithoutReceipt(into); // an earlier sending may have succeeded
+                    case SESSION_EXPIRED -> lookWithoutReceipt(into); // An earlier attempt may have succeeded.
                     case CLOSED ->
                         end(() -> fail(
                                 ClientExceptions.unknown(what, "the client was closed before the response arrived")));
@@ -268,7 +268,7 @@ final class AtomicNode {
                 } else if (reply.faulty() == 0 && isConflict(reply.code())) {
                     end(Round.this::again);
                 } else if (reply.code() == ResultCode.NO_NODE) {
-                    slot = null; // somebody has removed the receipt
+                    slot = null; // The marker node was deleted externally.
                     end(Round.this::again);
                 } else {
                     end(() -> fail(ClientExceptions.of(core, what, reply.code())));
@@ -280,8 +280,8 @@ final class AtomicNode {
             }
 
             /**
-             * The write was refused, perhaps because an earlier sending had succeeded. This read comes behind the
-             * refusal, so it sees the receipt of that sending.
+             * Checks whether a rejected write had already succeeded. This read is ordered after the rejection, so it
+             * sees the earlier attempt's mark.
              */
             private void readReceipt(WriteMarkers.Slot into) {
                 core.session().submit(ZkRequest.readNode(into.path(), null), into.home(), outcome -> {
@@ -301,8 +301,8 @@ final class AtomicNode {
             }
 
             /**
-             * The session is over. First makes sure that the receipt is gone: from then on the write can't happen any
-             * more. After that the node itself may tell whether it has happened.
+             * Resolves the outcome after session expiry. First confirms that the marker node is gone, after which the
+             * write can no longer apply. The node itself may then show whether it did.
              */
             private void lookWithoutReceipt(WriteMarkers.Slot into) {
                 slot = null;
@@ -346,22 +346,20 @@ final class AtomicNode {
     }
 
     /**
-     * A change of a node's data. It is applied again whenever somebody else was faster.
+     * An update of a node's data, which is reapplied after each conflict.
      *
-     * @param <T> what its caller gets
+     * @param <T> the result type
      */
     @FunctionalInterface
     interface NodeUpdate<T> {
 
-        /**
-         * The data to write, null to leave it as it is; and what to answer then.
-         */
+        /** The data to write, or null to leave it unchanged, and the caller's result. */
         record Step<T>(byte @Nullable [] write, T result) {}
 
         /**
-         * Decides.
+         * Computes the update.
          *
-         * @param data null when there is no node
+         * @param data null if the node does not exist
          */
         Step<T> apply(byte @Nullable [] data);
     }

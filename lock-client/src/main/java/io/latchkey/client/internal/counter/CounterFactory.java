@@ -16,14 +16,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the counters and latches of one client. Any thread. */
+/** Creates the counters and latches of one client. Thread-safe. */
 public final class CounterFactory {
     private final SharedClientState core;
     private final NodeWatches watches;
     private final WriteMarkers receipts;
     private final String root;
 
-    /** Below the node under which locks live. */
+    /** Stores them under the lock root. */
     public CounterFactory(SharedClientState core, NodeWatches watches) {
         this.core = core;
         this.watches = watches;
@@ -31,19 +31,17 @@ public final class CounterFactory {
         this.receipts = new WriteMarkers(core, root);
     }
 
-    /** A counter by its name. */
     public DCounter counter(String name) {
         RecipePath at = new RecipePath(root, "_counters", name);
         return new NodeCounter(name, new AtomicNode(core, "counter " + name, at, receipts), core);
     }
 
-    /** A latch by its name. */
     public DLatch latch(String name) {
         RecipePath at = new RecipePath(root, "_latches", name);
         return new NodeLatch(at, new AtomicNode(core, "latch " + name, at, receipts), watches, core);
     }
 
-    /** A counter is a node with 8 bytes. */
+    /** A counter stored as 8 bytes in a znode. */
     private static final class NodeCounter implements DCounter {
         private final String name;
         private final AtomicNode cell;
@@ -139,7 +137,7 @@ public final class CounterFactory {
         }
     }
 
-    /** A latch is a node with two numbers: how often it was set, and the count that is left. */
+    /** A latch stored in a znode as two numbers: how often it was set, and the remaining count. */
     private static final class NodeLatch implements DLatch {
         private final RecipePath at;
         private final AtomicNode cell;
@@ -154,10 +152,10 @@ public final class CounterFactory {
         }
 
         /**
-         * What the node says.
+         * The latch's stored state.
          *
          * @param round how often it was set
-         * @param left  how often it must still be counted down
+         * @param left the remaining count
          */
         private record State(long round, long left) {
             private static final State OPEN = new State(0, 0);
@@ -214,7 +212,7 @@ public final class CounterFactory {
                     data -> new AtomicNode.NodeUpdate.Step<>(null, read(data).left()));
         }
 
-        /** Open, or in another round than when the waiting began: it must have been open in between. */
+        /** Matches if the latch is open, or is in a later round and so must have opened in between. */
         private final class Opened implements Predicate<NodeState> {
             private @Nullable State first;
 

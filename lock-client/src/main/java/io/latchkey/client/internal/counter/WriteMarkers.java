@@ -10,16 +10,16 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ephemeral nodes into which a write puts its own mark, in the same transaction. If the answer to a write is lost, the
- * mark tells whether it happened. Each receipt is used for one node at a time. Loop only.
+ * A pool of ephemeral marker nodes. A write stores a unique mark in one within the same transaction, which shows
+ * whether it was applied if the response is lost. Each marker serves one node at a time. Confined to the event loop.
  */
 final class WriteMarkers {
     private static final int SLOTS_MAX = 64;
 
-    /** One node, of one session. */
+    /** A marker node and its session. */
     record Slot(String path, ServerSession home) {}
 
-    /** Gets a slot, or why there is none. */
+    /** Receives a slot, or the reason why none is available. */
     @FunctionalInterface
     interface Taker {
         void take(ResultCode code, @Nullable Slot slot);
@@ -76,7 +76,7 @@ final class WriteMarkers {
         });
     }
 
-    /** Gives a slot back; null when the slot is of no use any more. */
+    /** Returns a slot to the pool. Pass null if the slot is no longer usable. */
     void release(@Nullable Slot slot) {
         Taker next = waiting.poll();
         if (next != null) {

@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader proclaims. It is the data of the election's node, behind the epoch of the term. It is written on
- * condition that the leader's entry exists, so a former leader can't write. What a former leader has left there is
- * recognized by its epoch.
+ * Publishes a leader's proclaimed value as the data of the election's znode, prefixed with the term's epoch. The write
+ * requires the leader's entry to exist, so a former leader cannot write. A value left by a former leader is recognized
+ * by its epoch.
  */
 final class LeaderAnnouncement {
     private static final int VALUE_BYTES_MAX = 1_000_000;
@@ -40,7 +40,7 @@ final class LeaderAnnouncement {
         this.guard = guard;
     }
 
-    /** Completes on the loop. Any thread. */
+    /** Completes on the event loop. Thread-safe. */
     CompletableFuture<Void> add(byte[] value) {
         if (value.length > VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
@@ -60,7 +60,7 @@ final class LeaderAnnouncement {
         return added.done();
     }
 
-    /** What the leader of that epoch has proclaimed, according to these data; null if nothing. */
+    /** Extracts the value proclaimed in the given epoch, or returns null if there is none. */
     static byte @Nullable [] read(byte @Nullable [] data, FencingToken epoch) {
         if (data == null || data.length < Long.BYTES) {
             return null;
@@ -74,7 +74,7 @@ final class LeaderAnnouncement {
         return value;
     }
 
-    /** Sends one value at a time, so that a value that is sent again never overwrites a later one. */
+    /** Sends one value at a time, so that a retry never overwrites a later value. */
     private void send() {
         Proclamation first = waiting.peek();
         if (first != null) {
@@ -90,7 +90,7 @@ final class LeaderAnnouncement {
     private void end(Proclamation sent, RequestResult<? extends Transaction.GuardedReply<?>> outcome) {
         ResultCode code = outcome.ok() ? outcome.get().code() : outcome.code();
         if (code == ResultCode.CONNECTION_LOST) {
-            send(); // sent again: a repetition changes nothing, and the guard still stops it when the term is over
+            send(); // Retrying is safe: the write is idempotent, and the guard rejects it once the term has ended.
             return;
         }
         waiting.remove();

@@ -12,7 +12,9 @@ import io.latchkey.client.internal.session.ZkRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds out who leads: the head of the queue, and what the election's node says in its epoch. Loop only. */
+/**
+ * Reads the current leader: the head of the queue, and the value proclaimed in its epoch. Confined to the event loop.
+ */
 final class LeaderQuery {
     private static final int ROUNDS_MAX = 16;
 
@@ -26,7 +28,7 @@ final class LeaderQuery {
         this.lock = lock;
     }
 
-    /** Completes on the loop. */
+    /** Completes on the event loop. */
     static CompletableFuture<Optional<LeaderInfo>> start(SharedClientState core, DistributedLock lock) {
         LeaderQuery look = new LeaderQuery(core, lock);
         look.sync();
@@ -46,7 +48,7 @@ final class LeaderQuery {
             } else if (queue.size() == 0) {
                 result.complete(Optional.empty());
             } else if (queue.holder().isEmpty()) {
-                sync(); // the entry went between the listing and this read
+                sync(); // The entry was deleted between the listing and this read.
             } else {
                 readValue(queue.holder().get());
             }

@@ -22,8 +22,8 @@ final class LeaderTaskRunner {
     private boolean interrupted;
 
     /**
-     * Runs the work in this thread. An interrupt that was meant for the work is cleared afterwards. If the work ends by
-     * an exception because of it, that is no failure.
+     * Runs the work on this thread and afterwards clears any interrupt meant for it. An exception caused by that
+     * interrupt is not a failure.
      */
     void run(Runnable work) {
         guard.lock();

@@ -74,7 +74,7 @@ final class LeadershipTerm implements Leadership {
                 reason -> {
                     work.lose();
                     end(reason, true);
-                    stopped.complete(null); // a successor may already lead, so waiting protects nothing
+                    stopped.complete(null); // A successor may already lead, so waiting protects nothing.
                 },
                 Runnable::run);
     }
@@ -143,7 +143,7 @@ final class LeadershipTerm implements Leadership {
             stopped.complete(null);
         }
         if (interrupt) {
-            work.lose(); // after end(), so that the interrupted work sees an invalid term
+            work.lose(); // After end(), so that the interrupted work sees an invalid term.
         }
     }
 

@@ -56,7 +56,7 @@ public final class QueueElection implements LeaderElection {
     private final ReentrantLock guard = new ReentrantLock();
     /** The latest term. Guarded by {@link #guard}. */
     private @Nullable LeadershipTerm term;
-    /** Loop only. */
+    /** Confined to the event loop. */
     private @Nullable CompletableFuture<LockLease> waiting;
 
     /** Creates a candidate in the election that the given lock decides. */
@@ -198,7 +198,7 @@ public final class QueueElection implements LeaderElection {
 
     @Override
     public void join(LeadershipListener listener, Executor executor) {
-        Objects.requireNonNull(listener, "listener"); // or it would lead, and nobody would do the work
+        Objects.requireNonNull(listener, "listener"); // Otherwise it would lead without doing any work.
         Objects.requireNonNull(executor, "executor");
         begin();
         joined.set(true);
@@ -314,7 +314,7 @@ public final class QueueElection implements LeaderElection {
         private final Consumer<@Nullable WatchEvent> listener = this::onEvent;
         private final AtomicReference<@Nullable News> untold = new AtomicReference<>();
         private volatile boolean closed;
-        // the following belong to the loop
+        // The following fields are confined to the event loop.
         private @Nullable News last;
         private boolean looking;
         private boolean again;
@@ -333,7 +333,7 @@ public final class QueueElection implements LeaderElection {
             core.onLoop(() -> trees.add(lock.path(), listener));
         }
 
-        /** What there is to tell. */
+        /** An update for the observer. */
         private record News(Optional<LeaderInfo> leader) {}
 
         private void onEvent(@Nullable WatchEvent event) {
@@ -365,7 +365,7 @@ public final class QueueElection implements LeaderElection {
             });
         }
 
-        /** News that has not been told yet is replaced by newer news. */
+        /** Queues an update, replacing any undelivered one. */
         private void tell(News news) {
             if (untold.getAndSet(news) == null) {
                 core.callbacks().handOver(executor, () -> {
@@ -385,12 +385,12 @@ public final class QueueElection implements LeaderElection {
     }
 
     /**
-     * Logs why a candidate is not in the queue. It tries again every second or so, which may go on for days: each
-     * reason is a warning once, until the candidate has a place again. Any thread.
+     * Logs why a candidate is not in the queue. It retries about once per second, possibly for days, so each reason is
+     * logged as a warning only once until it has rejoined. Thread-safe.
      */
     static final class AbsenceLog {
         private static final Logger LOG = LoggerFactory.getLogger(QueueElection.class);
-        /** What differs between two failures for one reason: which server it was, and how long it took. */
+        /** Matches the parts that vary between failures with the same cause: the server and the duration. */
         private static final Pattern DETAILS = Pattern.compile("\\S+:\\d+: |\\d+ ms");
 
         private static final int REASONS_MAX = 100;
@@ -402,7 +402,7 @@ public final class QueueElection implements LeaderElection {
             this.election = election;
         }
 
-        /** An attempt to join the queue has failed, and another one follows. */
+        /** Logs a failed attempt to join the queue, which will be retried. */
         void tell(String reason) {
             if (told.size() < REASONS_MAX && told.add(DETAILS.matcher(reason).replaceAll(""))) {
                 LOG.warn("cannot join election {}; retrying: {}", election, reason);
@@ -411,7 +411,7 @@ public final class QueueElection implements LeaderElection {
             }
         }
 
-        /** The candidate has a place in the queue. */
+        /** Resets the log once the candidate is in the queue. */
         void end() {
             if (!told.isEmpty()) {
                 told.clear();

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One ephemeral node, which is made again in each new session. The fields hold what the node should be, and one request
- * at a time makes it so. When an answer is lost, the request is sent again, which does no harm. All but the state
- * belongs to the loop.
+ * A member's ephemeral node, which is re-created in each new session. The fields hold the desired state, which is
+ * reconciled one request at a time. Requests are idempotent and are resent after a lost response. Everything but the
+ * state is confined to the event loop.
  */
 final class GroupMember extends PendingOperation<Membership> implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
@@ -81,7 +81,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
 
     @Override
     protected void onEnd() {
-        // that it has joined, or can't, is the end of the wait alone
+        // Joining, or failing to, only ends the wait.
     }
 
     private void onSession(ConnectionState now, @Nullable ServerSession serverSession) {
@@ -99,7 +99,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         }
     }
 
-    /** Sends the next request that is needed, if any. */
+    /** Sends the next required request, if any. */
     private void proceed() {
         if (busy || left.isDone()) {
             return;
@@ -119,7 +119,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
                 if (outcome.ok()) {
                     written = data;
                 } else if (outcome.code() == ResultCode.NO_NODE) {
-                    home = null; // somebody has removed it: it is made again
+                    home = null; // The node was deleted externally, so re-create it.
                     written = null;
                 }
                 onAnswer(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code());
@@ -146,7 +146,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         });
     }
 
-    /** An earlier try has made it, in this session or in one that is over. */
+    /** Handles a node that an earlier attempt created, in this session or an expired one. */
     private void adopt() {
         core.session().submit(ZkRequest.nodeExists(path(), null), null, outcome -> {
             ServerSession session = outcome.serverSession();
@@ -188,7 +188,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         }
     }
 
-    /** A member that has not joined yet fails. A member that was in goes on trying. */
+    /** Fails a member that has not joined yet. A member that had joined keeps retrying. */
     private void trouble(LatchkeyException why) {
         writes.forEach(write -> write.completeExceptionally(why));
         writes.clear();
@@ -208,7 +208,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         if (left.isDone()) {
             return;
         }
-        become(State.LEFT); // first, so that whoever waits for the futures below sees this state
+        become(State.LEFT); // First, so that callers waiting on the futures below see this state.
         core.session().removeListener(sessionListener);
         LatchkeyException over = ended();
         writes.forEach(write -> write.completeExceptionally(over));
@@ -230,7 +230,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         }
     }
 
-    // ---- for the application
+    // Application methods.
 
     @Override
     public String id() {

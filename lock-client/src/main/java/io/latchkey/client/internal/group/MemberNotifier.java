@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a listener the difference between the members now and those that it was told of before. However slow the
- * listener is, only the newest state waits for it.
+ * Notifies a listener of the difference between the current members and those last reported. Only the latest state is
+ * queued, however slow the listener is.
  */
 final class MemberNotifier {
     private final SharedClientState core;
@@ -20,7 +20,7 @@ final class MemberNotifier {
     private final Executor executor;
     private final AtomicReference<@Nullable Map<String, byte[]>> newest = new AtomicReference<>();
     private volatile boolean closed;
-    /** Used only by the executor's turns, which never run at the same time. */
+    /** Accessed only by executor tasks, which never overlap. */
     private final Map<String, byte[]> told = new HashMap<>();
 
     MemberNotifier(SharedClientState core, GroupListener listener, Executor executor) {

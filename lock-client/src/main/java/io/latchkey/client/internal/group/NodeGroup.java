@@ -27,13 +27,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A group is a node whose children are the members. */
+/** A group stored as a znode whose children are the members. */
 public final class NodeGroup implements DGroup {
     private final SharedClientState core;
     private final TreeWatches trees;
     private final RecipePath at;
 
-    /** By its name. */
     public NodeGroup(SharedClientState core, TreeWatches trees, String name) {
         this.core = core;
         this.trees = trees;
@@ -87,9 +86,9 @@ public final class NodeGroup implements DGroup {
     }
 
     /**
-     * Keeps a copy of a group. The watch is set before the first listing, and on one connection a change is reported
-     * before any answer that shows it. So answers and events are applied in the order in which they come. With each new
-     * connection everything is read again, and a member that is not found again has left.
+     * Maintains a local copy of a group. The watch is set before the first listing, and a connection reports a change
+     * before any response that reflects it, so responses and events are applied in arrival order. Each new connection
+     * rereads everything, and members that are no longer found have left.
      */
     private static final class MemberMirror implements GroupView {
         private static final long AGAIN_MILLIS = 200;
@@ -112,7 +111,7 @@ public final class NodeGroup implements DGroup {
         };
         private volatile boolean live;
         private volatile boolean closed;
-        // the following belong to the loop
+        // The following fields are confined to the event loop.
         private int round;
         private int awaited;
 
@@ -227,7 +226,7 @@ public final class NodeGroup implements DGroup {
             }
         }
 
-        /** If the connection is gone, the next one reads everything; otherwise this does, after a pause. */
+        /** Reloads after a pause, or on the next connection if this one is lost. */
         private void again(ResultCode code) {
             pause();
             if (code != ResultCode.CONNECTION_LOST && code != ResultCode.SESSION_EXPIRED && code != ResultCode.CLOSED) {

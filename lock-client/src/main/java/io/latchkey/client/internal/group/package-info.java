@@ -1,4 +1,4 @@
-/** Groups. Not part of the public interface. */
+/** Group membership. Internal API. */
 @NullMarked
 package io.latchkey.client.internal.group;
 

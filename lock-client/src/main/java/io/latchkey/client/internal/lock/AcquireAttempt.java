@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to get something that others may have. Knows its time limit, and how often servers were asked. Ends empty
- * when it was not granted in time.
+ * One attempt to acquire a contended resource, with a deadline and a retry count. Completes empty if it is not granted
+ * in time.
  */
 abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     private static final int ROUNDS_MAX = 16;
@@ -36,10 +36,10 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     private @Nullable AcquireAttempt<?> parent;
 
     /**
-     * Prepares one. Any thread.
+     * Creates an attempt. Thread-safe.
      *
-     * @param what   is wanted, in the words of errors
-     * @param atMost how long; zero to get it at once or not at all, null for as long as it takes
+     * @param what a description for error messages
+     * @param atMost the maximum wait; zero to not wait, or null to wait indefinitely
      */
     protected AcquireAttempt(LockQueues queues, String what, @Nullable Duration atMost) {
         super(queues.core);
@@ -48,15 +48,15 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         this.atMost = atMost;
     }
 
-    /** The thread has waited for long, and can't do anything else: fails if it waits for itself. */
+    /** Fails the attempt if the given long-blocked thread is waiting for itself. */
     abstract void suspect(AcquisitionSite waiting);
 
-    /** Whether there is no time to wait for other clients. */
+    /** Returns whether the attempt must not wait for other clients. */
     boolean onlyIfFree() {
         return atMost != null && atMost.isZero();
     }
 
-    /** Begins; false if it is over at once, since the client is closed or nobody wants it any more. */
+    /** Starts the attempt. Returns false if the client is closed or the attempt was cancelled. */
     boolean begin() {
         if (queues.session().state() == ConnectionState.CLOSED) {
             fail(ResultCode.CLOSED);
@@ -108,10 +108,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
      */
     void declareHeld(List<Long> czxids) {}
 
-    /**
-     * A wait that has no time for other clients also has no time for a long search: it waits for a connection only as
-     * long as it takes to find the next server.
-     */
+    /** Requests a connection. A zero-wait attempt waits for one only as long as it takes to reach the next server. */
     private void wantConnection() {
         if (queues.session().state() == ConnectionState.CONNECTED) {
             after(RECONNECT_MILLIS, this::wantConnection);
@@ -120,7 +117,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         }
     }
 
-    /** Counts one more try. False if the wait is over; it fails here after too many tries. */
+    /** Counts a retry. Returns false if the attempt has ended, and fails it after too many retries. */
     boolean mayTryAgain() {
         if (!isDone() && ++rounds > ROUNDS_MAX) {
             fail("giving up after repeated failures to join the queue");
@@ -128,14 +125,14 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         return !isDone();
     }
 
-    /** How many tries there were. */
+    /** Returns the number of tries so far. */
     int rounds() {
         return rounds;
     }
 
     /**
-     * First needs a lock. If the lock is not granted, this wait ends in the same way. If the lock is granted after the
-     * end of this wait, it is given back.
+     * Waits for a prerequisite lock. If it is not granted, this attempt ends the same way. If it is granted after this
+     * attempt has ended, it is released.
      */
     void waitForLockFirst(CompletableFuture<Optional<LockLease>> lock, Consumer<LockLease> onGranted) {
         var unused = lock.whenComplete((granted, failure) -> {
@@ -162,14 +159,14 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         }
     }
 
-    // ---- its end
+    // Completion.
 
-    /** It was granted; false if nobody wants it any more. */
+    /** Completes the attempt with a lease. Returns false if it was cancelled. */
     boolean grant(L lease) {
         return succeed(Optional.of(lease));
     }
 
-    /** It was not granted in time, or nobody wants it any more. */
+    /** Withdraws the attempt after a timeout or cancellation. */
     @Override
     public void withdraw() {
         if (!isDone()) {
@@ -191,8 +188,8 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     }
 
     /**
-     * Its entry is gone. The servers delete it with its session, and that is the first sign of the session's end: so
-     * this asks whether the session lives.
+     * Fails the attempt because its entry was deleted. That is also the first sign of session expiry, so this checks
+     * whether the session is alive.
      */
     void failRemoved(ServerSession home, String why) {
         queues.session().submit(ZkRequest.sync("/"), home, outcome -> {
@@ -206,7 +203,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         });
     }
 
-    /** @param own what the thread that waits holds itself, so that it would wait for ever */
+    /** @param own the holds of the waiting thread, which would make it wait indefinitely */
     void failIfOwn(List<HeldLock> own) {
         AcquisitionSite taker = own.isEmpty() ? null : own.get(0).taker();
         if (taker != null) {

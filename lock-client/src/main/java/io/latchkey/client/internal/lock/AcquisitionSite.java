@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which thread has got something, and where. A thread that asks for a lock again before it has left the method where it
- * got it most probably waits for itself.
+ * The thread and call site of an acquisition. A thread that requests a lock again before leaving the acquiring method
+ * is most likely waiting for itself.
  *
- * @param place only for its stack
+ * @param place used only for its stack trace
  */
 record AcquisitionSite(Thread thread, Throwable place) {
     private static final String LIBRARY = AcquisitionSite.class.getPackageName().replace(".lock", ".");
@@ -16,14 +16,17 @@ record AcquisitionSite(Thread thread, Throwable place) {
         return new AcquisitionSite(Thread.currentThread(), new Throwable("the lease was acquired here"));
     }
 
-    /** The method that has called the library comes first. */
+    /** Returns the stack, starting with the method that called the library. */
     private List<StackTraceElement> callers() {
         return Arrays.stream(place.getStackTrace())
                 .dropWhile(frame -> frame.getClassName().startsWith(LIBRARY))
                 .toList();
     }
 
-    /** Whether the method that took it goes on while its thread is there; another call of the same line is a loop. */
+    /**
+     * Returns whether the acquiring method is still on the given stack. Another call from the same line is treated as a
+     * loop.
+     */
     boolean isWithin(AcquisitionSite now) {
         List<StackTraceElement> then = callers();
         List<StackTraceElement> present = now.callers();
@@ -38,7 +41,7 @@ record AcquisitionSite(Thread thread, Throwable place) {
                 && then.subList(1, then.size()).equals(present.subList(deeper + 1, present.size()));
     }
 
-    /** The place in one line, as stacks have it. */
+    /** Formats the call site as a stack trace line. */
     String line() {
         return callers().stream()
                 .findFirst()

@@ -15,12 +15,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs attempts to get something, for callers that block and for callers that don't. Any thread.
+ * Runs acquisition attempts for blocking and asynchronous callers. Thread-safe.
  *
- * @param what           is wanted, in words
- * @param holds          of what was granted
- * @param giveBack       gets what was granted when nobody wanted it any more
- * @param throughOutages whether to try again when an outage has ended a try
+ * @param what a description for messages
+ * @param holds returns the holds of a lease
+ * @param giveBack releases a lease that was granted after cancellation
+ * @param throughOutages whether to retry after an outage
  */
 record AttemptRunner<L>(
         LockQueues queues,
@@ -28,14 +28,14 @@ record AttemptRunner<L>(
         Function<L, List<HeldLock>> holds,
         Consumer<L> giveBack,
         boolean throughOutages) {
-    /** A thread that waits for so long may wait for itself. */
+    /** The wait after which a thread is checked for self-deadlock. */
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long LOOK_MILLIS = 1_000;
     private static final long PAUSE_MILLIS_MIN = 50;
     private static final long PAUSE_MILLIS_MAX = 500;
 
-    /** The same, but it goes on through outages. */
+    /** Returns a copy that retries through outages. */
     AttemptRunner<L> stubborn() {
         return new AttemptRunner<>(queues, what, holds, giveBack, true);
     }
@@ -44,13 +44,13 @@ record AttemptRunner<L>(
         return throughOutages ? new RepeatedTry(options, tries) : tries.apply(options);
     }
 
-    /** Gets it without a deadline. */
+    /** Acquires without a deadline. */
     L await(Function<AcquireOptions, AcquireAttempt<L>> tries) throws InterruptedException {
         return await(AcquireOptions.waitForever(), tries)
                 .orElseThrow(() -> new IllegalStateException("an attempt without a deadline ended without a lease"));
     }
 
-    /** @param tries makes an attempt with these options */
+    /** @param tries creates an attempt with the given options */
     Optional<L> await(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries)
             throws InterruptedException {
         AcquireAttempt<L> attempt = attempt(options, tries);
@@ -71,7 +71,7 @@ record AttemptRunner<L>(
         }
     }
 
-    /** Returns when the wait is over, or has been long. */
+    /** Blocks until the attempt ends or the self-deadlock threshold is reached. */
     private void suspectIfLong(AcquireAttempt<L> attempt, AcquisitionSite taker) throws InterruptedException {
         MonotonicClock clock = queues.core.options().clock();
         long begunNanos = clock.nanos();
@@ -88,13 +88,13 @@ record AttemptRunner<L>(
             attempt.result().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
-            return true; // the caller is told why
+            return true; // The caller receives the cause.
         } catch (TimeoutException e) {
             return false;
         }
     }
 
-    /** Withdraws an attempt, and gives back what it may have been granted at this very moment. */
+    /** Withdraws an attempt and releases anything granted concurrently. */
     private void abandon(AcquireAttempt<L> attempt) {
         if (!attempt.result().cancel(false)) {
             var unused = attempt.result().thenAccept(granted -> granted.ifPresent(giveBack));
@@ -102,7 +102,7 @@ record AttemptRunner<L>(
         queues.core.onLoop(attempt::withdraw);
     }
 
-    /** Starts an attempt. If the caller cancels the returned future, or makes it fail, the attempt is withdrawn. */
+    /** Starts an attempt. Cancelling or failing the returned future withdraws it. */
     CompletableFuture<L> async(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
         AcquireAttempt<L> attempt = attempt(options, tries);
         CompletableFuture<L> outer = new CompletableFuture<>();
@@ -120,7 +120,7 @@ record AttemptRunner<L>(
             }
         });
         var unusedOuter = outer.whenComplete((lease, failure) -> {
-            if (failure != null) { // the attempt has failed, or the caller has cancelled the future or limited its time
+            if (failure != null) { // The attempt failed, or the caller cancelled the future or timed it out.
                 abandon(attempt);
             }
         });
@@ -143,8 +143,8 @@ record AttemptRunner<L>(
     }
 
     /**
-     * Tries again when an outage has ended the try before, as long as there is time. Each try belongs to one session,
-     * so it stands at the end of the queue again.
+     * Retries after an outage until the deadline. Each try belongs to one session, so it rejoins at the end of the
+     * queue.
      */
     private final class RepeatedTry extends AcquireAttempt<L> {
         private final AcquireOptions options;
@@ -154,7 +154,7 @@ record AttemptRunner<L>(
         private boolean afterOutage;
         private List<Long> held = List.of();
 
-        /** @param tries makes a try with these options, of which only the time is another each time */
+        /** @param tries creates a try with the given options, which differ only in the remaining time */
         RepeatedTry(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
             super(AttemptRunner.this.queues, what, options.waitAtMost());
             this.options = options;
@@ -175,7 +175,7 @@ record AttemptRunner<L>(
             present = next;
             var unused = next.result().whenComplete((granted, failure) -> {
                 boolean outage = failure instanceof OutageException && hasTime();
-                // what the try before has left in the queue is removed only now, and looks like another holder
+                // The previous try's entry is only now being removed, and looks like another holder.
                 boolean left = afterOutage && failure == null && granted.isEmpty() && hasTime();
                 afterOutage = outage;
                 if (outage || left) {
@@ -184,7 +184,7 @@ record AttemptRunner<L>(
                     end();
                     result().completeExceptionally(failure);
                 } else if (!succeed(granted)) {
-                    granted.ifPresent(giveBack); // nobody wants it any more
+                    granted.ifPresent(giveBack); // The attempt was cancelled.
                 }
             });
             next.start();
@@ -202,10 +202,10 @@ record AttemptRunner<L>(
             }
         }
 
-        /** A server that refuses the sign-in does so for ever. */
+        /** Returns whether to retry. An authentication failure is permanent. */
         private boolean hasTime() {
             Duration rest = rest();
-            // However short the wait is, the caller gets the request timeout to learn whether the lock is free.
+            // However short the wait, the caller gets the request timeout to learn whether the lock is free.
             boolean mayAsk = rest == null
                     || !rest.isZero()
                     || nanos() - beginNanos < core.options().requestTimeout().toNanos();
@@ -215,7 +215,7 @@ record AttemptRunner<L>(
                     && !core.session().isRefused();
         }
 
-        /** How much time is left; null for as long as it takes. */
+        /** Returns the remaining time, or null if it is unlimited. */
         private @Nullable Duration rest() {
             Duration all = options.waitAtMost();
             if (all == null || all.isZero()) {

@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Several holds of one session that are given back and lost together. */
+/** Several holds of one session that are released and lost together. */
 final class DefaultMultiLease implements MultiLease {
     private final LockQueues queues;
     private final List<HeldLock> holds;
     private final CompletableFuture<LossReason> lost = new CompletableFuture<>();
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> released = new AtomicReference<>();
 
-    /** Loop only. */
+    /** Confined to the event loop. */
     DefaultMultiLease(LockQueues queues, List<HeldLock> holds) {
         this.queues = queues;
         this.holds = List.copyOf(holds);
@@ -31,12 +31,12 @@ final class DefaultMultiLease implements MultiLease {
         });
     }
 
-    /** The holds behind a lease that this library made. */
+    /** Returns the holds of a lease created by this library. */
     static List<HeldLock> holdsOf(MultiLease lease) {
         return ((DefaultMultiLease) lease).holds;
     }
 
-    /** One lock is lost: gives the others back. */
+    /** Releases the other locks after one is lost. */
     private void onLost(LossReason reason) {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         if (released.compareAndSet(null, mine)) {
@@ -128,7 +128,7 @@ final class DefaultMultiLease implements MultiLease {
         return ReleaseWait.await(startRelease(), queues.core.options().requestTimeout(), tokens());
     }
 
-    /** Completes on the loop. */
+    /** Completes on the event loop. */
     private CompletableFuture<Boolean> startRelease() {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         boolean valid = isValid();
@@ -145,7 +145,7 @@ final class DefaultMultiLease implements MultiLease {
         return mine;
     }
 
-    /** All were given back after this one was lost, and before anybody was told. Loop only. */
+    /** Reports a loss that preceded the release but had not been reported yet. Confined to the event loop. */
     private void tellLoss(HeldLock hold) {
         LossReason reason = hold.over();
         if (reason != null) {

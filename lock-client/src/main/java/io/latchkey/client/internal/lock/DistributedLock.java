@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** A lock by its name; holds no state of its own. */
+/** A stateless handle to a named lock. */
 public final class DistributedLock implements DLock {
     private final LockQueues queues;
     private final QueuePath path;
@@ -74,9 +74,9 @@ public final class DistributedLock implements DLock {
     }
 
     /**
-     * As {@link #acquireAsync(AcquireOptions)}, and tells of the place in the queue.
+     * Like {@link #acquireAsync(AcquireOptions)}, with a notification when the request is queued.
      *
-     * @param onQueued runs on the loop when there is one, before the lock is granted
+     * @param onQueued runs on the event loop once the entry exists, before the lock is granted
      */
     public CompletionStage<LockLease> acquireAsync(AcquireOptions options, Runnable onQueued) {
         return tries.async(options, each -> attempt(each, onQueued));
@@ -101,12 +101,12 @@ public final class DistributedLock implements DLock {
         return queues.core.await(inspection(Inspection.ENTRIES_MAX));
     }
 
-    /** Only the first of the queue is described; completes on the loop. */
+    /** Describes only the head of the queue. Completes on the event loop. */
     public CompletableFuture<LockInfo> head() {
         return inspection(1);
     }
 
-    /** The node whose children are the queue. */
+    /** Returns the path of the queue's parent znode. */
     public String path() {
         return path.path();
     }
@@ -152,17 +152,14 @@ public final class DistributedLock implements DLock {
         return "DLock[" + path.path() + "]";
     }
 
-    /**
-     * Reads who is in a queue: the listing, then the entries, in two round trips. If the connection is lost meanwhile,
-     * it begins again.
-     */
+    /** Reads a queue in two round trips: the listing, then the entries. Restarts if the connection is lost. */
     private static final class Inspection {
         static final int ENTRIES_MAX = 1_000;
         private static final int ROUNDS_MAX = 16;
 
         private final LockQueues queues;
         private final QueuePath path;
-        /** Completes on the loop. */
+        /** Completes on the event loop. */
         final CompletableFuture<LockInfo> result = new CompletableFuture<>();
 
         private final List<LockInfo.Entry> entries = new ArrayList<>();
@@ -171,7 +168,7 @@ public final class DistributedLock implements DLock {
         private @Nullable ResultCode trouble;
         private int rounds;
 
-        /** @param entriesMax how many of the first to describe */
+        /** @param entriesMax the number of leading entries to describe */
         Inspection(LockQueues queues, QueuePath path, int entriesMax) {
             this.queues = queues;
             this.path = path;

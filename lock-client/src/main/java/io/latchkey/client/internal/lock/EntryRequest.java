@@ -9,28 +9,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks servers that know Latchkey's own requests for entries. When an answer is lost, the same request is sent again,
- * as long as the session lives: it takes effect only once. It must not give up before, since that could leave entries
- * behind. Loop only.
+ * Requests queue entries with Latchkey's protocol extension. The request is idempotent, and is resent after a lost
+ * response for as long as the session lives. Giving up earlier could leak entries. Confined to the event loop.
  */
 final class EntryRequest {
-    /** Who wants the entries. */
+    /** The attempt that requests the entries. */
     interface Asker {
-        /** @param retried whether the same may have been asked for before in this session */
+        /** @param retried whether the request may already have been sent in this session */
         ZkRequest<List<EntryStatus>> request(boolean retried);
 
-        /** The entries exist. If the wait is over, they must be removed again. */
+        /** Receives the created entries, which must be removed if the attempt has ended. */
         void onEntries(List<EntryStatus> entries, RequestResult<?> outcome);
 
-        /** Makes the nodes above the queue. Then goes on, unless the wait is over. */
+        /** Creates the queue's ancestors, then continues unless the attempt has ended. */
         void makeParents(Runnable then);
 
-        /** These servers don't know the request: goes on with requests that every ZooKeeper knows. */
+        /** Falls back to standard ZooKeeper requests because the servers do not support the extension. */
         void useZooKeeperProtocol();
 
         /**
-         * The same, but the request may have taken effect in that session. If the wait is over, its entries must be
-         * removed.
+         * Falls back after the request may have taken effect in that session. Its entries must be removed if the
+         * attempt has ended.
          */
         void recover(ServerSession session);
     }
@@ -38,7 +37,7 @@ final class EntryRequest {
     private final LockQueues queues;
     private final AcquireAttempt<?> wait;
     private final Asker asker;
-    /** The session in which the request was sent before. */
+    /** The session in which the request was previously sent. */
     private @Nullable ServerSession session;
 
     EntryRequest(LockQueues queues, AcquireAttempt<?> wait, Asker asker) {
@@ -70,7 +69,7 @@ final class EntryRequest {
 
     private void onUnimplemented() {
         if (queues.session().mayBeExtended()) {
-            queues.avoidServers(); // our server knows the request, but its leader does not yet
+            queues.avoidServers(); // The connected server supports the request, but its leader does not yet.
         }
         if (session != null) {
             asker.recover(session);

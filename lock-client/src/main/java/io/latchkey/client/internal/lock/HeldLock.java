@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A lock that was granted, shared by one or more lease objects. Safe for any thread unless marked. */
+/** A granted lock, shared by one or more leases. Thread-safe unless noted. */
 final class HeldLock implements EntryListener, LockQueues.Member {
     private enum State {
         HELD,
@@ -32,31 +32,31 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         LOST
     }
 
-    /** Written into an entry before it is deleted: tells why. */
+    /** Written to an entry before its deletion to record the reason. */
     private static final byte[] TIME_OVER = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
 
     final LockQueues queues;
-    /** The entry; or several entries, which one transaction made and which are deleted together. */
+    /** The entry, or several entries that were created and are deleted together. */
     final List<String> entries;
 
     final FencingToken token;
-    /** The zxid that created the entry; after a downgrade it is greater than the token. */
+    /** The entry's creation zxid, which exceeds the token after a downgrade. */
     final long czxid;
 
     final ServerSession home;
     final AcquireOptions options;
     private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
     private final AtomicInteger handles = new AtomicInteger(1);
-    /** Completes, on the loop, when the lock is lost. */
+    /** Completes on the event loop when the lock is lost. */
     final CompletableFuture<LossReason> lost = new CompletableFuture<>();
 
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final CompletableFuture<Boolean> askedBack = new CompletableFuture<>();
     private final Watcher watcher = this::onEntry;
-    /** When the time limit of the hold is over; null if there is none. */
+    /** The deadline of the maximum hold time, or null if there is none. */
     private volatile @Nullable Long endNanos;
 
-    /** Null once another thread has used the lease, which may give it back as well. */
+    /** Null once another thread has used the lease, since that thread may release it. */
     private volatile @Nullable AcquisitionSite taker;
 
     private volatile boolean threadBound;
@@ -64,7 +64,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     private boolean delayed;
     private boolean counted;
 
-    /** Takes over a lock that was granted just now, as far as this client knows. */
+    /** Creates a hold for a lock that was just granted, as far as the client knows. */
     HeldLock(LockQueues queues, List<String> entries, FencingToken token, ServerSession home, AcquireOptions options) {
         this.queues = queues;
         this.entries = List.copyOf(entries);
@@ -74,7 +74,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         this.options = options;
     }
 
-    /** Goes on with another entry. */
+    /** Continues a hold with a different entry. */
     HeldLock(HeldLock before, String entryPath, long czxid) {
         this.queues = before.queues;
         this.entries = List.of(entryPath);
@@ -86,7 +86,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         this.taker = before.taker;
     }
 
-    /** It has been granted to a thread that had waited for it. */
+    /** Records the blocked thread that the lock was granted to. */
     void takenBy(AcquisitionSite one) {
         taker = one;
         queues.recentHolds.add(this);
@@ -97,7 +97,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         threadBound = true;
     }
 
-    /** Whether this hold is expected to last as long as the given thread is blocked. */
+    /** Returns whether this hold is expected to last as long as the given thread is blocked. */
     boolean isOwnedBy(AcquisitionSite waiting) {
         AcquisitionSite known = taker;
         return known != null
@@ -106,13 +106,13 @@ final class HeldLock implements EntryListener, LockQueues.Member {
                 && (threadBound || known.isWithin(waiting));
     }
 
-    /** Null if it belongs to no thread. */
+    /** Returns null if the hold belongs to no thread. */
     @Nullable
     AcquisitionSite taker() {
         return taker;
     }
 
-    /** The application uses the lease. */
+    /** Records that the application used the lease. */
     void used() {
         AcquisitionSite known = taker;
         if (known != null && known.thread() != Thread.currentThread()) {
@@ -140,16 +140,16 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         return state.get() == State.HELD ? Math.min(home.remainingNanos(), untilLimitNanos()) : 0;
     }
 
-    /** Nanoseconds until the time limit. This never rises, so a hold that was invalid once stays invalid. */
+    /** Returns the nanoseconds until the hold limit. It never increases, so an invalid hold stays invalid. */
     private long untilLimitNanos() {
         Long end = endNanos;
         return end == null ? Long.MAX_VALUE : Math.max(0, end - nanos());
     }
 
     /**
-     * Completes, on the loop, when somebody asks for the lock back.
+     * Returns a future that completes on the event loop when another client requests a release.
      *
-     * @throws IllegalStateException when it is not revocable
+     * @throws IllegalStateException if the hold is not revocable
      */
     CompletableFuture<Boolean> askedBack() {
         if (!options.revocable()) {
@@ -158,14 +158,14 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         return askedBack;
     }
 
-    /** One more lease object. */
+    /** Adds a lease reference. */
     void share() {
         if (!isValid() || handles.getAndUpdate(n -> n == 0 ? 0 : n + 1) == 0) {
             throw notHeld("is no longer held");
         }
     }
 
-    /** One lease object less; the last one gives the lock back. */
+    /** Removes a lease reference. The last one releases the lock. */
     CompletableFuture<Boolean> unshare() {
         if (handles.decrementAndGet() > 0) {
             return CompletableFuture.completedFuture(isValid());
@@ -185,8 +185,8 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /**
-     * Why a hold is over that has not ended yet, since the loop has not come to it; null if it is valid or has ended.
-     * Whoever gives it back at that moment has lost it all the same, and is told so.
+     * Returns why the hold is lost if the event loop has not processed that yet, or null if it is valid or has ended. A
+     * release in that window is still reported as a loss.
      */
     @Nullable
     LossReason over() {
@@ -197,9 +197,9 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /**
-     * Ends the hold for its owner. The entry stays, and the caller has to remove it.
+     * Ends the hold for its owner, leaving the caller to remove the entry.
      *
-     * @return false if it had ended before
+     * @return false if it had already ended
      */
     boolean endForOwner() {
         if (!state.compareAndSet(State.HELD, State.RELEASED)) {
@@ -209,7 +209,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         return true;
     }
 
-    /** Takes away the caller's lease object if it is the only one. False if there are others. */
+    /** Consumes the caller's lease reference if it is the only one, otherwise returns false. */
     boolean takeOnlyHandle() {
         return handles.compareAndSet(1, 0);
     }
@@ -223,7 +223,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         queues.release(entries, home, true, released);
     }
 
-    /** Something else has replaced the entry, so this hold ends without being lost. Loop only. */
+    /** Ends the hold without a loss because its entry was replaced. Confined to the event loop. */
     void exchanged() {
         if (state.compareAndSet(State.HELD, State.RELEASED)) {
             forget();
@@ -231,12 +231,12 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         }
     }
 
-    /** Loop only. */
+    /** Confined to the event loop. */
     void lose(LossReason reason) {
         if (state.compareAndSet(State.HELD, State.LOST)) {
             forget();
             if (reason == LossReason.ENTRY_REMOVED && entries.size() > 1) {
-                queues.leave(entries, home); // entries that were made together are of use only together
+                queues.leave(entries, home); // Entries created together are only useful together.
             }
             if (counted) {
                 queues.counts.lost(reason);
@@ -257,11 +257,11 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         lose(LossReason.CLIENT_CLOSED);
     }
 
-    /** The time limit is over: the hold is lost before anybody else can have the lock. Loop only. */
+    /** Reports the loss at the hold limit, before another client can acquire the lock. Confined to the event loop. */
     private void onLimit() {
         if (state.get() == State.HELD) {
             lose(LossReason.MAX_HOLD);
-            // servers count how holds end; if this write gets lost, they count a release
+            // Servers count how holds end. If this write is lost, they count a release.
             for (String entry : entries) {
                 queues.session().submit(ZkRequest.writeNode(entry, TIME_OVER, -1), home, outcome -> {});
             }
@@ -269,7 +269,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         }
     }
 
-    /** Counts the lock as granted to the application, if it is still held. Loop only. */
+    /** Records the grant in the statistics if the lock is still held. Confined to the event loop. */
     void count() {
         if (state.get() == State.HELD) {
             counted = true;
@@ -296,10 +296,9 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /**
-     * The lock is held: from here on this notices when somebody else removes the entry, and when somebody asks for the
-     * lock back. Loop only.
+     * Starts monitoring the entry for external deletion and release requests. Confined to the event loop.
      *
-     * @param followed whether the server tells by itself what becomes of the entry
+     * @param followed whether the server pushes the entry's status
      */
     void begin(boolean followed) {
         queues.addHeld(this);
@@ -311,7 +310,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
             entries.forEach(entry -> queues.session().follow(entry, this));
         }
         if (!followed || options.revocable()) {
-            // a server that follows an entry does not tell of its data, where a request to release stands
+            // Pushed status omits the entry's data, which carries release requests.
             entries.forEach(this::watchEntry);
         }
         if (endNanos != null) {
@@ -319,7 +318,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         }
     }
 
-    /** Starts the time limit, if the owner has set one. Loop only. */
+    /** Starts the timer for the hold limit, if one is set. Confined to the event loop. */
     void limit() {
         Duration maxHold = options.maxHold();
         if (maxHold != null) {
@@ -344,7 +343,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     @Override
     public void onUnfollowed() {
-        if (!options.revocable()) { // a revocable entry is watched already
+        if (!options.revocable()) { // A revocable entry is already watched.
             entries.forEach(this::watchEntry);
         }
     }
@@ -380,12 +379,12 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         return new LeaseLostException("lock " + token.lock() + " " + why + closed());
     }
 
-    /** What to add to the message of a loss. */
+    /** Returns a suffix for the loss message. */
     String closed() {
         return queues.session().state() == ConnectionState.CLOSED ? ": the client has been closed" : "";
     }
 
-    /** Whether a node is the entry that was granted, and not another of the same name. */
+    /** Returns whether the node is the granted entry rather than another with the same name. */
     boolean isMadeAs(NodeStat stat) {
         return stat.ephemeralOwner() == home.id() && stat.czxid() == czxid;
     }

@@ -21,21 +21,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to get a lock. It makes at most one entry in the queue, and removes it again unless the lock is granted. The
- * entry's name has the attempt's own UUID, by which the entry is found again when the answer to its creation was lost.
- * The {@link QueueProtocol} knows how to get into the queue.
+ * One attempt to acquire a lock. It creates at most one queue entry, and removes it unless the lock is granted. The
+ * entry's name contains the attempt's UUID, by which it is found after a lost response. A {@link QueueProtocol}
+ * performs the requests.
  *
- * <p>An attempt belongs to the session that made its entry, and fails when that session ends. It never goes on in
- * another session: the old entry is still visible for a while, and could be mistaken for the new one.
+ * <p>An attempt belongs to the session that created its entry and fails with it. It never continues in another session,
+ * because the old entry stays visible for a while and could be mistaken for the new one.
  */
 final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.Member {
-    /** Where the servers say why they have ended waits, by token. */
+    /** The path where the servers record, by token, why they aborted a wait. */
     private static final String DEADLOCKS = "/latchkey/deadlocks";
 
     final QueuePath path;
     final EntryKind kind;
     private final AcquireOptions options;
-    /** How the names of its entries begin. */
+    /** The name prefix of its entries. */
     String prefix;
 
     private final Runnable onEntered;
@@ -45,12 +45,12 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     private long czxid;
     private boolean joined;
 
-    /** Prepares a try. Any thread. */
+    /** Creates an attempt. Thread-safe. */
     LockAttempt(LockQueues queues, QueuePath path, EntryKind kind, AcquireOptions options) {
         this(queues, path, kind, options, () -> {});
     }
 
-    /** Prepares a try that tells, on the loop, when it has a place in the queue. Any thread. */
+    /** Creates an attempt that runs {@code onEntered} on the event loop once it is queued. Thread-safe. */
     LockAttempt(LockQueues queues, QueuePath path, EntryKind kind, AcquireOptions options, Runnable onEntered) {
         super(queues, "lock " + path.name(), options.waitAtMost());
         this.path = path;
@@ -65,9 +65,10 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         prefix = prefix.substring(0, prefix.length() - kind.mark().length()) + HeldLocksMarker.of(czxids) + kind.mark();
     }
 
-    /** What the names of all its entries begin with: a UUID, then what others must know of the hold. */
+    /** Returns the entry name prefix: a UUID, followed by the hold's attributes that other parties need. */
     private String prefix(UUID id) {
-        long ours = (id.getMostSignificantBits() & ~0xf000L) | 8L << 12; // others know our entries by this version
+        long ours = (id.getMostSignificantBits() & ~0xf000L)
+                | 8L << 12; // This UUID version identifies this library's entries.
         return "_c_" + new UUID(ours, id.getLeastSignificantBits()) + "-"
                 + LockDelay.mark(PendingOperation.millis(options.lockDelay()))
                 + (options.victim() ? EntryName.VICTIM : "")
@@ -89,22 +90,22 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
     }
 
-    // ---- as a part of several
+    // Use as part of a multi-lock.
 
     /**
-     * Begins without doing anything: a {@link MultiLockAttempt} makes the entry together with others, and limits the time.
+     * Starts passively. A {@link MultiLockAttempt} creates the entry together with others and enforces the deadline.
      */
     void startJoined() {
         joined = true;
         queues.addWaiting(this);
     }
 
-    /** Whether the attempt must not make an entry by itself. */
+    /** Returns whether the attempt is part of a multi-lock and must not create its own entry. */
     boolean isJoined() {
         return joined;
     }
 
-    /** The servers have made the entry, and tell what becomes of it. */
+    /** Handles an entry that the servers created and whose status they push. */
     void onStatus(EntryStatus entry, RequestResult<?> outcome) {
         LatchkeyProtocol served = new LatchkeyProtocol(this);
         way = served;
@@ -112,8 +113,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     }
 
     /**
-     * Goes on with an entry that was made for this attempt already, in place of {@link #start}. The server tells what
-     * becomes of the entry.
+     * Resumes with an existing entry of this attempt, instead of {@link #start}. The server pushes the entry's status.
      */
     void goOn(EntryStatus entry, RequestResult<?> outcome) {
         if (!isDone()) {
@@ -122,7 +122,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         onStatus(entry, outcome);
     }
 
-    /** Goes on when an entry may have been made for this attempt in that session, in place of {@link #start}. */
+    /** Resumes when an entry may have been created in that session, instead of {@link #start}. */
     void recover(ServerSession session) {
         if (!isDone()) {
             queues.addWaiting(this);
@@ -131,32 +131,32 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         inZooKeepersWay().recover();
     }
 
-    // ---- for its way
+    // Methods for the queue protocols.
 
-    /** Goes on with requests that every ZooKeeper knows. */
+    /** Switches to standard ZooKeeper requests. */
     ZooKeeperProtocol inZooKeepersWay() {
         ZooKeeperProtocol next = new ZooKeeperProtocol(this);
         way = next;
         return next;
     }
 
-    /** The entry to make, for servers that also make the nodes above it. */
+    /** Describes the entry for servers that also create its ancestors. */
     LockRequest.NewEntry newEntry() {
         return new LockRequest.NewEntry(path.path(), path.containersAtOnce(), prefix, queues.ownerBytes(options));
     }
 
-    /** The entry to make, for every ZooKeeper. */
+    /** Returns the standard ZooKeeper request that creates the entry. */
     ZkRequest<ZkRequest.Created> creation() {
         return ZkRequest.createNode(
                 path.entry(prefix), queues.ownerBytes(options), ZkRequest.Mode.EPHEMERAL_SEQUENTIAL);
     }
 
-    /** Whether the servers may remove the entry while it waits. */
+    /** Returns whether the servers may remove the waiting entry to break a deadlock. */
     boolean mayBeVictim() {
         return options.victim();
     }
 
-    /** Whether servers without Latchkey's own requests can do what the options want; if not, the attempt has failed. */
+    /** Returns whether the options work without Latchkey's extension. If not, fails the attempt. */
     boolean canDoWithoutLatchkey() {
         if (!options.lockDelay().isZero()) {
             fail("lock-delay requires a Latchkey server, but this server supports only the ZooKeeper protocol");
@@ -164,24 +164,24 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         return !isDone();
     }
 
-    /** The session that it belongs to; null as long as nothing was sent. */
+    /** Returns the owning session, or null if nothing has been sent. */
     @Nullable
     ServerSession home() {
         return home;
     }
 
-    /** The name of its entry; null while it has none. */
+    /** Returns the entry's name, or null if there is none. */
     @Nullable
     String node() {
         return node;
     }
 
-    /** A request was sent in that session, so the entry may exist there. */
+    /** Records that a request was sent in the session, so the entry may exist there. */
     void belongsTo(@Nullable ServerSession session) {
         home = session;
     }
 
-    /** The entry exists. If nobody wants it any more, it is removed. */
+    /** Records the created entry, and removes it if the attempt was cancelled. */
     void entered(String entry, long itsCzxid, RequestResult<?> outcome) {
         node = entry;
         czxid = itsCzxid;
@@ -193,14 +193,14 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
     }
 
-    /** Makes the nodes above the queue, and goes on if the attempt still wants to. */
+    /** Creates the queue's ancestors, then continues unless the attempt has ended. */
     void makeParents(Runnable then) {
         if (isDone()) {
             return;
         }
         queues.makeParents(path, code -> {
-            // Without a connection, the next try finds out itself what is missing. If a parent is missing, another
-            // client may be about to make it.
+            // After a connection loss, the next try determines what is missing. A missing parent may be about to be
+            // created by another client.
             if (!isDone() && (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST)) {
                 then.run();
             } else {
@@ -209,9 +209,9 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         });
     }
 
-    // ---- ending
+    // Completion.
 
-    /** @param followed whether the server tells what becomes of the entry */
+    /** @param followed whether the server pushes the entry's status */
     void grant(boolean followed) {
         ServerSession session = home;
         String mine = node;
@@ -219,12 +219,12 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
             fail(ResultCode.SESSION_EXPIRED);
             return;
         }
-        node = null; // it is the hold's from here on
+        node = null; // The hold owns it from here on.
         end();
         HeldLock hold =
                 new HeldLock(queues, List.of(path.entry(mine)), queues.token(path.name(), czxid), session, options);
         hold.begin(followed);
-        if (!joined) { // otherwise the limit begins when all parts are granted
+        if (!joined) { // Otherwise the hold limit starts when all parts are granted.
             hold.limit();
         }
         LockLease lease = new SingleLease(hold);
@@ -261,7 +261,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
     }
 
-    /** Somebody removed the entry: perhaps the servers, which then say why. */
+    /** Fails the attempt because its entry was deleted. If the servers deleted it, they supply the reason. */
     void failRemoved() {
         ServerSession session = home;
         String removed = "the queue entry has been removed";
@@ -290,10 +290,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         removeEntry();
     }
 
-    /**
-     * Removes the entry from the queue. If the request that makes it is still under way, {@link #entered} does this
-     * later.
-     */
+    /** Removes the entry. If its creation is still in flight, {@link #entered} removes it later. */
     private void removeEntry() {
         String mine = node;
         ServerSession session = home;
@@ -303,19 +300,17 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
     }
 
-    /** How an {@link LockAttempt} gets into its queue and learns that it is granted. Loop only. */
+    /** How a {@link LockAttempt} joins its queue and learns that it is granted. Confined to the event loop. */
     interface QueueProtocol {
-        /** Begins. */
         void start();
 
-        /** The attempt has ended: stops following its entry. */
+        /** Stops monitoring the entry because the attempt has ended. */
         void end();
     }
 
     /**
-     * Gets a lock from servers that know Latchkey's own requests: one request makes the entry, and the server tells
-     * when it is granted. If the server or its leader doesn't know these requests, the attempt goes on with {@link
-     * ZooKeeperProtocol}.
+     * Acquires a lock with Latchkey's extension: one request creates the entry, and the server pushes the grant. Falls
+     * back to {@link ZooKeeperProtocol} if the server or its leader does not support it.
      */
     private static final class LatchkeyProtocol
             implements LockAttempt.QueueProtocol, EntryRequest.Asker, EntryListener {

@@ -20,60 +20,48 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the locks and semaphores of one client under one root. Any thread. */
+/** Creates the locks and semaphores of one client under one root. Thread-safe. */
 public final class LockFactory {
     private final String root;
     private final LockQueues queues;
 
-    /**
-     * Under that node.
-     *
-     * @param apart goes before the names in tokens, so that a resource can tell them from tokens of another root
-     */
+    /** @param apart a prefix for the names in tokens, which distinguishes them from tokens of another root */
     public LockFactory(SharedClientState core, String root, String apart) {
         this.root = root;
         this.queues = new LockQueues(core, apart);
     }
 
-    /** What became of the locks and semaphores, in numbers. */
+    /** Returns the lock and semaphore statistics. */
     public LockUsage usage() {
         return queues.counts.usage();
     }
 
-    /** A lock by its name. */
     public DistributedLock lock(String name) {
         return new DistributedLock(queues, new QueuePath(root, name), EntryKind.LOCK);
     }
 
-    /** A lock for readers and writers by its name. */
     public DReadWriteLock readWriteLock(String name) {
         return new DistributedReadWriteLock(queues, new QueuePath(root, name));
     }
 
-    /** Several locks, each by its name. */
     public MultiLock all(List<String> names) {
         return new JointLock(queues, root, names);
     }
 
-    /** A semaphore by its name. */
     public DSemaphore semaphore(String name, int initialMax) {
         return new QueueSemaphore(queues, PermitPath.of(root, name), initialMax);
     }
 
-    /** Several locks by their names; holds no state of its own. */
+    /** A stateless handle to several named locks. */
     private static final class JointLock implements MultiLock {
-        /** Servers refuse more. */
+        /** The servers' limit. */
         private static final int LOCKS_MAX = 128;
 
         private final LockQueues queues;
         private final List<QueuePath> paths;
         private final AttemptRunner<MultiLease> tries;
 
-        /**
-         * With these names.
-         *
-         * @throws IllegalArgumentException if these are not 1 to 128 different names of locks
-         */
+        /** @throws IllegalArgumentException unless there are 1 to 128 distinct, valid lock names */
         JointLock(LockQueues queues, String root, List<String> names) {
             if (names.isEmpty() || names.size() > LOCKS_MAX) {
                 throw new IllegalArgumentException(
@@ -140,7 +128,7 @@ public final class LockFactory {
         }
     }
 
-    /** A lock for readers and writers by its name; holds no state of its own. */
+    /** A stateless handle to a named read-write lock. */
     private static final class DistributedReadWriteLock implements DReadWriteLock {
         private final SharedClientState core;
         private final QueuePath path;
@@ -169,7 +157,7 @@ public final class LockFactory {
             return writer;
         }
 
-        /** Completes on the loop. */
+        /** Starts a downgrade. Completes on the event loop. */
         private CompletableFuture<LockLease> begin(LockLease lease) {
             if (!(lease instanceof SingleLease mine) || !mine.isOf(path, EntryKind.WRITER)) {
                 throw new IllegalArgumentException(lease + " is not a write lease of lock " + path.name());
@@ -185,7 +173,7 @@ public final class LockFactory {
             return told;
         }
 
-        /** Gives the lease back if the caller no longer waits for it. */
+        /** Releases the lease if the caller is no longer waiting for it. */
         private static void giveBackUnless(@Nullable LockLease taken, CompletableFuture<LockLease> reader) {
             var unused = reader.thenAccept(granted -> {
                 if (taken != granted) {

@@ -35,20 +35,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * All the queues under one root that this client takes part in: who waits, who holds, and what happens to them when the
- * session ends.
- */
+/** Tracks this client's waiters and holders in all queues under one root, and ends them when the session ends. */
 final class LockQueues {
     /**
-     * How long to do without Latchkey's own requests when the servers did not know one. While servers are upgraded,
-     * each attempt would otherwise waste a request to find that out.
+     * How long to avoid the extension after the servers rejected it as unknown. During a rolling upgrade, every attempt
+     * would otherwise waste a request.
      */
     private static final long AVOID_MILLIS = 10_000;
 
-    /** Something that a session has or waits for, and that ends with it. Loop only. */
+    /** A hold or wait that ends with its session. Confined to the event loop. */
     interface Member {
-        /** A session is over, perhaps not the one that this member belongs to. */
+        /** Called when a session expires, which may not be this member's session. */
         void onExpired(ServerSession ended);
 
         void onClosed();
@@ -58,7 +55,7 @@ final class LockQueues {
     private final String apart;
     final QueueListings listings;
     final PermitMaximumWatches maxWatches;
-    /** Any thread. */
+    /** Thread-safe. */
     final LockCounts counts;
 
     final ThreadHoldCounts threadHolds = new ThreadHoldCounts();
@@ -69,9 +66,9 @@ final class LockQueues {
     private boolean avoidsServers;
 
     /**
-     * Makes the queues of one client. Any thread.
+     * Thread-safe.
      *
-     * @param apart goes before the names in tokens, so that a resource can tell them from tokens of another root
+     * @param apart a prefix for the names in tokens, which distinguishes them from tokens of another root
      */
     LockQueues(SharedClientState core, String apart) {
         this.core = core;
@@ -82,18 +79,18 @@ final class LockQueues {
         core.onLoop(() -> core.session().addListener(this::onState));
     }
 
-    /** What others see of the owner. Any thread. */
+    /** Returns the owner description that other clients see. Thread-safe. */
     byte[] ownerBytes(AcquireOptions options) {
         String info = options.ownerInfo();
         return (info != null ? info : core.owner()).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether these are elections, in which a candidate goes on with other work. */
+    /** Returns whether these are election queues, whose candidates continue with other work while waiting. */
     boolean areElections() {
         return !apart.isEmpty();
     }
 
-    /** The token of an entry that this transaction has made. */
+    /** Returns the token of an entry created by the given transaction. */
     FencingToken token(String name, long czxid) {
         return new FencingToken(apart + name, czxid);
     }
@@ -102,12 +99,12 @@ final class LockQueues {
         return core.session();
     }
 
-    /** Whether attempts may ask servers for a place by Latchkey's own request. Loop only. */
+    /** Returns whether attempts may use Latchkey's extension. Confined to the event loop. */
     boolean mayAskServers() {
         return !avoidsServers && session().mayBeExtended();
     }
 
-    /** The servers don't know that request yet; they may in a while. Loop only. */
+    /** Temporarily disables the extension because the servers do not support it yet. Confined to the event loop. */
     void avoidServers() {
         if (!avoidsServers) {
             avoidsServers = true;
@@ -115,9 +112,7 @@ final class LockQueues {
         }
     }
 
-    /**
-     * From here on, the attempt is told when its session ends. If the client was closed meanwhile, it is told at once.
-     */
+    /** Registers an attempt for session events. If the client is already closed, it is notified immediately. */
     void addWaiting(Member attempt) {
         if (session().state() == ConnectionState.CLOSED) {
             attempt.onClosed();
@@ -136,9 +131,9 @@ final class LockQueues {
     }
 
     /**
-     * What a thread holds that is an entry of this path, if the thread seems to have kept it for itself. Loop only.
+     * Returns the holds under this path that the thread appears to have kept to itself. Confined to the event loop.
      *
-     * @param waiting the thread, which waits for more of it
+     * @param waiting the thread that is waiting on the same path
      */
     List<HeldLock> heldBy(AcquisitionSite waiting, String path) {
         List<HeldLock> own = new ArrayList<>();
@@ -161,28 +156,29 @@ final class LockQueues {
         }
     }
 
-    /** Holds come first, so that an application is told of a loss before waiting attempts do anything new. */
+    /** Returns holds first, so that the application learns of a loss before waiting attempts proceed. */
     private List<Member> members() {
         List<Member> members = new ArrayList<>(held);
         members.addAll(waiting);
         return members;
     }
 
-    /** Makes the nodes above a queue; what exists already stays. */
+    /** Creates the missing ancestors of a queue. */
     void makeParents(QueuePath path, Consumer<ResultCode> done) {
         PathCreation.make(session(), path.fixedParents(), path.containers(), done);
     }
 
-    /** Removes entries of one session that nobody wants any more. Loop only. */
+    /** Removes abandoned entries of one session. Confined to the event loop. */
     void leave(List<String> entries, ServerSession home) {
         release(entries, home, false, new CompletableFuture<>());
     }
 
     /**
-     * Removes the entries of a hold that is given back. Loop only.
+     * Removes the entries of a released hold. Confined to the event loop.
      *
-     * @param valid    whether the hold was valid when the release was asked for
-     * @param released gets whether the lock was held until now; fails when servers refuse, as {@link NodeRemoval} says
+     * @param valid whether the hold was valid when the release was requested
+     * @param released completes with whether the lock was held until now, or fails if the servers reject the removal;
+     *     see {@link NodeRemoval}
      */
     void release(List<String> entries, ServerSession home, boolean valid, CompletableFuture<Boolean> released) {
         var unused = NodeRemoval.ofAll(core, entries, home).whenComplete((were, failure) -> {
@@ -195,8 +191,8 @@ final class LockQueues {
     }
 
     /**
-     * Warns once for each queue in which kazoo stands beside this client. kazoo waits only for its own kinds of
-     * entries, unless it is told of others, so both may take themselves for the holder. Loop only.
+     * Warns once per queue that is shared with kazoo. By default kazoo waits only for its own entry types, so both
+     * clients may believe that they hold the lock. Confined to the event loop.
      */
     static final class KazooWarnings {
         private static final Logger LOG = LoggerFactory.getLogger(KazooWarnings.class);
@@ -204,7 +200,7 @@ final class LockQueues {
 
         private final Set<String> told = new HashSet<>();
 
-        /** @param entry the path of an own entry in that queue */
+        /** @param entry the path of this client's entry in the queue */
         void on(String entry) {
             String queue = entry.substring(0, entry.lastIndexOf('/'));
             if (told.size() < TOLD_MAX && told.add(queue)) {
@@ -217,9 +213,8 @@ final class LockQueues {
     }
 
     /**
-     * Knows which attempts watch the maximum of their semaphore. The last one removes the watch from the server. That
-     * is needed because the node is missing as long as nobody sets the maximum: so there may never be an event that
-     * uses the watch up. Loop only.
+     * Counts the attempts that watch a semaphore's limit, so that the last one removes the watch from the server. The
+     * node does not exist until the limit is set, so the watch might otherwise never fire. Confined to the event loop.
      */
     static final class PermitMaximumWatches {
         private final ZkSession session;
@@ -229,28 +224,28 @@ final class LockQueues {
             this.session = session;
         }
 
-        /** An attempt is about to watch the node at that path. */
+        /** Registers an attempt that is about to watch the path. */
         void add(String path) {
             attempts.merge(path, 1, Integer::sum);
         }
 
         /**
-         * An attempt no longer watches that node. None of its requests may be under way: a watch that is still being
-         * set can't be removed.
+         * Unregisters an attempt. It must have no requests in flight, because a watch that is still being set cannot be
+         * removed.
          */
         void remove(String path) {
             Integer left = attempts.computeIfPresent(path, (p, n) -> n == 1 ? null : n - 1);
             if (left == null && session.state() == ConnectionState.CONNECTED) {
                 session.submit(ZkRequest.removeDataWatches(path), null, outcome -> {
-                    // no watch is there: an event or another session has used it up
+                    // The watch is already gone, through an event or a session change.
                 });
             }
         }
     }
 
     /**
-     * Lists queues. All who ask for the same queue in one turn of the loop share one listing, so that a thousand
-     * waiters who join together don't make the server send a million names.
+     * Lists queues, sharing one listing among all requests for a queue in the same event loop iteration. Otherwise a
+     * thousand simultaneous waiters would make the server send a million names.
      */
     static final class QueueListings {
         private record Key(String path, @Nullable ServerSession scope) {}
@@ -264,7 +259,9 @@ final class LockQueues {
             this.session = session;
         }
 
-        /** Lists the queue behind everything submitted so far. A queue that doesn't exist is {@link ResultCode#NO_NODE}. */
+        /**
+         * Lists the queue after all previously submitted requests. A missing queue yields {@link ResultCode#NO_NODE}.
+         */
         void list(String path, @Nullable ServerSession scope, Consumer<RequestResult<QueueSnapshot>> callback) {
             if (session.state() == ConnectionState.CLOSED) {
                 callback.accept(new RequestResult<>(ResultCode.CLOSED, null, 0, null));
@@ -295,8 +292,8 @@ final class LockQueues {
     }
 
     /**
-     * Counts the locks and permits that the application asks for and gets. Locks that only serve another purpose, as in
-     * semaphores, are not counted.
+     * Counts the locks and permits that the application requests and acquires. Internal locks, such as those of
+     * semaphores, are excluded.
      */
     static final class LockCounts {
         private final MonotonicClock clock;
@@ -309,14 +306,14 @@ final class LockQueues {
         LockCounts(MonotonicClock clock) {
             this.clock = clock;
             for (LossReason reason : LossReason.values()) {
-                lost.put(reason, new AtomicLong()); // nothing is put in later, so any thread may read
+                lost.put(reason, new AtomicLong()); // The map is never modified later, so any thread may read it.
             }
         }
 
         /**
-         * A wait begins, and ends with that result.
+         * Tracks a wait that ends with the given result.
          *
-         * @param onGranted gets what was granted, on the loop
+         * @param onGranted receives the grant, on the event loop
          */
         <L> void follow(CompletableFuture<Optional<L>> result, Consumer<L> onGranted) {
             long begunNanos = clock.nanos();

@@ -16,19 +16,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to get several locks. Each part is an attempt of its own and waits in its own queue. But one transaction
- * makes all their entries: one request of Latchkey's, or a multi. If one part fails, all do.
+ * An attempt to acquire several locks. Each part is a separate attempt in its own queue, but all entries are created in
+ * one transaction: a Latchkey request or a multi. If one part fails, all fail.
  *
- * <p>Loop only, except {@link #result}.
+ * <p>Confined to the event loop, except for {@link #result}.
  */
 final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements EntryRequest.Asker {
     private final List<LockAttempt> parts;
     private final List<HeldLock> holds = new ArrayList<>();
     private final boolean limited;
-    /** The session in which the entries may have been made. */
+    /** The session in which the entries may have been created. */
     private @Nullable ServerSession home;
 
-    /** Prepares a try. Any thread. */
+    /** Creates an attempt. Thread-safe. */
     MultiLockAttempt(LockQueues queues, List<QueuePath> paths, AcquireOptions options) {
         super(queues, "locks " + paths.stream().map(QueuePath::name).toList(), options.waitAtMost());
         this.limited = options.waitAtMost() != null;
@@ -59,7 +59,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         parts.forEach(part -> part.declareHeld(czxids));
     }
 
-    // ---- by one request of Latchkey's
+    // Using a single Latchkey request.
 
     @Override
     public ZkRequest<List<EntryStatus>> request(boolean retried) {
@@ -68,13 +68,13 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
 
     @Override
     public void onEntries(List<EntryStatus> entries, RequestResult<?> outcome) {
-        // even if one fails: the others have to know their entries, to remove them
+        // Even if one part fails, the others need their entries in order to remove them.
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).onStatus(entries.get(i), outcome);
         }
     }
 
-    // ---- by a multi
+    // Using a multi.
 
     @Override
     public void useZooKeeperProtocol() {
@@ -140,7 +140,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         }
     }
 
-    // ---- when the answer was lost
+    // Recovery after a lost response.
 
     private void onLost(@Nullable ServerSession session) {
         if (session == null || !session.alive()) {
@@ -151,8 +151,8 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     }
 
     /**
-     * Finds out whether the entries were made. Either all were made or none. So if one is there, those that are missing
-     * have been removed since.
+     * Determines whether the entries were created. Creation is atomic, so if one exists, any missing ones were deleted
+     * later.
      */
     @Override
     public void recover(ServerSession session) {
@@ -174,7 +174,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     }
 
     private interface Listed {
-        /** @param snapshots of the parts; null for those that don't exist */
+        /** @param snapshots the queue of each part, or null where it does not exist */
         void on(List<@Nullable QueueSnapshot> snapshots);
     }
 
@@ -183,7 +183,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         int[] awaited = {parts.size()};
         ResultCode[] trouble = {ResultCode.OK};
         for (int i = 0; i < parts.size(); i++) {
-            int part = i; // answers come in another order if somebody else has asked for one of these queues before
+            int part = i; // Responses arrive out of order if a listing of one of these queues was already in flight.
             queues.listings.list(parts.get(i).path.path(), home, outcome -> {
                 snapshots[part] = outcome.ok() ? outcome.get() : null;
                 if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE && trouble[0] != ResultCode.CONNECTION_LOST) {
@@ -199,7 +199,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     private void onListed(List<@Nullable QueueSnapshot> snapshots, ResultCode trouble, Listed then) {
         if (trouble == ResultCode.OK) {
             then.on(snapshots);
-        } else if (home != null) { // this goes on as long as the session lives, at most
+        } else if (home != null) { // Continues at most as long as the session lives.
             queues.core.repeatAfter(trouble, () -> list(then), this::fail);
         } else if (trouble != ResultCode.CONNECTION_LOST) {
             fail(trouble);
@@ -208,7 +208,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         }
     }
 
-    // ---- ending
+    // Completion.
 
     @Override
     void suspect(AcquisitionSite waiting) {
@@ -234,7 +234,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         }
         List<HeldLock> all =
                 parts.stream().map(part -> holdOf(part.path.name())).toList();
-        holds.clear(); // they belong to the lease from here on
+        holds.clear(); // The lease owns them from here on.
         all.forEach(HeldLock::limit);
         DefaultMultiLease lease = new DefaultMultiLease(queues, all);
         if (!grant(lease)) {
@@ -249,7 +249,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
                 .orElseThrow();
     }
 
-    /** Removes all entries, those that wait and those that were granted. */
+    /** Removes all entries, waiting and granted. */
     @Override
     protected void onEnd() {
         parts.forEach(LockAttempt::withdraw);

@@ -3,7 +3,7 @@ package io.latchkey.client.internal.lock;
 import io.latchkey.client.LockUnavailableException;
 import java.io.Serial;
 
-/** No server answered, or the session ended while waiting: another try may have the lock. */
+/** Signals that no server responded or the session expired while waiting, so a retry may succeed. */
 final class OutageException extends LockUnavailableException {
     @Serial
     private static final long serialVersionUID = 1L;

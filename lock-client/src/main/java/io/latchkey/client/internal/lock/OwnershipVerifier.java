@@ -8,7 +8,7 @@ import io.latchkey.client.internal.session.ZkSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the servers whether a hold is still there, entry by entry and behind everything committed so far. Loop only. */
+/** Verifies each entry of a hold with a linearizable read. Confined to the event loop. */
 final class OwnershipVerifier {
     private final ZkSession session;
     private final HeldLock hold;
@@ -21,16 +21,16 @@ final class OwnershipVerifier {
         this.entries = hold.entries;
     }
 
-    /** Completes on the loop if the hold is still there. Fails if it is not, or if no server can tell. Any thread. */
+    /**
+     * Completes on the event loop if the lock is still held, and fails if it is not or no server responds. Thread-safe.
+     */
     static CompletableFuture<Void> of(HeldLock hold) {
         OwnershipVerifier verification = new OwnershipVerifier(hold);
         hold.queues.core.onLoop(() -> verification.ask(0));
         return verification.answer;
     }
 
-    /**
-     * Asks for one entry. If the connection is lost, asks again on the next one, at most as long as the session lives.
-     */
+    /** Checks one entry, retrying after a connection loss for as long as the session lives. */
     private void ask(int next) {
         String entry = entries.get(next);
         session.submit(ZkRequest.sync(entry), hold.home, outcome -> {});
@@ -46,7 +46,7 @@ final class OwnershipVerifier {
                 hold.lose(LossReason.ENTRY_REMOVED);
                 answer.completeExceptionally(hold.notHeld("is no longer held"));
             } else if (!hold.isValid()) {
-                answer.completeExceptionally(hold.notHeld("is no longer valid")); // why is found out elsewhere
+                answer.completeExceptionally(hold.notHeld("is no longer valid")); // The reason is determined elsewhere.
             } else if (next + 1 < entries.size()) {
                 ask(next + 1);
             } else {

@@ -21,29 +21,29 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to get permits, by Curator's recipe: get the lock that is shared by all who ask for permits, wait until
- * enough permits are free, take them. Other than with Curator, one transaction takes the permits and leaves the queue.
- * So this happens only once, however often the request is sent, and never for a session that is gone.
+ * One attempt to acquire permits, using Curator's recipe: acquire the semaphore's queue lock, wait until enough permits
+ * are available, and take them. Unlike in Curator, one transaction takes the permits and leaves the queue, so it
+ * applies only once however often it is resent, and never for an expired session.
  *
- * <p>Loop only, except {@link #result}.
+ * <p>Confined to the event loop, except for {@link #result}.
  */
 final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequest.Asker {
     private final PermitPath path;
     private final SemaphoreLimit max;
     private final AcquireOptions options;
     private final int permits;
-    /** The attempt to get the shared lock. Whoever holds it is the first of the queue. */
+    /** The attempt on the queue lock, whose holder is at the head of the queue. */
     private final LockAttempt queueLock;
 
     private final FreePermits freePermits;
-    /** What the names of these permits begin with, and no other names. */
+    /** The unique name prefix of these permits. */
     private final String prefix;
-    /** The shared lock, once it is held. */
+    /** The queue lock, once held. */
     private @Nullable HeldLock first;
-    /** Whether the transaction is under way: its answer tells what becomes of the entry. */
+    /** Whether the transaction is in flight. Its response determines the entry's fate. */
     private boolean leaving;
 
-    /** Prepares a try. Any thread. */
+    /** Creates an attempt. Thread-safe. */
     PermitAttempt(LockQueues queues, PermitPath path, SemaphoreLimit max, int permits, AcquireOptions options) {
         super(queues, "semaphore " + path.name(), options.waitAtMost());
         this.path = path;
@@ -56,8 +56,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     }
 
     /**
-     * The options for the shared lock. They limit neither the wait, which this attempt does, nor the hold: its limit is
-     * for the permits.
+     * Returns the options for the queue lock, without limits: this attempt enforces the wait, and the hold limit
+     * applies to the permits.
      */
     private AcquireOptions queueLockOptions(AcquireOptions options) {
         AcquireOptions plain = onlyIfFree() ? AcquireOptions.within(Duration.ZERO) : AcquireOptions.waitForever();
@@ -78,7 +78,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         }
     }
 
-    // ---- in the way of servers that know Latchkey's own requests
+    // Using Latchkey's extension.
 
     @Override
     public ZkRequest<List<EntryStatus>> request(boolean retried) {
@@ -101,7 +101,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         queueLock.makeParents(then);
     }
 
-    // ---- in the way that every ZooKeeper knows
+    // Using standard ZooKeeper requests.
 
     @Override
     public void useZooKeeperProtocol() {
@@ -115,7 +115,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     private void onFirst(HeldLock hold) {
         first = hold;
         var unused = hold.lost.thenAccept(reason -> {
-            if (!leaving) { // otherwise the answer tells
+            if (!leaving) { // Otherwise the response decides.
                 failRemoved(hold.home, "the queue entry was lost: " + reason);
             }
         });
@@ -137,8 +137,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     }
 
     /**
-     * Takes the permits and leaves the queue, in one transaction. So this happens only once, and when the answer is
-     * lost, the permits are found again by their prefix.
+     * Takes the permits and leaves the queue in one transaction, which therefore applies only once. After a lost
+     * response, the permits are found by their prefix.
      */
     private void take(String entry, ServerSession session) {
         List<ZkRequest<?>> swap = new ArrayList<>();
@@ -166,7 +166,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             }
             taken(made, reply.created(1).stat().czxid(), session);
         } else if (reply.faulty() == 0 && reply.code() == ResultCode.NO_NODE) {
-            recover(session); // somebody has removed the entry, or an earlier request has done all this
+            recover(session); // The entry was deleted externally, or an earlier request already succeeded.
         } else if (reply.code() == ResultCode.NO_NODE) {
             queues.makeParents(path.leases(), code -> {
                 if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
@@ -181,8 +181,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     }
 
     /**
-     * The answer was lost: finds out whether the permits are taken. Reads after a sync, since this server may not know
-     * it yet.
+     * Determines after a lost response whether the permits were taken. Syncs first, because this server may be lagging.
      */
     @Override
     public void recover(ServerSession session) {
@@ -198,7 +197,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         });
     }
 
-    /** Tries again as long as the session lives. To give up before could leave permits behind that nobody uses. */
+    /** Retries for as long as the session lives. Giving up earlier could leak permits. */
     private void recoverAfter(ResultCode code, ServerSession session) {
         queues.core.repeatAfter(code, () -> recover(session), this::failed);
     }
@@ -224,9 +223,9 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         });
     }
 
-    // ---- how the taking ends
+    // Outcomes of taking the permits.
 
-    /** The permits are taken, even if nobody wants them any more. */
+    /** Handles taken permits, even if the attempt was cancelled. */
     private void taken(List<String> leases, long czxid, ServerSession session) {
         leaving = false;
         HeldLock entry = first;
@@ -248,11 +247,11 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         }
     }
 
-    /** No permit is taken. The entry is still in the queue, or somebody has removed it. */
+    /** Handles permits that were not taken. The entry is still queued or was deleted externally. */
     private void notTaken(ServerSession session) {
         HeldLock entry = first;
         if (entry == null) {
-            queueLock.recover(session); // the lock may have an entry in the queue
+            queueLock.recover(session); // The queue lock may have an entry.
             return;
         }
         queues.session().submit(ZkRequest.nodeExists(entry.entryPath(), null), session, there -> {
@@ -266,7 +265,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         });
     }
 
-    /** The permits can't be had, or nobody can tell whether they are taken. */
+    /** Fails the attempt because the permits cannot be acquired or the outcome is unknown. */
     private void failed(ResultCode code) {
         leaving = false;
         if (code == ResultCode.NO_NODE) {
@@ -277,7 +276,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         leaveIfOver();
     }
 
-    // ---- ending
+    // Completion.
 
     @Override
     void suspect(AcquisitionSite waiting) {
@@ -285,7 +284,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         int held = own.stream().mapToInt(hold -> hold.entries.size()).sum();
         if (options.waitAtMost() == null && held > 0) {
             max.read(null, null, (code, most) -> {
-                if (code == ResultCode.OK && held + permits > most) { // else others may give theirs back
+                if (code == ResultCode.OK && held + permits > most) { // Otherwise other holders may release theirs.
                     failIfOwn(own);
                 }
             });
@@ -303,7 +302,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         leave();
     }
 
-    /** Leaves the queue. If permits are just being taken, the answer to that does the rest. */
+    /** Leaves the queue. If the permits are being taken, the response handler finishes the cleanup. */
     private void leave() {
         freePermits.end();
         queueLock.withdraw();
@@ -315,8 +314,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     }
 
     /**
-     * Finds out whether a semaphore has enough free permits. Reads the maximum and the permits that are held, in one
-     * round trip, and again when one of them changes. Loop only.
+     * Determines whether a semaphore has enough available permits. Reads the limit and the held permits in one round
+     * trip, and again when either changes. Confined to the event loop.
      */
     private static final class FreePermits {
         private final LockQueues queues;
@@ -326,7 +325,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         private final AcquireAttempt<?> wait;
         private final Consumer<Boolean> told;
         private final Watcher watcher = this::onChange;
-        /** The session that holds the watches; null if nothing is watched. */
+        /** The session that holds the watches, or null if nothing is watched. */
         private @Nullable ServerSession session;
 
         private boolean watching;
@@ -335,10 +334,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         private boolean found;
 
         /**
-         * Prepares to look.
-         *
-         * @param wait the wait that needs the permits
-         * @param told is told whether there are enough; if so, changes are ignored until the next {@link #look}
+         * @param wait the attempt that needs the permits
+         * @param told receives whether enough are available; if so, changes are ignored until the next {@link #look}
          */
         FreePermits(
                 LockQueues queues,
@@ -355,7 +352,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             this.told = told;
         }
 
-        /** Looks without a watch. */
+        /** Checks once, without a watch. */
         void look() {
             if (wait.isDone()) {
                 return;
@@ -384,7 +381,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             });
         }
 
-        /** For the first of the queue: looks now, and whenever something changes, with watches of that session. */
+        /** Checks now and on every change, with watches in the given session. Used at the head of the queue. */
         void watch(ServerSession in) {
             session = in;
             look();
@@ -413,7 +410,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             }
         }
 
-        /** Removes the watches; if a read is under way, when it has ended. */
+        /** Removes the watches, after any read in flight has completed. */
         void end() {
             queues.session().unwatch(path.max(), watcher);
             queues.session().unwatch(path.leases().path(), watcher);

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a semaphore lives: as Curator lays it out, with the maximum beside.
+ * The znodes of a semaphore: Curator's layout, plus a node for the limit.
  *
- * @param name   the name of the semaphore
- * @param queue  of those who ask; the first takes permits when enough are free, and then leaves the queue
- * @param leases the node whose children are the permits that are held, one each
+ * @param name the semaphore's name
+ * @param queue the queue of waiters; its head takes permits once enough are available, and then leaves
+ * @param leases the parent of the held permits, with one child each
  */
 record PermitPath(String name, QueuePath queue, QueuePath leases) {
-    /** Nearly as long as that of a lock. */
+    /** Slightly less than the limit for lock names. */
     private static final int NAME_CHARACTERS_MAX = 500;
 
     static PermitPath of(String root, String name) {
@@ -24,12 +24,12 @@ record PermitPath(String name, QueuePath queue, QueuePath leases) {
         return new PermitPath(name, new QueuePath(root, name + "/locks"), new QueuePath(root, name + "/leases"));
     }
 
-    /** The node with the maximum, which Curator's SharedCount understands. */
+    /** Returns the path of the limit, which is compatible with Curator's SharedCount. */
     String max() {
         return queue.root() + "/" + name + "/max";
     }
 
-    /** How many of these children are permits that are held. Other children don't count. */
+    /** Counts the children that are held permits. */
     static int count(List<String> children) {
         return (int) children.stream().filter(EntryName::isPermit).count();
     }
@@ -38,7 +38,7 @@ record PermitPath(String name, QueuePath queue, QueuePath leases) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(max).array();
     }
 
-    /** Null if that is no number. */
+    /** Returns null if the data is not a number. */
     static @Nullable Integer decode(byte @Nullable [] data) {
         return data == null || data.length != Integer.BYTES
                 ? null

@@ -6,17 +6,14 @@ import io.latchkey.protocol.ZPath;
 import java.util.List;
 
 /**
- * Where the queue of one lock lives.
+ * The location of a lock's queue.
  *
- * @param root the node under which all of them live
- * @param name the name of the lock; a / in it makes levels, as in {@code orders/42}
+ * @param root the parent znode of all queues
+ * @param name the lock's name, in which / separates levels, as in {@code orders/42}
  */
 record QueuePath(String root, String name) {
     private static final int NAME_CHARACTERS_MAX = 512;
-    /**
-     * How many nodes a server makes together with an entry, at most. Nodes above these are made by requests of their
-     * own.
-     */
+    /** The maximum number of ancestors that a server creates with an entry. Higher ones need separate requests. */
     private static final int CONTAINERS_AT_ONCE_MAX = 32;
 
     QueuePath {
@@ -36,17 +33,17 @@ record QueuePath(String root, String name) {
         }
     }
 
-    /** The node whose children are the queue. */
+    /** Returns the path of the queue's parent znode. */
     String path() {
         return root + "/" + name;
     }
 
-    /** The name of an entry whose whole path this is. */
+    /** Returns the entry name from its full path. */
     String nodeOf(String entryPath) {
         return entryPath.substring(path().length() + 1);
     }
 
-    /** How many of {@link #containers} a server may make together with an entry. */
+    /** Returns how many of {@link #containers} a server may create with an entry. */
     int containersAtOnce() {
         return Math.min(CONTAINERS_AT_ONCE_MAX, containers().size());
     }
@@ -55,12 +52,12 @@ record QueuePath(String root, String name) {
         return path() + "/" + node;
     }
 
-    /** The nodes above the queue's own that outlive it. */
+    /** Returns the persistent ancestors of the queue. */
     List<String> fixedParents() {
         return PathCreation.levels("", root);
     }
 
-    /** The nodes that the servers remove when they are empty: the queue's own and the levels of its name. */
+    /** Returns the nodes that the servers delete when empty: the queue's parent and the levels of its name. */
     List<String> containers() {
         return PathCreation.levels(root, "/" + name);
     }

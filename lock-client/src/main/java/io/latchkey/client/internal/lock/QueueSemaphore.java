@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** A semaphore by its name; holds no state of its own. */
+/** A stateless handle to a named semaphore. */
 final class QueueSemaphore implements DSemaphore {
     private static final int PERMITS_MAX = 128;
 
@@ -75,7 +75,7 @@ final class QueueSemaphore implements DSemaphore {
         return new QueueSemaphore(queues, path, max, tries.stubborn());
     }
 
-    /** Checks what is asked for, before anything begins. */
+    /** Validates the request and returns a factory for its attempts. */
     private Function<AcquireOptions, AcquireAttempt<LockLease>> attempts(int permits, AcquireOptions options) {
         if (permits < 1 || permits > PERMITS_MAX) {
             throw new IllegalArgumentException(

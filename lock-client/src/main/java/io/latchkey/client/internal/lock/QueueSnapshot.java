@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A queue as one listing shows it, in the order of granting; children that are no entries are left out. */
+/** One listing of a queue, in grant order. Children that are not entries are omitted. */
 final class QueueSnapshot {
     final List<EntryName> entries;
     private final Map<String, Integer> places = new HashMap<>();
@@ -22,8 +22,8 @@ final class QueueSnapshot {
     }
 
     /**
-     * Sorts a listing. Sequence numbers are compared by their distance from one of them, so that the order stays right
-     * when the servers' 32-bit counter overflows while people queue: no queue is two thousand million entries long.
+     * Sorts a listing. Sequence numbers are compared by their distance from one of them, so the order survives overflow
+     * of the 32-bit counter. No queue has two billion entries.
      */
     static QueueSnapshot of(List<String> children) {
         List<EntryName> entries = new ArrayList<>(children.size());
@@ -36,13 +36,13 @@ final class QueueSnapshot {
         if (!entries.isEmpty()) {
             int pivot = entries.get(0).sequence();
             entries.sort(Comparator.comparingInt((EntryName entry) -> entry.sequence() - pivot)
-                    .thenComparing(EntryName::shared) // a writer before the reader that takes its place
+                    .thenComparing(EntryName::shared) // A writer precedes the reader that replaces it.
                     .thenComparing(EntryName::name));
         }
         return new QueueSnapshot(entries);
     }
 
-    /** Those who hold the lock. */
+    /** Returns the entries that hold the lock. */
     List<EntryName> holders() {
         int count = 0;
         while (count < entries.size() && entries.get(count).shared()) {
@@ -51,25 +51,25 @@ final class QueueSnapshot {
         return entries.subList(0, count > 0 ? count : Math.min(1, entries.size()));
     }
 
-    /** Whether kazoo uses the queue too. */
+    /** Returns whether the queue contains kazoo entries. */
     boolean hasKazoos() {
         return entries.stream()
                 .anyMatch(entry -> entry.kind() == EntryKind.KAZOOS || entry.kind() == EntryKind.KAZOOS_READER);
     }
 
-    /** Whether one more of that kind would be granted as soon as it is there. */
+    /** Returns whether a new entry of that kind would be granted immediately. */
     boolean isFree(EntryKind kind) {
         return kind.shared() ? entries.stream().allMatch(EntryName::shared) : entries.isEmpty();
     }
 
-    /** The place of a node, 0 for the first, -1 when it is not in the queue. */
+    /** Returns the node's zero-based position, or -1 if it is not in the queue. */
     int indexOf(String node) {
         return places.getOrDefault(node, -1);
     }
 
     /**
-     * The entry that must leave before this node gets the lock; null if the node holds it. For a writer it is the entry
-     * right before it, for a reader the nearest writer before it.
+     * Returns the entry that blocks this node, or null if the node holds the lock. That is the direct predecessor for a
+     * writer, and the nearest preceding writer for a reader.
      */
     @Nullable
     EntryName before(String node) {
@@ -83,7 +83,7 @@ final class QueueSnapshot {
         return null;
     }
 
-    /** The first node whose name begins with this; null if there is none. */
+    /** Returns the first entry with this prefix, or null. */
     @Nullable
     EntryName first(String prefix) {
         for (EntryName entry : entries) {

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks whoever holds a lock to give it back, as Curator's {@code Revoker} does: by a text in the holder's entry. */
+/** Requests that a lock's holder release it by writing a marker to its entry, like Curator's {@code Revoker}. */
 final class RevocationRequest {
     private static final byte[] TEXT = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
-    /** How often to look again, at most, because the holders left while they were asked. */
+    /** The maximum number of retries when holders leave concurrently. */
     private static final int ROUNDS_MAX = 16;
 
     private final LockQueues queues;
     private final QueuePath path;
-    /** Completes on the loop, with whether somebody was asked. */
+    /** Completes on the event loop with whether a holder was notified. */
     final CompletableFuture<Boolean> result = new CompletableFuture<>();
 
     private int rounds;
@@ -33,7 +33,7 @@ final class RevocationRequest {
         this.path = path;
     }
 
-    /** Whether the data of an entry are such a request. */
+    /** Returns whether an entry's data is a release request. */
     static boolean isIn(byte @Nullable [] data) {
         return Arrays.equals(TEXT, data);
     }
@@ -76,7 +76,7 @@ final class RevocationRequest {
             case OK -> asked = true;
             case NO_NODE -> missed = true;
             case CONNECTION_LOST -> {
-                ask(entry); // to ask twice does no harm
+                ask(entry); // The request is idempotent.
                 return;
             }
             default -> fail(outcome.code());
@@ -89,7 +89,7 @@ final class RevocationRequest {
             return;
         }
         if (missed && !asked) {
-            start(); // another holds it by now
+            start(); // The lock has a new holder.
         } else {
             result.complete(asked);
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** How many permits a semaphore has: read, watched and written where everybody can see it. Loop only. */
+/** Reads, watches and writes the shared permit limit of a semaphore. Confined to the event loop. */
 final class SemaphoreLimit {
     private static final int ROUNDS_MAX = 16;
 
@@ -17,7 +17,7 @@ final class SemaphoreLimit {
     private final PermitPath path;
     final int initial;
 
-    /** @param initial what it is as long as nobody has set it */
+    /** @param initial the limit until one is set */
     SemaphoreLimit(LockQueues queues, PermitPath path, int initial) {
         this.queues = queues;
         this.path = path;
@@ -25,9 +25,10 @@ final class SemaphoreLimit {
     }
 
     /**
-     * Reads it, and watches it if a watcher is given: also while it does not exist.
+     * Reads the limit. A given watcher is set even if the node does not exist.
      *
-     * @param answer gets {@link ResultCode#OK} and the number; {@link ResultCode#BAD_ARGUMENTS} if the node holds no number
+     * @param answer receives {@link ResultCode#OK} and the limit, or {@link ResultCode#BAD_ARGUMENTS} if the node does
+     *     not contain a number
      */
     void read(@Nullable Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> answer) {
         queues.session().submit(ZkRequest.readNode(path.max(), watcher), session, outcome -> {
@@ -46,21 +47,21 @@ final class SemaphoreLimit {
             Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> answer) {
         queues.session().submit(ZkRequest.nodeExists(path.max(), watcher), session, outcome -> {
             if (outcome.ok()) {
-                read(watcher, session, answer); // somebody has set it in between
+                read(watcher, session, answer); // It was set concurrently.
             } else {
                 answer.accept(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code(), initial);
             }
         });
     }
 
-    /** Sets the number; completes when that is done. */
+    /** Sets the limit. */
     CompletableFuture<Void> write(int max) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         write(max, 1, done);
         return done;
     }
 
-    /** Writing the same number again when an answer was lost does no harm. */
+    /** Writes the limit. Idempotent, so it is retried after a lost response. */
     private void write(int max, int round, CompletableFuture<Void> done) {
         byte[] data = PermitPath.encode(max);
         queues.session().submit(ZkRequest.writeNode(path.max(), data, -1), null, written -> {

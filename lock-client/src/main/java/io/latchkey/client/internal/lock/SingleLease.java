@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One lease object of a hold. */
+/** One lease on a hold. */
 final class SingleLease implements LockLease {
     private final HeldLock hold;
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> released = new AtomicReference<>();
@@ -31,12 +31,12 @@ final class SingleLease implements LockLease {
         this.hold = hold;
     }
 
-    /** The hold behind a lease that this library made. */
+    /** Returns the hold of a lease created by this library. */
     static HeldLock holdOf(LockLease lease) {
         return ((SingleLease) lease).hold;
     }
 
-    /** The same, as a list. */
+    /** Returns the hold of a lease as a list. */
     static List<HeldLock> holdsOf(LockLease lease) {
         return List.of(holdOf(lease));
     }
@@ -118,7 +118,7 @@ final class SingleLease implements LockLease {
         return ReleaseWait.await(startRelease(), hold.queues.core.options().requestTimeout(), hold.token);
     }
 
-    /** Completes on the loop. */
+    /** Completes on the event loop. */
     private CompletableFuture<Boolean> startRelease() {
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         CompletableFuture<Boolean> earlier = released.compareAndExchange(null, mine);
@@ -135,7 +135,7 @@ final class SingleLease implements LockLease {
         return mine;
     }
 
-    /** Whether this is a lease of that kind on that lock. */
+    /** Returns whether this is a lease of that kind on that lock. */
     boolean isOf(QueuePath path, EntryKind kind) {
         EntryName entry =
                 hold.entryPath().startsWith(path.path() + "/") ? EntryName.parse(path.nodeOf(hold.entryPath())) : null;
@@ -143,10 +143,10 @@ final class SingleLease implements LockLease {
     }
 
     /**
-     * Ends this lease and replaces it by the lease of a reader. Completes on the loop.
+     * Replaces this lease with a read lease. Completes on the event loop.
      *
-     * @throws LeaseLostException    if it is not valid
-     * @throws IllegalStateException if there are other leases of the same hold
+     * @throws LeaseLostException if the lease is invalid
+     * @throws IllegalStateException if the hold has other leases
      */
     CompletableFuture<LockLease> downgrade() {
         ensureValid();
@@ -156,7 +156,7 @@ final class SingleLease implements LockLease {
             throw hold.notHeld("is no longer held");
         }
         if (shared || !hold.takeOnlyHandle()) {
-            if (!shared) { // somebody has re-entered just now: this lease is closed, the new one lives
+            if (!shared) { // Reentered concurrently: this lease is closed and the new one remains valid.
                 var unused = hold.unshare().thenAccept(mine::complete);
             }
             throw new IllegalStateException(
@@ -183,25 +183,24 @@ final class SingleLease implements LockLease {
     }
 
     /**
-     * Replaces the entry of a writer by the entry of a reader, in the same place and in one transaction, so that nobody
-     * can come between. The reader's name is derived from the writer's. So when an answer is lost and the request is
-     * sent again, it takes effect only once. Loop only.
+     * Atomically replaces a writer's entry with a reader's at the same position. The reader's name is derived from the
+     * writer's, so resending after a lost response applies only once. Confined to the event loop.
      */
     static final class Downgrade {
         private final HeldLock writer;
         private final LockQueues queues;
         private final String readerPath;
-        /** Completes on the loop with what the reader holds. */
+        /** Completes on the event loop with the read hold. */
         final CompletableFuture<HeldLock> result = new CompletableFuture<>();
 
-        /** @param writer released already in the eyes of its owner; its entry is still there */
+        /** @param writer a hold that has ended for its owner, but whose entry still exists */
         Downgrade(HeldLock writer) {
             this.writer = writer;
             this.queues = writer.queues;
             this.readerPath = readerPath(writer.entryPath());
         }
 
-        /** With the same number, so that it stands in the same place. */
+        /** Keeps the sequence number, and thus the position. */
         static String readerPath(String writerPath) {
             int mark = writerPath.lastIndexOf(EntryKind.WRITER.mark());
             return writerPath.substring(0, mark)
@@ -226,7 +225,7 @@ final class SingleLease implements LockLease {
             Transaction.MultiReply reply = outcome.get();
             switch (reply.code()) {
                 case OK -> granted(reply.created(0).stat().czxid());
-                case NODE_EXISTS -> look(); // an earlier request has done it
+                case NODE_EXISTS -> look(); // An earlier request succeeded.
                 default -> onFailed(reply.code(), this::start);
             }
         }
@@ -244,7 +243,7 @@ final class SingleLease implements LockLease {
         }
 
         private void granted(long czxid) {
-            if (!writer.home.alive()) { // closed or expired before the answer came
+            if (!writer.home.alive()) { // Closed or expired before the response arrived.
                 fail(ResultCode.SESSION_EXPIRED);
                 return;
             }

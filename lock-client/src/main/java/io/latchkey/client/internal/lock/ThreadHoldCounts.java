@@ -107,7 +107,7 @@ final class ThreadHoldCounts {
             held.remove(key);
             release(mine.lease, valid);
         } else if (valid && !asReader && mine.exclusive == 0) {
-            held.remove(key); // nothing is held if the downgrade fails
+            held.remove(key); // Nothing is held if the downgrade fails.
             mine.lease = downgrade(mine.lease);
             held.put(key, mine);
         }

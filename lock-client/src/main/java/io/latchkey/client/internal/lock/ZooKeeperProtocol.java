@@ -11,8 +11,8 @@ import io.latchkey.protocol.EntryName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets a lock with requests that every ZooKeeper knows: creates the entry and lists the queue in one round trip, then
- * watches the entry that must leave first.
+ * Acquires a lock with standard ZooKeeper requests: creates the entry and lists the queue in one round trip, then
+ * watches the blocking entry.
  */
 final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     private final LockAttempt attempt;
@@ -21,7 +21,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     private final Watcher watcher = this::onPredecessor;
     private final Watcher ownWatcher = this::onOwnEntry;
     private @Nullable String watched;
-    /** The attempt's own entry, watched because the servers may remove it to end a deadlock. */
+    /** The attempt's own entry, watched because the servers may remove it to break a deadlock. */
     private @Nullable String watchedOwn;
 
     ZooKeeperProtocol(LockAttempt attempt) {
@@ -42,7 +42,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         }
     }
 
-    /** An attempt that does not wait reads the queue first: a held lock then costs one read and no transaction. */
+    /** Handles the initial listing of a zero-wait attempt, for which a held lock costs one read and no transaction. */
     private void onFirstLook(RequestResult<QueueSnapshot> outcome) {
         if (attempt.isDone()) {
             return;
@@ -59,9 +59,9 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         }
     }
 
-    // ---- joining the queue
+    // Joining the queue.
 
-    /** Creates the entry and lists the queue right behind it, in one round trip. */
+    /** Creates the entry and lists the queue in one pipelined round trip. */
     private void enter() {
         if (!attempt.canDoWithoutLatchkey() || !attempt.mayTryAgain()) {
             return;
@@ -80,7 +80,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         if (outcome.serverSession() == attempt.home()) {
             onListed(outcome);
         } else {
-            list(); // the listing was not sent along after all
+            list(); // The listing was not pipelined after all.
         }
     }
 
@@ -100,8 +100,8 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     /**
-     * The answer to the creation was lost: finds out whether the entry exists. Reads after a sync, since the present
-     * server may not have applied yet what the one before has passed on.
+     * Determines after a lost response whether the entry exists. Syncs first, because this server may not have applied
+     * what the previous one forwarded.
      */
     void recover() {
         ServerSession session = attempt.home();
@@ -119,7 +119,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         });
     }
 
-    /** Tries again as long as the session lives. To give up before could leave an entry behind. */
+    /** Retries for as long as the session lives. Giving up earlier could leak an entry. */
     private void recoverAfter(ResultCode code) {
         queues.core.repeatAfter(code, this::recover, attempt::fail);
     }
@@ -151,9 +151,9 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         list();
     }
 
-    // ---- in the queue
+    // Waiting in the queue.
 
-    /** Looks where the entry stands. */
+    /** Determines the entry's position. */
     void list() {
         ServerSession session = attempt.home();
         if (!attempt.isDone() && session != null) {
@@ -223,8 +223,8 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     /**
-     * Watches only the nearest entry that must leave before, so that a release wakes one waiter. If that entry is gone
-     * already, the read leaves no watch.
+     * Watches only the nearest blocking entry, so that a release wakes one waiter. If it is already gone, no watch is
+     * set.
      */
     private void watch(String predecessor) {
         unwatchPredecessor();

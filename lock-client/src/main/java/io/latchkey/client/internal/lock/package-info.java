@@ -1,6 +1,6 @@
 /**
- * The queue recipe behind locks and elections. Not part of the public interface. What is not said to be safe for any
- * thread belongs to the client's loop.
+ * The queue recipe behind locks and elections. Internal API. Everything is confined to the client's event loop unless
+ * documented as thread-safe.
  */
 @NullMarked
 package io.latchkey.client.internal.lock;

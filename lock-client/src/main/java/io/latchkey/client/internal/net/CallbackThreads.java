@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Daemon threads for callbacks. These should not block, but may. There are two threads at first. Whenever tasks wait
- * and none has ended for a while, the number is doubled, up to {@value #THREADS_MAX}. So a callback that blocks does
- * not hold up the others. Threads end after ten idle seconds.
+ * Daemon threads for callbacks, which should not block but may. The pool starts with two threads and doubles, up to
+ * {@value #THREADS_MAX}, whenever tasks are waiting and none has completed for a while. A blocking callback thus does
+ * not delay the others. Threads exit after ten idle seconds.
  */
 final class CallbackThreads implements Executor {
     static final int THREADS_MAX = 256;
@@ -25,9 +25,9 @@ final class CallbackThreads implements Executor {
     private final Executor later =
             CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
     private final AtomicBoolean looking = new AtomicBoolean();
-    private long ended; // tasks that had ended at the last look
+    private long ended; // The completed task count at the last check.
 
-    /** @param name of the threads, before their number */
+    /** @param name the thread name prefix */
     CallbackThreads(String name) {
         pool = new ThreadPoolExecutor(
                 THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
@@ -55,14 +55,14 @@ final class CallbackThreads implements Executor {
         }
     }
 
-    /** Adds threads if they are needed. Never runs twice at a time. */
+    /** Adds threads if needed. Never runs concurrently. */
     private void look() {
         long endedNow = pool.getCompletedTaskCount();
         if (pool.getQueue().isEmpty()) {
             pool.setCorePoolSize(THREADS);
         } else if (endedNow == ended) {
             int more = Math.min(2 * pool.getCorePoolSize(), THREADS_MAX);
-            pool.setMaximumPoolSize(more); // first, since the core size must not be above it
+            pool.setMaximumPoolSize(more); // First, since the core size must not exceed it.
             pool.setCorePoolSize(more);
         }
         ended = endedNow;

@@ -11,9 +11,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /**
- * Looks up names as the JVM does it: by the machine's resolver, hosts file included, and remembered as long as the JVM
- * is told to remember them. That may take long, so each name has a daemon thread while it is looked up, and never more
- * than one. Its network's thread only.
+ * Resolves names with the JVM's resolver, including the hosts file and the JVM's cache settings. Lookups can be slow,
+ * so each runs on a daemon thread, at most one per name. Confined to the network thread.
  */
 final class DnsResolver {
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
@@ -25,7 +24,9 @@ final class DnsResolver {
         this.network = network;
     }
 
-    /** All addresses of a host, told on the network's thread; fails with {@link UnknownHostException}. */
+    /**
+     * Resolves all addresses of a host. Completes on the network thread, or fails with {@link UnknownHostException}.
+     */
     CompletionStage<List<InetAddress>> lookUp(String host) {
         CompletableFuture<List<InetAddress>> already = underWay.get(host);
         if (already != null) {

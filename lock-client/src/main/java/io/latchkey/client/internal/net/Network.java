@@ -9,75 +9,77 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * One thread, and connections that live on it: all their callbacks run on that thread. The client knows nothing of the
- * world but this interface and a clock, so the same client also runs on simulated time.
+ * One thread, and connections whose callbacks all run on it. This interface and a clock are the client's only access to
+ * the environment, so it can also run in simulated time.
  */
 public interface Network {
 
-    /** Runs a task on the thread, behind those given before. Any thread; false when the network has stopped. */
+    /** Queues a task for the network thread, or returns false if the network has stopped. Thread-safe. */
     boolean offer(Runnable task);
 
-    /** Whether the caller is on the thread. */
+    /** Returns whether the caller is on the network thread. */
     boolean isCurrent();
 
     /**
-     * Runs a task after at least that time, once or again and again. Returns a task that cancels it. The thread only.
+     * Runs a task after at least the given delay, once or periodically, and returns a task that cancels it. Confined to
+     * the network thread.
      */
     Runnable schedule(long millis, boolean again, Runnable task);
 
     /**
-     * All addresses that a host has now; fails when the host is unknown. To be called on the thread, and completes
+     * Resolves all addresses of a host, or fails if it is unknown. Must be called on the network thread, and completes
      * there.
      */
     CompletionStage<List<InetAddress>> lookUp(String host);
 
     /**
-     * Opens a connection; calls exactly one of the two, later. The thread only.
+     * Opens a connection and later calls exactly one of the callbacks. Confined to the network thread.
      *
-     * @param failed gets the reason, in words
+     * @param failed receives a human-readable reason
      */
     void connect(
             InetSocketAddress address, long timeoutMillis, Consumer<Connection> connected, Consumer<String> failed);
 
     /**
-     * Threads for code of the application, which may block, apart from those of other names.
+     * Returns threads for application code that may block, separate from those with other names.
      *
-     * @param name of the threads, before their number
+     * @param name the thread name prefix
      */
     Executor callbackThreads(String name);
 
     /**
-     * Runs a task on a thread of its own as the process ends, which waits for it. What it returns calls that off. Any
-     * thread.
+     * Runs a task on a dedicated thread at process exit, which waits for it. Returns a task that cancels this.
+     * Thread-safe.
      */
     default Runnable atExit(Runnable task) {
-        return () -> {}; // what is simulated has no process
+        return () -> {}; // A simulation has no process.
     }
 
-    /** Random numbers that nobody can predict. Any thread. */
+    /** Returns a source of unpredictable random numbers. Thread-safe. */
     Random random();
 
-    /** Stops the thread if it is the client's own, and waits at most that time. Any other thread. */
+    /** Stops the thread if the client owns it, and waits at most the given time. Must be called from another thread. */
     void shutdown(long waitMillis);
 
-    /** Bytes in both directions, in order. Its network's thread only. */
+    /** An ordered, bidirectional byte stream. Confined to the network thread. */
     interface Connection {
 
         /**
-         * Sets the listeners; nothing is read before that.
+         * Sets the listeners and starts reading.
          *
-         * @param bytes  gets what comes, in pieces of any size
-         * @param broken gets the reason, in words, when the connection ends; at most once, and not after {@link #close}
+         * @param bytes receives data in chunks of any size
+         * @param broken receives a human-readable reason when the connection ends; at most once, and not after {@link
+         *     #close}
          */
         void listen(Consumer<byte[]> bytes, Consumer<String> broken);
 
-        /** Sends these bytes, behind what was written before. The array belongs to the connection from now on. */
+        /** Sends bytes in order, taking ownership of the array. */
         void write(byte[] bytes);
 
-        /** Closes the connection; the listeners are not called any more. */
+        /** Closes the connection. The listeners are not called afterwards. */
         void close();
 
-        /** The other end. */
+        /** Returns the remote address. */
         @Override
         String toString();
     }

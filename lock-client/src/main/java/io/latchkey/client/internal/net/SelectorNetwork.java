@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A daemon thread named {@code latchkey-client} with a selector of the JDK. */
+/** A network on a JDK selector, with a daemon thread named {@code latchkey-client}. */
 public final class SelectorNetwork implements Network {
     private static final Logger LOG = LoggerFactory.getLogger(SelectorNetwork.class);
     private static final int READ_BYTES = 64 * 1024;
-    /** Tasks in a row before sockets and timers have their turn. */
+    /** The number of consecutive tasks before sockets and timers are served. */
     private static final int TASKS_MAX = 1_024;
 
     final Selector selector;
@@ -41,7 +41,7 @@ public final class SelectorNetwork implements Network {
     private final DnsResolver lookups = new DnsResolver(this);
     private final Timers timers = new Timers(MonotonicClock.system());
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    /** Whether the selector has been woken, or is not asleep: to wake it costs a system call. */
+    /** Whether the selector is awake or has been woken. Avoids a system call per wakeup. */
     private final AtomicBoolean awake = new AtomicBoolean(true);
 
     private final Random random = new SecureRandom();
@@ -67,7 +67,7 @@ public final class SelectorNetwork implements Network {
         }
         tasks.add(task);
         if (stopped && tasks.remove(task)) {
-            return false; // the thread had ended before it could take this task
+            return false; // The thread exited before it could take this task.
         }
         if (awake.compareAndSet(false, true)) {
             selector.wakeup();
@@ -165,7 +165,7 @@ public final class SelectorNetwork implements Network {
         }
     }
 
-    /** The buffer for the present read. */
+    /** Returns the buffer for the current read. */
     ByteBuffer readBuffer() {
         return readBuffer.clear();
     }
@@ -184,11 +184,11 @@ public final class SelectorNetwork implements Network {
         }
     }
 
-    /** Tasks to run later on one thread. */
+    /** A single-threaded timer queue. */
     private static final class Timers {
         private static final int NEVER_MILLIS = 0;
 
-        /** Times are compared by their difference, since the clock may overflow. */
+        /** Compares times by their difference, since the clock may overflow. */
         private static final Comparator<Timer> EARLIEST = (a, b) -> Long.signum(a.dueNanos - b.dueNanos);
 
         private final MonotonicClock clock;
@@ -210,7 +210,7 @@ public final class SelectorNetwork implements Network {
             }
         }
 
-        /** Adds a task. Returns a task that cancels it. */
+        /** Schedules a task and returns a task that cancels it. */
         Runnable add(long millis, boolean again, Runnable task) {
             long nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(1, millis));
             Timer timer = new Timer(task, clock.nanos() + nanos, again ? nanos : 0);
@@ -218,10 +218,7 @@ public final class SelectorNetwork implements Network {
             return () -> timers.remove(timer);
         }
 
-        /**
-         * The next task whose time has come; null if there is none. A task that is repeated counts from now on, however
-         * late it is.
-         */
+        /** Returns the next due task, or null. A periodic task is rescheduled from now, however late it is. */
         @Nullable
         Runnable due() {
             Timer next = timers.peek();
@@ -237,7 +234,7 @@ public final class SelectorNetwork implements Network {
             return next.task;
         }
 
-        /** How long there is nothing to do: at least 1, or 0 for ever, as selectors take it. */
+        /** Returns the selector timeout: at least 1, or 0 to wait indefinitely. */
         long idleMillis() {
             Timer next = timers.peek();
             return next == null
@@ -246,9 +243,9 @@ public final class SelectorNetwork implements Network {
         }
     }
 
-    /** A socket of a {@link SelectorNetwork}, from the attempt to connect to its end. */
+    /** A socket of a {@link SelectorNetwork}, from connecting to closing. */
     private static final class SocketConnection implements Connection {
-        /** How many reads in a row while more data wait; then others have their turn. */
+        /** The number of consecutive reads before other connections are served. */
         private static final int READS_MAX = 16;
 
         private final SelectorNetwork network;
@@ -300,12 +297,12 @@ public final class SelectorNetwork implements Network {
                 if (atOnce) {
                     network.offer(opened::finishConnect);
                 }
-            } catch (IOException | RuntimeException e) { // a RuntimeException tells of an invalid address
+            } catch (IOException | RuntimeException e) { // A RuntimeException indicates an invalid address.
                 network.offer(() -> opened.fail(words(e)));
             }
         }
 
-        /** The selector says that the socket is ready. */
+        /** Handles readiness reported by the selector. */
         void ready() {
             SelectionKey now = key;
             if (now == null || !now.isValid()) {
@@ -397,7 +394,7 @@ public final class SelectorNetwork implements Network {
                 }
                 interest(SelectionKey.OP_READ);
             } catch (IOException e) {
-                network.offer(() -> fail(words(e))); // later, since the caller may be in the middle of a write
+                network.offer(() -> fail(words(e))); // Deferred, since the caller may be in the middle of a write.
             }
         }
 
@@ -421,7 +418,7 @@ public final class SelectorNetwork implements Network {
             try {
                 channel.close();
             } catch (IOException e) {
-                unsent.clear(); // it is gone either way
+                unsent.clear(); // The connection is gone either way.
             }
         }
 

@@ -1,22 +1,22 @@
 package io.latchkey.client.internal.net;
 
-/** Something to do as the process ends. */
+/** Registers JVM shutdown hooks. */
 final class ShutdownHook {
     private ShutdownHook() {}
 
-    /** As {@link Network#atExit}. */
+    /** See {@link Network#atExit}. */
     static Runnable add(Runnable task) {
         Thread hook = new Thread(task, "latchkey-goodbye");
         try {
             Runtime.getRuntime().addShutdownHook(hook);
         } catch (IllegalStateException e) {
-            return () -> {}; // the process is ending already
+            return () -> {}; // Shutdown is already in progress.
         }
         return () -> {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
-                // too late: the task runs beside this, and finds nothing more to do
+                // Too late: the hook runs concurrently and finds nothing to do.
             }
         };
     }

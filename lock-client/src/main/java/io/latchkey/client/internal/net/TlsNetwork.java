@@ -20,15 +20,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts the connections of another network under TLS. A server has to show a certificate that names the host that was
- * dialed.
- */
+/** Adds TLS to the connections of another network, with hostname verification. */
 public final class TlsNetwork implements Network {
     private final Network plain;
     private final SSLContext context;
 
-    /** Over that network. */
     public TlsNetwork(Network plain, SSLContext context) {
         this.plain = plain;
         this.context = context;
@@ -46,7 +42,7 @@ public final class TlsNetwork implements Network {
         plain.connect(address, timeoutMillis, opened -> attempt.begin(opened, engine, timeoutMillis), attempt::fail);
     }
 
-    /** One attempt to connect. Its time limit includes the handshake. */
+    /** One connection attempt, whose timeout includes the handshake. */
     private final class Attempt {
         private final Consumer<Connection> connected;
         private final Consumer<String> failed;
@@ -121,7 +117,7 @@ public final class TlsNetwork implements Network {
         plain.shutdown(waitMillis);
     }
 
-    /** A connection under TLS, on top of another connection. Its network's thread only. */
+    /** A TLS connection over another connection. Confined to the network thread. */
     private static final class TlsConnection implements Connection {
         private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -129,7 +125,7 @@ public final class TlsNetwork implements Network {
         private final SSLEngine engine;
         private final Consumer<String> failed;
         private final List<byte[]> early = new ArrayList<>();
-        /** What has come and is not decrypted yet: less than one record, between two turns. */
+        /** Received bytes that are not decrypted yet. Less than one record between reads. */
         private ByteBuffer encrypted = NOTHING;
 
         private ByteBuffer decrypted;
@@ -147,7 +143,7 @@ public final class TlsNetwork implements Network {
             decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
         }
 
-        /** Does the handshake, then calls exactly one of the two. */
+        /** Performs the handshake, then calls exactly one of the callbacks. */
         static TlsConnection begin(
                 Connection plain, SSLEngine engine, Consumer<Connection> connected, Consumer<String> failed) {
             TlsConnection begun = new TlsConnection(plain, engine, connected, failed);
@@ -201,7 +197,7 @@ public final class TlsNetwork implements Network {
             }
         }
 
-        /** Returns false if nothing can be done before more data come. */
+        /** Returns false if more data is needed. */
         private boolean unwrap() throws SSLException {
             SSLEngineResult result = engine.unwrap(encrypted, decrypted);
             if (result.getStatus() == Status.BUFFER_OVERFLOW) {
@@ -280,7 +276,7 @@ public final class TlsNetwork implements Network {
                 engine.closeOutbound();
                 wrap(NOTHING);
             } catch (SSLException e) {
-                plain.close(); // the other end hears of it by that
+                plain.close(); // Closing the socket notifies the peer.
             }
             open = false;
             plain.close();

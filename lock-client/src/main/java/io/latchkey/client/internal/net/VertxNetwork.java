@@ -18,7 +18,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
-/** An event loop of a Vert.x that the application has. The only class that knows Vert.x, which may be missing. */
+/**
+ * A network on an event loop of the application's Vert.x instance. The only class that depends on Vert.x, which is
+ * optional.
+ */
 public final class VertxNetwork implements Network {
     private final Vertx vertx;
     private final Context context;
@@ -26,7 +29,7 @@ public final class VertxNetwork implements Network {
     private final NetClient client;
     private final Random random = new SecureRandom();
 
-    /** Lives on the context of the caller, or else on one of its own. */
+    /** Uses the caller's context, or creates one if there is none. */
     public VertxNetwork(Vertx vertx) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
@@ -146,7 +149,7 @@ public final class VertxNetwork implements Network {
         return random;
     }
 
-    /** The loop is the application's, and other clients may live on it. */
+    /** Leaves the loop running, because the application owns it and other clients may use it. */
     @Override
     public void shutdown(long waitMillis) {}
 }

@@ -1,7 +1,7 @@
 /**
- * Where the client touches the operating system: threads, timers, host names and sockets, and nothing else.
- * {@link io.latchkey.client.internal.net.Network} is all that the rest of the client knows of it. If the application
- * brings no loop, a client runs on {@link io.latchkey.client.internal.net.SelectorNetwork}, which needs the JDK alone.
+ * The client's only access to the operating system: threads, timers, DNS and sockets. The rest of the client depends
+ * only on {@link io.latchkey.client.internal.net.Network}. Unless the application supplies a loop, a client runs on
+ * {@link io.latchkey.client.internal.net.SelectorNetwork}, which requires only the JDK.
  */
 @NullMarked
 package io.latchkey.client.internal.net;

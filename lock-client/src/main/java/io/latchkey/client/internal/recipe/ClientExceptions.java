@@ -6,14 +6,14 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.SharedClientState;
 
-/** Makes exceptions with a message for people. */
+/** Creates exceptions with user-facing messages. */
 public final class ClientExceptions {
     private ClientExceptions() {}
 
     /**
-     * Why something was not done.
+     * Returns the exception for a failed operation.
      *
-     * @param what what it is about, like "counter hits"
+     * @param what the subject, such as "counter hits"
      */
     public static LatchkeyException of(SharedClientState core, String what, ResultCode code) {
         return switch (code) {
@@ -22,7 +22,7 @@ public final class ClientExceptions {
         };
     }
 
-    /** Why something could not be asked, for calls that fail in one way only. */
+    /** Returns the exception for calls that only fail with unavailability. */
     public static ServiceUnavailableException noAnswer(SharedClientState core, String what, ResultCode code) {
         return new ServiceUnavailableException(what + ": " + reason(core, code));
     }
@@ -38,7 +38,7 @@ public final class ClientExceptions {
         };
     }
 
-    /** For a change that may or may not have been done. */
+    /** Returns the exception for a change with an unknown outcome. */
     public static OutcomeUnknownException unknown(String what, String why) {
         return new OutcomeUnknownException(what + ": " + why + "; the write may or may not have been applied");
     }

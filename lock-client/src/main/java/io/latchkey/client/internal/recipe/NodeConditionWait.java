@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Waits until a node looks as wanted, over any number of connections and sessions; true if it did in time. */
+/**
+ * Waits, across connections and sessions, until a node satisfies a condition. Completes with true if it did in time.
+ */
 public final class NodeConditionWait extends PendingOperation<Boolean> {
     private final NodeWatches watches;
     private final String what;
@@ -21,10 +23,10 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
     private final Consumer<NodeState> listener = this::onSight;
 
     /**
-     * Prepares it. Any thread.
+     * Thread-safe.
      *
-     * @param what   what it is about, for errors
-     * @param wanted is asked on the loop; may throw {@link LatchkeyException}
+     * @param what the subject, for error messages
+     * @param wanted the condition, evaluated on the event loop; may throw {@link LatchkeyException}
      */
     public NodeConditionWait(
             NodeWatches watches, String what, String path, Predicate<NodeState> wanted, Duration atMost) {
@@ -43,7 +45,7 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
             return;
         }
         after(millis, this::onTimeUp);
-        // first a sync, so that a server that lags behind does not show old data
+        // Sync first, so that a lagging server does not return stale data.
         core.session().submit(ZkRequest.sync(path), null, outcome -> {});
         watches.add(path, listener);
     }

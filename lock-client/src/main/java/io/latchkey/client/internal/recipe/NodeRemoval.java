@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes a session's node from the servers. It asks again and again until a server confirms, or until the session is
- * over and the node with it. It goes on when servers refuse, too: an ACL that forbids it now may change. Loop only.
+ * Deletes a session's node, retrying until a server confirms or the session ends. It also retries after a rejection,
+ * because the ACL may change. Confined to the event loop.
  */
 public final class NodeRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
@@ -36,10 +36,10 @@ public final class NodeRemoval {
     }
 
     /**
-     * Removes a node.
+     * Deletes a node.
      *
-     * @return completes on the loop with whether the node was there until now; fails with
-     *         {@link ServiceUnavailableException} when it is refused for the first time
+     * @return a future that completes on the event loop with whether the node existed, or fails with {@link
+     *     ServiceUnavailableException} on the first rejection
      */
     public static CompletableFuture<Boolean> of(SharedClientState core, String path, ServerSession home) {
         return begin(core, path, home, false);
@@ -53,9 +53,9 @@ public final class NodeRemoval {
     }
 
     /**
-     * Removes several nodes in one transaction; or one by one, if some are gone already.
+     * Deletes several nodes in one transaction, or individually if some are already gone.
      *
-     * @return as for one, with whether all were there until now; false for none
+     * @return a future as for one node, with whether all existed; false for an empty list
      */
     public static CompletableFuture<Boolean> ofAll(SharedClientState core, List<String> paths, ServerSession home) {
         if (paths.size() == 1) {

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the nodes of one path, which were made from the top down. If one was refused, all below it lack a
- * parent; the reason is then that of the refusal. Loop only.
+ * Tracks the results of creating a path top down. If one node is rejected, all nodes under it lack a parent, so the
+ * rejection is reported as the cause. Confined to the event loop.
  */
 public final class PathCreation {
     private @Nullable ResultCode refusal;
 
     private PathCreation() {}
 
-    /** The paths of all levels below a node. */
+    /** Returns the paths of all levels under a node. */
     public static List<String> levels(String above, String below) {
         List<String> levels = new ArrayList<>();
         for (int slash = below.indexOf('/', 1); slash > 0; slash = below.indexOf('/', slash + 1)) {
@@ -28,11 +28,11 @@ public final class PathCreation {
     }
 
     /**
-     * Makes nodes from the top down, as far as they are missing.
+     * Creates the missing nodes, top down.
      *
-     * @param lasting    nodes that stay
-     * @param containers nodes below them, which the servers remove when they are empty
-     * @param done       gets {@link ResultCode#OK} if all are there
+     * @param lasting the persistent nodes
+     * @param containers the nodes under them, which the servers delete when empty
+     * @param done receives {@link ResultCode#OK} if all exist
      */
     public static void make(
             ZkSession session, List<String> lasting, List<String> containers, Consumer<ResultCode> done) {
@@ -52,12 +52,12 @@ public final class PathCreation {
                 }));
     }
 
-    /** Takes the outcome of the next node; gives that of the path up to there. */
+    /** Takes the result of the next node and returns the result for the path so far. */
     private ResultCode next(ResultCode code) {
         if (code == ResultCode.NO_NODE && refusal != null) {
             return refusal;
         }
-        // a node that exists may be refused too, if the client has no right to make it: those below it tell
+        // An existing node is also rejected if the client lacks permission to create it, so its descendants decide.
         refusal = code == ResultCode.OK || code == ResultCode.NODE_EXISTS ? null : code;
         return code;
     }

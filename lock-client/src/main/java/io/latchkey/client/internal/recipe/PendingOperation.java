@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an application waits for, mostly for a limited time. Its result comes only once, and what was needed
- * for it is cleaned up before anybody is told. Loop only, unless it says otherwise.
+ * An operation that the application waits for, usually with a timeout. It completes once, and cleans up before the
+ * caller is notified. Confined to the event loop unless noted.
  *
- * @param <T> the result
+ * @param <T> the result type
  */
 public abstract class PendingOperation<T> {
     private static final Duration LONGEST = Duration.ofDays(3650);
@@ -22,12 +22,12 @@ public abstract class PendingOperation<T> {
     private Loop.@Nullable Timer timer;
     private boolean over;
 
-    /** Prepares it. Any thread. */
+    /** Thread-safe. */
     protected PendingOperation(SharedClientState core) {
         this.core = core;
     }
 
-    /** How many milliseconds a timer has to run for a wait, at least. */
+    /** Returns the minimum timer duration for a wait, in milliseconds. */
     public static long millis(Duration wait) {
         if (wait.isNegative()) {
             throw new IllegalArgumentException("the wait time must not be negative, but is " + wait);
@@ -37,9 +37,9 @@ public abstract class PendingOperation<T> {
                 : wait.plusNanos(999_999).toMillis();
     }
 
-    // ---- for the application, any thread
+    // Application methods, which are thread-safe.
 
-    /** Waits in this thread. Throws before it begins, if the thread must not block or is interrupted. */
+    /** Blocks for the result. Throws before starting if the thread must not block or is interrupted. */
     public T await() throws InterruptedException {
         core.checkMayWait();
         core.onLoop(this::start);
@@ -51,42 +51,40 @@ public abstract class PendingOperation<T> {
         }
     }
 
-    /** Waits without a thread. If the stage's future is cancelled, or made to fail, the wait is withdrawn. */
+    /** Starts the operation asynchronously. Cancelling or failing the returned future withdraws it. */
     public CompletionStage<T> async() {
         core.onLoop(this::start);
         CompletableFuture<T> outer = core.callbacks().publish(result).toCompletableFuture();
         var unused = outer.whenComplete((value, failure) -> {
-            if (failure != null) { // if the result itself has failed, this finds nothing to do
+            if (failure != null) { // A no-op if the operation itself failed.
                 core.onLoop(this::withdraw);
             }
         });
         return outer;
     }
 
-    /** Completes on the loop. */
+    /** Completes on the event loop. */
     public final CompletableFuture<T> result() {
         return result;
     }
 
-    // ---- what each kind does
+    // Subclass hooks.
 
-    /** Begins. */
     public abstract void start();
 
-    /** Gives up, since nobody wants the result any more. */
+    /** Abandons the operation because the caller no longer needs the result. */
     public abstract void withdraw();
 
-    /** Cleans up what was needed; runs once. */
+    /** Releases the operation's resources. Runs once. */
     protected abstract void onEnd();
 
-    // ---- its time and its end
+    // Timing and completion.
 
-    /** Whether it has ended. */
     public final boolean isDone() {
         return over;
     }
 
-    /** Runs a task after that time, unless the result has come by then. Replaces the task that was set before. */
+    /** Runs a task after the delay unless the operation has completed. Replaces any previously scheduled task. */
     protected final void after(long millis, Runnable then) {
         if (timer != null) {
             timer.cancel();
@@ -94,7 +92,7 @@ public abstract class PendingOperation<T> {
         timer = core.loop().after(Math.max(1, millis), then);
     }
 
-    /** Ends the wait. {@link #succeed} or {@link #fail} tells the result. */
+    /** Ends the operation. {@link #succeed} or {@link #fail} delivers the result. */
     protected final void end() {
         if (!over) {
             over = true;
@@ -105,13 +103,13 @@ public abstract class PendingOperation<T> {
         }
     }
 
-    /** Completes with this value. False if there is a result already, or nobody wants it any more. */
+    /** Completes with a value. Returns false if already completed or cancelled. */
     protected final boolean succeed(T value) {
         end();
         return result.complete(value);
     }
 
-    /** Fails with this exception, unless it has ended. */
+    /** Fails the operation unless it has ended. */
     protected void fail(LatchkeyException why) {
         if (!over) {
             end();

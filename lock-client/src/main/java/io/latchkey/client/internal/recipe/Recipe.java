@@ -21,23 +21,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way for a member to get something by the children of one node, which others change too. {@link #next} decides by
- * what was seen: to wait, to write, or that it is done. After each write this looks again. So no answer matters: what
- * was written although the answer is lost is seen, and what was not is written again. For that, each write must be
- * harmless when it is repeated: because it names a version, or a node whose name is used only once.
+ * A reconciliation loop over the children of a node that other clients change concurrently. {@link #next} decides from
+ * the observed state whether to wait, write or finish, and the state is reread after each write. Lost responses are
+ * therefore harmless: an applied write is observed, and an unapplied one is repeated. Each write must be idempotent, by
+ * checking a version or using a unique node name.
  *
- * <p>Such a node is the member's own child. When the time is up, or nobody waits any more, the recipe goes on until
- * that node is gone, so nothing is left behind. Loop only.
+ * <p>The member's own child is such a node. After a timeout or cancellation, the recipe continues until that node is
+ * deleted, so nothing is leaked. Confined to the event loop.
  */
 public abstract class Recipe<T> extends PendingOperation<T> {
-    /** How long to wait after the deadline for answers to what was sent before. */
+    /** How long to wait after the deadline for responses to earlier requests. */
     private static final long GRACE_MILLIS = 2_000;
 
     protected final String what;
     protected final RecipePath at;
     /** The name of the member's own child. */
     protected final String own;
-    /** The session that the own child belongs to; null before the first answer. */
+    /** The session that owns the child, or null before the first response. */
     protected @Nullable ServerSession home;
 
     protected final NodeWatches watches;
@@ -45,20 +45,20 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     private final T nothing;
     private final SessionListener sessionListener = this::onSession;
     private final Consumer<NodeState> sightListener = this::onSight;
-    /** Whether the end of the session is the end of the recipe, and not only that of its child. */
+    /** Whether session expiry ends the recipe, rather than only deleting its child. */
     private boolean bound;
 
     private long millis;
     private boolean started;
     private boolean late;
-    /** Whether the answer to a write was lost. */
+    /** Whether the response to a write was lost. */
     private boolean lost;
-    /** The result, once it is certain and only the own child must still go. */
+    /** The result, once only the own child remains to be deleted. */
     private @Nullable T leaving;
 
     private @Nullable Until<T> awaited;
 
-    // what was seen, until all answers are there
+    // The observed state, accumulated until all responses have arrived.
     private ZkRequest.@Nullable NodeData node;
     private Map<String, @Nullable NodeStat> children = new HashMap<>();
     private List<String> names = List.of();
@@ -66,11 +66,11 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     private int answers;
 
     /**
-     * Prepares it. Any thread.
+     * Thread-safe.
      *
-     * @param what    what it is about, for errors
-     * @param sights  the children to look at each time, in this order; the first is the member's own
-     * @param nothing the result for who no longer waits
+     * @param what the subject, for error messages
+     * @param sights the children to read each time, in order, starting with the member's own
+     * @param nothing the result for a caller that has stopped waiting
      */
     protected Recipe(NodeWatches watches, String what, RecipePath at, List<String> sights, T nothing) {
         super(watches.core());
@@ -83,14 +83,14 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     }
 
     /**
-     * What was seen. It was read in the order of these fields: a later one may be newer than an earlier one, never
+     * The observed state. The components are read in order, so a later one may be newer than an earlier one but never
      * older.
      *
-     * @param node     null if there is none
-     * @param children those that were looked at; null if there is none of that name
-     * @param names    of all children, in their order
-     * @param late     whether the time is up, so that the member must not wait any longer
-     * @param unwanted whether nobody waits for the result any more
+     * @param node null if it does not exist
+     * @param children the children that were read, with null for missing ones
+     * @param names the sorted names of all children
+     * @param late whether the deadline has passed, so that the member must stop waiting
+     * @param unwanted whether the caller has stopped waiting for the result
      */
     public record Folder(
             ZkRequest.@Nullable NodeData node,
@@ -99,70 +99,70 @@ public abstract class Recipe<T> extends PendingOperation<T> {
             boolean late,
             boolean unwanted) {
 
-        /** The zxid that created a child; 0 if there is none, or if it was not looked at. */
+        /** Returns a child's creation zxid, or 0 if it is missing or was not read. */
         public long czxid(String name) {
             NodeStat stat = children.get(name);
             return stat == null ? 0 : stat.czxid();
         }
 
-        /** How often a child was changed. */
+        /** Returns a child's version. */
         public int version(String name) {
             NodeStat stat = children.get(name);
             return stat == null ? 0 : stat.version();
         }
     }
 
-    /** What to do next. */
+    /** The next action. */
     public sealed interface Step<T> {}
 
-    /** Looks at more children before it decides. */
+    /** Reads more children before deciding. */
     public record Look<T>(List<String> children) implements Step<T> {}
 
-    /** Waits until there is another child of that name than the one that this zxid has created; 0 if there is none. */
+    /** Waits until the named child's creation zxid differs from this one, where 0 means absent. */
     public record Until<T>(String child, long czxid) implements Step<T> {}
 
-    /** Writes all or nothing. */
+    /** Writes atomically. */
     public record Write<T>(List<ZkRequest<?>> parts) implements Step<T> {
-        /** One alone. */
+        /** Creates a write of a single request. */
         public Write(ZkRequest<?> request) {
             this(List.of(request));
         }
     }
 
-    /** Ends with this result; the own child stays as it is. */
+    /** Completes with this result and keeps the own child. */
     public record Done<T>(T result) implements Step<T> {}
 
-    /** Ends with this result when the own child is surely gone. */
+    /** Completes with this result once the own child is confirmed deleted. */
     public record Leave<T>(T result) implements Step<T> {}
 
     /**
-     * Decides. What it remembers must be true whatever becomes of its steps.
+     * Decides the next step. Any state that it keeps must be valid regardless of the step's outcome.
      *
-     * @throws LatchkeyException to fail
+     * @throws LatchkeyException to fail the recipe
      */
     protected abstract Step<T> next(Folder seen);
 
-    /** Gets a result that nobody waits for any more. */
+    /** Releases a result that the caller is no longer waiting for. */
     protected abstract void giveBack(T result);
 
-    // ---- for the steps
+    // Helpers for steps.
 
-    /** The path of a child. */
+    /** Returns the path of a child. */
     protected final String path(String child) {
         return at.path() + "/" + child;
     }
 
-    /** The own child's data, which say who the member is. */
+    /** Returns the own child's data, which identifies the member. */
     protected final byte[] owner() {
         return core.owner().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Part of a transaction: nobody has changed the node's data since they were seen. */
+    /** Returns a check that the node's data is unchanged since it was observed. */
     protected final ZkRequest<?> unchanged(Folder seen) {
         return ZkRequest.checkNode(at.path(), version(seen));
     }
 
-    /** Part of a transaction: checks the same, and makes all other transactions fail that check it too. */
+    /** Returns the same check as a write, which fails all other transactions that make that check. */
     protected final ZkRequest<?> changing(Folder seen) {
         return ZkRequest.writeNode(
                 at.path(), seen.node() == null ? null : seen.node().data(), version(seen));
@@ -172,12 +172,12 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         return seen.node() == null ? 0 : seen.node().stat().version();
     }
 
-    /** Limits the time; before the start. */
+    /** Sets the timeout. Must be called before the start. */
     public final void limit(long atMostMillis) {
         millis = atMostMillis;
     }
 
-    /** Begins; does nothing if it has begun or ended before. */
+    /** Starts the recipe unless it has already started or ended. */
     @Override
     public final void start() {
         if (started || isDone()) {
@@ -188,20 +188,20 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         after(millis, this::onTimeUp);
         bound = home == null;
         if (bound) {
-            decide(); // nothing of this member can be there yet
+            decide(); // This member cannot have created anything yet.
         } else {
             look();
         }
     }
 
-    // ---- looking
+    // Reading.
 
     private void look() {
         unwatch();
         children = new HashMap<>();
         trouble = ResultCode.OK;
         answers = 1;
-        if (lost) { // this server may not know yet what the one before has passed on
+        if (lost) { // This server may not have applied what the previous one forwarded.
             lost = false;
             ask(ZkRequest.sync(at.path()), done -> {});
         }
@@ -241,7 +241,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         }
     }
 
-    // ---- doing
+    // Executing steps.
 
     private void decide() {
         Step<T> step;
@@ -262,7 +262,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
             write(write.parts());
         } else if (step instanceof Leave<T> leave && home != null) {
             leaving = leave.result();
-            // if the servers refuse, this counts as removed: all that can be done is to go on asking
+            // A rejected removal counts as done, since it can only be retried in the background.
             var unused = NodeRemoval.of(core, path(own), home).whenComplete((was, failure) -> finish(leave.result()));
         } else {
             finish(step instanceof Done<T> done ? done.result() : ((Leave<T>) step).result());
@@ -295,11 +295,11 @@ public abstract class Recipe<T> extends PendingOperation<T> {
                     stop(made);
                 }
             });
-        } else if (code == ResultCode.UNAVAILABLE && home == null) { // there is no server to ask
+        } else if (code == ResultCode.UNAVAILABLE && home == null) { // No server is reachable.
             stop(code);
         } else {
             switch (code) {
-                // whatever became of it is seen; others may have been faster
+                // The next read reveals the outcome, including concurrent updates.
                 case OK, NO_NODE, NODE_EXISTS, BAD_VERSION, SESSION_EXPIRED -> look();
                 case CONNECTION_LOST -> {
                     lost = true;
@@ -310,7 +310,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         }
     }
 
-    // ---- waiting
+    // Waiting.
 
     private void onSight(NodeState sight) {
         Until<T> until = awaited;
@@ -340,7 +340,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         }
     }
 
-    // ---- ending
+    // Completion.
 
     private void onTimeUp() {
         if (core.session().state() == ConnectionState.CONNECTED) {
@@ -397,6 +397,6 @@ public abstract class Recipe<T> extends PendingOperation<T> {
 
     @Override
     protected void onEnd() {
-        // the recipe ends by itself, perhaps later
+        // The recipe ends on its own, possibly later.
     }
 }

@@ -9,17 +9,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Where something with a name lives.
+ * The location of a named recipe.
  *
- * @param root the node under which locks live
- * @param kind the node below that for all of its kind, begins with an underscore as no lock's name does
- * @param name a / in it makes levels
+ * @param root the lock root
+ * @param kind the node under the root for this recipe type, which starts with an underscore, unlike any lock name
+ * @param name the name, in which / separates levels
  */
 public record RecipePath(String root, String kind, String name) {
     private static final int NAME_CHARACTERS_MAX = 512;
     private static final int ROUNDS_MAX = 100;
 
-    /** Checks the name. */
+    /** Validates the name. */
     public RecipePath {
         if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
             throw new IllegalArgumentException("a name must have 1 to " + NAME_CHARACTERS_MAX + " characters");
@@ -27,17 +27,17 @@ public record RecipePath(String root, String kind, String name) {
         ZPath.requireBelow(root + "/" + kind, name);
     }
 
-    /** The node itself. */
+    /** Returns the znode path. */
     public String path() {
         return root + "/" + kind + "/" + name;
     }
 
-    /** Makes the nodes above, as containers below the root, and gives the outcome of the last. */
+    /** Creates the ancestors, as containers under the root, and reports the result of the last. */
     public void makeParents(ZkSession session, Consumer<ResultCode> done) {
         make(session, path().lastIndexOf('/'), done);
     }
 
-    /** Makes the node itself too, as a container. */
+    /** Creates the ancestors and the node itself as containers. */
     public void makeContainer(ZkSession session, Consumer<ResultCode> done) {
         make(session, path().length(), done);
     }
@@ -47,17 +47,17 @@ public record RecipePath(String root, String kind, String name) {
         PathCreation.make(session, PathCreation.levels("", root), PathCreation.levels(root, below), done);
     }
 
-    /** Makes the node, to stay, unless it is there; completes on the loop. Any thread. */
+    /** Creates the persistent node if it is absent. Completes on the event loop. Thread-safe. */
     public CompletableFuture<Void> make(SharedClientState core, String what) {
         return write(core, what, ZkRequest.createNode(path(), null, ZkRequest.Mode.PERSISTENT), ResultCode.NODE_EXISTS);
     }
 
-    /** Removes the node, if it is there; completes on the loop. Any thread. */
+    /** Deletes the node if it exists. Completes on the event loop. Thread-safe. */
     public CompletableFuture<Void> remove(SharedClientState core, String what) {
         return write(core, what, ZkRequest.deleteNode(path(), -1), ResultCode.NO_NODE);
     }
 
-    /** @param settled what servers answer when there is nothing left to do; so the write may be sent again */
+    /** @param settled the code that means the write is already in effect, which makes retries safe */
     private CompletableFuture<Void> write(SharedClientState core, String what, ZkRequest<?> write, ResultCode settled) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         core.onLoop(() -> write(core, write, settled, ROUNDS_MAX, code -> {

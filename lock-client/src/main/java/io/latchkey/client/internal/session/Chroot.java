@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates between the paths of the client and those of the server.
+ * Translates between client and server paths.
  *
- * @param prefix "" or like {@code /app}
+ * @param prefix the empty string, or a path such as {@code /app}
  */
 record Chroot(String prefix) {
 
@@ -14,7 +14,7 @@ record Chroot(String prefix) {
         return path.equals("/") && !prefix.isEmpty() ? prefix : prefix + path;
     }
 
-    /** The nodes that the prefix names, the topmost first. */
+    /** Returns the paths of the prefix's nodes, top down. */
     List<String> levels() {
         List<String> levels = new ArrayList<>();
         for (int slash = prefix.indexOf('/', 1); slash > 0; slash = prefix.indexOf('/', slash + 1)) {

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.session;
 
 /**
- * Decides when the servers have lost for good changes that a client has seen. Every server that lacks such changes says
- * so, also a server that only lags behind for a moment. So one answer proves nothing: servers have to say it again and
- * again until the limit is reached. The time between two such answers counts, but at most a quarter of the limit.
+ * Detects that the cluster has permanently lost changes that this client has seen. A briefly lagging server reports the
+ * same condition, so servers must report it repeatedly until a time limit is reached. Each interval between reports
+ * counts for at most a quarter of the limit.
  */
 final class DataLossDetector {
     private static final int PAUSES_MIN = 4;
@@ -13,12 +13,12 @@ final class DataLossDetector {
     private long heardAtNanos;
     private long heardForNanos;
 
-    /** @param limitNanos for how long servers have to say that they lack changes */
+    /** @param limitNanos how long servers must keep reporting missing changes */
     DataLossDetector(long limitNanos) {
         this.limitNanos = limitNanos;
     }
 
-    /** A server says that it lacks changes that the client has seen. */
+    /** Records that a server lacks changes that the client has seen. */
     void serverIsBehind(long nowNanos) {
         if (heard) {
             heardForNanos += Math.min(nowNanos - heardAtNanos, limitNanos / PAUSES_MIN);
@@ -31,7 +31,7 @@ final class DataLossDetector {
         return heardForNanos >= limitNanos;
     }
 
-    /** A server has all changes that the client has seen, or the client has given them up. */
+    /** Resets the detector because a server has all changes, or the client has given up on them. */
     void forget() {
         heard = false;
         heardForNanos = 0;

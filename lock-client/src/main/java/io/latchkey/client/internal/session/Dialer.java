@@ -16,15 +16,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections: every address of every server once in shuffled order without delay, then again after a jittered
- * pause. Names are looked up anew in each round, so that a server that moved is found.
+ * Opens connections. It tries every address of every server in shuffled order without delay, and repeats after a
+ * jittered pause. Names are resolved again in each round, so that a moved server is found.
  */
 final class Dialer {
     private static final long PAUSE_BASE_MILLIS = 20;
     private static final long PAUSE_MAX_MILLIS = 1_000;
     /**
-     * How many rounds to look for the leader. When a leader has just died, the other servers may not know it in the
-     * first one.
+     * The number of rounds to look for the leader. Right after a leader crash, the other servers may not know of it in
+     * the first round.
      */
     private static final int ROUNDS_TO_LEADER = 2;
 
@@ -33,15 +33,15 @@ final class Dialer {
     private final List<ConnectString.HostPort> servers;
     private final long connectTimeoutMillis;
     private final Backoff backoff;
-    /** Addresses of the server that was looked up last, not tried yet. */
+    /** The untried addresses of the last resolved server. */
     private final Deque<InetSocketAddress> addresses = new ArrayDeque<>();
 
     private int next;
-    /** How many addresses were found in this round, and in the one before. */
+    /** The number of addresses found in this round, and in the previous one. */
     private int found;
 
     private int foundBefore;
-    /** Servers whose name was looked up since one took the session. */
+    /** The number of servers resolved since the last established session. */
     private int lookedUp;
 
     private int attempt;
@@ -59,12 +59,12 @@ final class Dialer {
         this.backoff = new Backoff(PAUSE_BASE_MILLIS, capMillis, network.random());
     }
 
-    /** The caller that waits for a connection; forgotten when the next attempt begins. */
+    /** The pending connection request, which the next attempt replaces. */
     private record Caller(int attempt, Consumer<Connection> connected, Consumer<String> failed) {}
 
     /**
-     * Dials the next address, now or after a pause, and forgets what was dialled before. Exactly one of the two is
-     * called, unless stopped or dialled again before.
+     * Dials the next address, now or after a pause, abandoning any earlier attempt. Calls exactly one of the callbacks,
+     * unless stopped or redialed first.
      */
     void dial(Consumer<Connection> connected, Consumer<String> failed) {
         cancelTimer();
@@ -89,7 +89,7 @@ final class Dialer {
         }
         ConnectString.HostPort server = servers.get(next);
         next = (next + 1) % servers.size();
-        // a name server that is silent must not keep us from the other servers
+        // An unresponsive name server must not block access to the other servers.
         timer = loop.after(connectTimeoutMillis, () -> fail(caller, server + ": DNS lookup timed out"));
         var unused = network.lookUp(server.host()).whenComplete((all, unknown) -> {
             if (isDone(caller)) {
@@ -129,20 +129,20 @@ final class Dialer {
                 why -> fail(caller, address + ": " + why));
     }
 
-    /** A server took the session: the next failure starts with a short pause again. */
+    /** Resets the backoff after a server accepted the session. */
     void succeeded() {
         lookedUp = 0;
-        addresses.clear(); // they may have changed when the next connection is needed
+        addresses.clear(); // They may have changed by the next connection.
         sentAway = 0;
         backoff.reset();
     }
 
-    /** A server that could have served us has sent us to the leader. */
+    /** Records that a usable server redirected the client to the leader. */
     void sentAway() {
         sentAway++;
     }
 
-    /** Whether the next server may send us away too. There is a limit, since the leader may be out of our reach. */
+    /** Returns whether another redirect is acceptable. Redirects are limited because the leader may be unreachable. */
     boolean mayChoose() {
         return sentAway < ROUNDS_TO_LEADER * (Math.max(servers.size(), Math.max(found, foundBefore)) - 1);
     }
@@ -160,8 +160,8 @@ final class Dialer {
     }
 
     /**
-     * Decorrelated jitter: each delay is random between the base and three times the last one, so that clients which
-     * lost the same server do not come back in step.
+     * Decorrelated jitter: each delay is random between the base and three times the previous delay, so that clients of
+     * a failed server do not reconnect in lockstep.
      */
     static final class Backoff {
         private final long baseMillis;

@@ -2,11 +2,11 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 
-/** Is told what becomes of one entry in a queue. Called on the loop. */
+/** Receives the status of one queue entry, on the event loop. */
 public interface EntryListener {
-    /** The state of the entry: told when it changes, and after each reconnect. */
+    /** Called when the entry's status changes, and after each reconnect. */
     void onStatus(EntryStatus entry);
 
-    /** The present server does not follow entries: from here on this listener is not called any more. */
+    /** Called if the current server does not push entry status. No further calls follow. */
     void onUnfollowed();
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The entries in queues that the server follows for this session, each with its listener. */
+/** The queue entries whose status the server pushes to this session, with their listeners. */
 final class EntryTable {
     private static final Logger LOG = LoggerFactory.getLogger(EntryTable.class);
     private static final int REQUEST_CHARACTERS_MAX = 64 * 1024;
@@ -37,17 +37,14 @@ final class EntryTable {
         }
     }
 
-    /** The server no longer follows any of them. */
+    /** Notifies all listeners that the server no longer pushes their status. */
     void unfollow() {
         List<EntryListener> all = new ArrayList<>(listeners.values());
         listeners.clear();
         all.forEach(EntryListener::onUnfollowed);
     }
 
-    /**
-     * Asks what became of the entries while there was no connection. If this connection is lost too, the next one asks
-     * again.
-     */
+    /** Requests the entries' status after a reconnect. If this connection is lost too, the next one retries. */
     void rejoin(ZkSession session, ServerSession current) {
         for (List<String> paths : paths()) {
             session.submit(LockRequest.rejoin(paths), current, outcome -> {
@@ -65,7 +62,7 @@ final class EntryTable {
         }
     }
 
-    /** All paths, cut into lists that fit into a request. */
+    /** Returns all paths, split into lists that each fit in a request. */
     private List<List<String>> paths() {
         List<List<String>> chunks = new ArrayList<>();
         List<String> chunk = new ArrayList<>();

@@ -5,19 +5,19 @@ import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.ProtocolExtension;
 
 /**
- * The server's answer to a connect request.
+ * The server's response to a connect request.
  *
- * @param timeoutMillis the granted session timeout, 0 when the session is refused
- * @param sessionId     the session, 0 when refused
- * @param password      what proves it on another connection
- * @param extension     version of Latchkey's own requests that both know; 0 when the server knows none
- * @param flags     what else it says, see {@link #leaderElsewhere} and {@link #behind}
+ * @param timeoutMillis the granted session timeout, or 0 if the session is rejected
+ * @param sessionId the session id, or 0 if rejected
+ * @param password the credential for resuming the session on another connection
+ * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
+ * @param flags see {@link #leaderElsewhere} and {@link #behind}
  */
 record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags) {
     private static final int PASSWORD_BYTES = 16;
 
     static HandshakeReply read(FieldReader in) {
-        in.readInt(); // protocol version
+        in.readInt(); // Protocol version.
         int timeoutMillis = in.readInt();
         long sessionId = in.readLong();
         byte[] password = in.readBuffer();
@@ -29,7 +29,7 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
 
     private static int readExtension(FieldReader in) {
         if (in.remaining() > 0) {
-            in.readBool(); // read-only
+            in.readBool(); // Read-only flag.
         }
         return in.remaining() >= ProtocolExtension.BYTES && in.readInt() == ProtocolExtension.MAGIC
                 ? Math.min(in.readInt(), ProtocolExtension.VERSION)
@@ -39,7 +39,7 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
     /**
      * Writes a connect request.
      *
-     * @param sessionId 0 to ask for a new session
+     * @param sessionId 0 to request a new session
      */
     static void writeRequest(
             FieldWriter out,
@@ -63,12 +63,12 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         out.endFrame(frame);
     }
 
-    /** The server sends us to the one that leads, and has left the session as it was. */
+    /** Returns whether the server redirects the client to the leader, leaving the session unchanged. */
     boolean leaderElsewhere() {
         return (flags & ProtocolExtension.LEADER_ELSEWHERE) != 0;
     }
 
-    /** The server does not have all that we have seen, and has left the session as it was. */
+    /** Returns whether the server lags behind what the client has seen, leaving the session unchanged. */
     boolean behind() {
         return (flags & ProtocolExtension.BEHIND) != 0;
     }

@@ -8,7 +8,7 @@ import io.latchkey.protocol.OpCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Latchkey's own requests for entries in the queues of locks, for servers that have agreed on them. */
+/** Lock queue requests of Latchkey's extension, for servers that negotiated it. */
 public final class LockRequest {
     private static final int ONLY_IF_FREE = 1;
     private static final int RETRIED = 2;
@@ -17,12 +17,12 @@ public final class LockRequest {
     private LockRequest() {}
 
     /**
-     * One entry to take.
+     * An entry to create.
      *
-     * @param queue      the node whose children are the queue
-     * @param containers how many nodes at the end of that path the server may make, as containers
-     * @param prefix     what the name of the entry begins with; tells the attempt, and by its end the kind
-     * @param data       what the entry says of its owner
+     * @param queue the path of the queue's parent znode
+     * @param containers how many trailing nodes of that path the server may create as containers
+     * @param prefix the name prefix, which identifies the attempt and whose suffix gives the entry kind
+     * @param data the owner description
      */
     public record NewEntry(String queue, int containers, String prefix, byte[] data) {
         private void write(FieldWriter out, Chroot chroot) {
@@ -34,11 +34,11 @@ public final class LockRequest {
     }
 
     /**
-     * Takes an entry in each queue or in none. The answer has one for each entry; from then on the server tells what
-     * becomes of them.
+     * Atomically creates an entry in each queue. The response has one status per entry, and the server pushes later
+     * changes.
      *
-     * @param onlyIfFree fail with {@link ResultCode#NOT_EMPTY} unless all are granted at once
-     * @param retried    whether the same may have been asked for before in this session
+     * @param onlyIfFree whether to fail with {@link ResultCode#NOT_EMPTY} unless all are granted immediately
+     * @param retried whether the request may already have been sent in this session
      */
     public static ZkRequest<List<EntryStatus>> acquire(List<NewEntry> wanted, boolean onlyIfFree, boolean retried) {
         Body body = (out, chroot) -> {
@@ -58,14 +58,14 @@ public final class LockRequest {
     }
 
     /**
-     * Takes permits of a semaphore, or an entry in its queue when they are not free or others wait. The answer has the
-     * permits, or the entry; the server tells of the entry what becomes of it.
+     * Takes semaphore permits, or creates a queue entry if they are unavailable or other clients are waiting. The
+     * response contains the permits or the entry, whose status the server then pushes.
      *
-     * @param entry      in the queue, if need be
-     * @param permits    how many
-     * @param initialMax how many there are if nobody has set the maximum
-     * @param onlyIfFree fail with {@link ResultCode#NOT_EMPTY} instead of taking an entry
-     * @param retried    whether the same may have been asked for before in this session
+     * @param entry the queue entry to create if necessary
+     * @param permits the number of permits
+     * @param initialMax the limit if none has been set
+     * @param onlyIfFree whether to fail with {@link ResultCode#NOT_EMPTY} instead of queuing
+     * @param retried whether the request may already have been sent in this session
      */
     public static ZkRequest<List<EntryStatus>> takePermits(
             NewEntry entry, int permits, int initialMax, boolean onlyIfFree, boolean retried) {
@@ -91,8 +91,8 @@ public final class LockRequest {
     }
 
     /**
-     * Asks for the state of entries that an earlier connection of the session has made. From then on the server tells
-     * what becomes of them.
+     * Requests the status of entries created on an earlier connection of the session, and resumes status pushes for
+     * them.
      */
     static ZkRequest<List<EntryStatus>> rejoin(List<String> paths) {
         return ZkRequest.unordered(
@@ -116,21 +116,21 @@ public final class LockRequest {
     }
 
     /**
-     * An entry in the queue of a lock, as a server tells of it.
+     * The status of a queue entry as reported by a server.
      *
-     * @param path  of the entry
-     * @param czxid of the entry, 0 when there is none
+     * @param path the entry's path
+     * @param czxid the entry's creation zxid, or 0 if it does not exist
      */
     public record EntryStatus(String path, long czxid, State state) {
-        /** How an entry stands. */
+        /** The state of an entry. */
         public enum State {
-            /** Others are before it. */
+            /** Waiting behind other entries. */
             QUEUED,
-            /** It holds the lock. */
+            /** Holding the lock. */
             GRANTED,
-            /** It was taken away. */
+            /** Deleted. */
             GONE,
-            /** It stands as before, but kazoo uses the same queue; never part of an answer. */
+            /** Unchanged, but kazoo uses the same queue. Only pushed, never part of a response. */
             BESIDE_KAZOO
         }
 

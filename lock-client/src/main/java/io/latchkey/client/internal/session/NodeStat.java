@@ -3,15 +3,15 @@ package io.latchkey.client.internal.session;
 import io.latchkey.protocol.FieldReader;
 
 /**
- * What the server tells about a node.
+ * The metadata of a znode.
  *
- * @param czxid          zxid of the transaction that created it
- * @param mzxid          zxid of the last change of its data
- * @param ctimeMillis    when it was created, the leader's wall clock, epoch milliseconds
- * @param mtimeMillis    when its data changed last
- * @param version        number of changes of its data
- * @param ephemeralOwner the session it belongs to, 0 for none
- * @param children       number of its children
+ * @param czxid the zxid that created it
+ * @param mzxid the zxid of its last data change
+ * @param ctimeMillis the creation time, in epoch milliseconds on the leader's clock
+ * @param mtimeMillis the time of the last data change
+ * @param version the number of data changes
+ * @param ephemeralOwner the owning session, or 0 for none
+ * @param children the number of children
  */
 public record NodeStat(
         long czxid, long mzxid, long ctimeMillis, long mtimeMillis, int version, long ephemeralOwner, int children) {

@@ -11,21 +11,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys with their values, as a server pushes them.
+ * A batch of keys and values pushed by a server.
  *
- * @param id    of the request to follow them
- * @param first whether all values come now, so that keys which are not among them are gone
- * @param replaced whether that is so because the servers have other data than this client had followed
- * @param last  whether the client has everything up to the zxid with these
+ * @param id the subscription id
+ * @param first whether a full set of values starts here, so that keys not in it are deleted
+ * @param replaced whether the full set is sent because the cluster's data was replaced
+ * @param last whether this batch completes the client's state up to the zxid
  */
 public record PushedKeys(int id, boolean first, boolean replaced, boolean last, long zxid, List<Key> keys) {
     private static final int KEY_BYTES_MIN = 20;
 
     /**
-     * One key.
+     * One pushed key.
      *
-     * @param name  relative to its namespace
-     * @param value null if the key is gone
+     * @param name the key, relative to its namespace
+     * @param value null if the key was deleted
      */
     public record Key(String name, int version, long zxid, byte @Nullable [] value) {}
 
@@ -49,18 +49,18 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
                 keys);
     }
 
-    /** Who gets the keys that servers push to this session. Loop only. */
+    /** Routes pushed keys to this session's listeners. Confined to the event loop. */
     public static final class PushTable {
         private final Map<Integer, Consumer<PushedKeys>> listeners = new HashMap<>();
         private int lastId;
 
-        /** Adds a listener and returns the id by which to follow. */
+        /** Adds a listener and returns its subscription id. */
         public int add(Consumer<PushedKeys> listener) {
             listeners.put(++lastId, listener);
             return lastId;
         }
 
-        /** Removes a listener; what is still pushed for it is dropped. */
+        /** Removes a listener. Later pushes for it are dropped. */
         public void remove(int id) {
             listeners.remove(id);
         }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Requests that are not sent yet, in order. Loop only. */
+/** The ordered queue of unsent requests. Confined to the event loop. */
 final class RequestQueue {
     private final Deque<PendingRequest<?>> queue = new ArrayDeque<>();
     private final long waitNanosMax;
-    /** When there was a connection last, as far as is known. */
+    /** The last time a connection was known to exist. */
     private long connectedNanos;
 
-    /** @param waitNanosMax how long a request that belongs to no session waits for a connection */
+    /** @param waitNanosMax how long a request without a session scope waits for a connection */
     RequestQueue(long waitNanosMax, long nowNanos) {
         this.waitNanosMax = waitNanosMax;
         this.connectedNanos = nowNanos;
@@ -43,12 +43,12 @@ final class RequestQueue {
         return take(pending -> true);
     }
 
-    /** Removes and returns the requests that belong to a session. */
+    /** Removes and returns the requests that are scoped to a session. */
     List<PendingRequest<?>> takeOfSession() {
         return take(pending -> pending.scope != null);
     }
 
-    /** Removes and returns the requests that belong to no session. */
+    /** Removes and returns the requests that are not scoped to a session. */
     List<PendingRequest<?>> takeOfNoSession() {
         return take(pending -> pending.scope == null);
     }
@@ -59,7 +59,7 @@ final class RequestQueue {
         return taken;
     }
 
-    /** There is a connection now. So the requests only wait for those before them, and no time limit applies. */
+    /** Records that a connection exists. Requests then wait only for earlier ones and do not time out. */
     void connected(long nowNanos) {
         connectedNanos = nowNanos;
     }

@@ -3,12 +3,12 @@ package io.latchkey.client.internal.session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a request.
+ * The result of a request.
  *
- * @param code        how it ended
- * @param reply       the server's answer; null unless {@link ResultCode#OK}
- * @param zxid        the zxid of the reply's header, 0 when the server did not answer
- * @param serverSession the session it was sent in, null when it was never sent
+ * @param code the result code
+ * @param reply the response, or null unless {@link ResultCode#OK}
+ * @param zxid the zxid in the response header, or 0 if there was no response
+ * @param serverSession the session it was sent in, or null if it was never sent
  */
 public record RequestResult<R>(
         ResultCode code,
@@ -16,12 +16,12 @@ public record RequestResult<R>(
         long zxid,
         @Nullable ServerSession serverSession) {
 
-    /** Whether the server did what was asked. */
+    /** Returns whether the request succeeded. */
     public boolean ok() {
         return code == ResultCode.OK;
     }
 
-    /** The server's answer; only when {@link #ok}. */
+    /** Returns the response. Requires {@link #ok}. */
     public R get() {
         if (reply == null) {
             throw new IllegalStateException("no reply: " + code);

@@ -1,14 +1,14 @@
 package io.latchkey.client.internal.session;
 
-/** What a client asks of a server beyond a session. */
+/** The protocol features that a client requests. */
 public enum RequestedFeatures {
-    /** ZooKeeper's protocol alone. */
+    /** Only the standard ZooKeeper protocol. */
     STOCK,
-    /** Latchkey's own requests too; ZooKeeper ignores the offer. */
+    /** Latchkey's extension as well. ZooKeeper ignores the request. */
     EXTENDED,
     /**
-     * The same, and the wish to be sent to the leader by any other server. This is for clients that write more than
-     * they read: the leader orders all writes, and other servers only pass them on.
+     * The extension, plus redirection to the leader. For write-heavy clients, since the leader orders all writes and
+     * other servers only forward them.
      */
     LEADER
 }

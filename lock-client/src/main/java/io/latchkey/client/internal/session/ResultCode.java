@@ -2,7 +2,7 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.protocol.ErrorCode;
 
-/** How a request ended. The first group comes from the server, the second is judged here. */
+/** The result of a request. The first group comes from the server, and the second is determined by the client. */
 public enum ResultCode {
     OK(ErrorCode.OK),
     UNIMPLEMENTED(ErrorCode.UNIMPLEMENTED),
@@ -13,23 +13,26 @@ public enum ResultCode {
     NO_CHILDREN_FOR_EPHEMERALS(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS),
     NODE_EXISTS(ErrorCode.NODE_EXISTS),
     NOT_EMPTY(ErrorCode.NOT_EMPTY),
-    /** The server takes no changes for now: Latchkey's while its disk is nearly full. */
+    /** The server is rejecting writes. Latchkey does so while its disk is nearly full. */
     READ_ONLY(ErrorCode.NOT_READ_ONLY),
-    /** The server serves only those who have signed in. */
+    /** The server requires authentication. */
     SIGN_IN_REQUIRED(ErrorCode.SIGN_IN_REQUIRED),
     QUOTA_EXCEEDED(ErrorCode.QUOTA_EXCEEDED),
     THROTTLED(ErrorCode.THROTTLED),
-    /** Any other error of the server. */
+    /** Any other server error. */
     REFUSED(ErrorCode.SYSTEM_ERROR),
-    /** The node that guards a write is gone: nothing was changed. No server sends this number. */
+    /** The write's guard node no longer exists, and nothing was changed. No server sends this code. */
     UNGUARDED(1),
-    /** The session is over, by the server's word or by our clock; nothing of it happens any more. */
+    /**
+     * The session has expired, according to the server or the local clock. None of its requests will take effect
+     * anymore.
+     */
     SESSION_EXPIRED(ErrorCode.SESSION_EXPIRED),
-    /** The request was sent, and the connection was lost: it may or may not have happened. */
+    /** The connection was lost after the request was sent, so the outcome is unknown. */
     CONNECTION_LOST(-4),
-    /** It was never sent: no connection in time, or too much is waiting. */
+    /** The request was never sent, because there was no connection in time or the queue is full. */
     UNAVAILABLE(-7),
-    /** The client is closed: it was never sent, or nothing of it outlives the session. */
+    /** The client is closed. The request was never sent, or its effects end with the session. */
     CLOSED(-113);
 
     private static final ResultCode[] ALL = values();
@@ -44,7 +47,7 @@ public enum ResultCode {
         this.number = number;
     }
 
-    /** As errors tell it to people. */
+    /** Returns a description for error messages. */
     public String asAnswer() {
         return "the server returned " + this + (this == NO_AUTH ? " (permission denied)" : "");
     }

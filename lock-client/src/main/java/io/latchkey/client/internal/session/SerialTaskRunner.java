@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has things done one at a time, in order, on an executor that may be slow. Any thread; never blocks.
+ * Processes items sequentially and in order on a possibly slow executor. Thread-safe and non-blocking.
  *
- * @param <T> what is to be done
+ * @param <T> the item type
  */
 public final class SerialTaskRunner<T> {
     private final Executor executor;
@@ -18,16 +18,14 @@ public final class SerialTaskRunner<T> {
     private final Consumer<Deque<T>> tidy;
     private final ReentrantLock guard = new ReentrantLock();
     private final Deque<T> waiting = new ArrayDeque<>();
-    /** Raised by {@link #passOn}. A turn that began with an earlier number ends after what it does now. */
+    /** Incremented by {@link #passOn}. A drain with an older number stops after its current item. */
     private int turn;
 
     private boolean running;
 
     /**
-     * For things of one kind.
-     *
-     * @param worker does one
-     * @param tidy   is called whenever one was added, and may join those that wait; one call at a time
+     * @param worker processes one item
+     * @param tidy called after each addition, one call at a time; may coalesce the queued items
      */
     public SerialTaskRunner(Executor executor, Consumer<T> worker, Consumer<Deque<T>> tidy) {
         this.executor = executor;
@@ -35,7 +33,7 @@ public final class SerialTaskRunner<T> {
         this.tidy = tidy;
     }
 
-    /** One more, behind all others. */
+    /** Appends an item. */
     public void add(T next) {
         int mine;
         guard.lock();
@@ -53,7 +51,7 @@ public final class SerialTaskRunner<T> {
         executor.execute(() -> drain(mine));
     }
 
-    /** Lets the others go on without waiting for what is done now, which may never end. */
+    /** Continues with the remaining items without waiting for the current one, which may never finish. */
     void passOn() {
         int next;
         guard.lock();
@@ -69,7 +67,10 @@ public final class SerialTaskRunner<T> {
         executor.execute(() -> drain(next));
     }
 
-    /** Does what waits. If one fails, its exception goes to the executor, and the others go on in a new turn. */
+    /**
+     * Processes the queued items. If one throws, the exception propagates to the executor and the rest continue in a
+     * new task.
+     */
     private void drain(int mine) {
         boolean returned = false;
         try {
@@ -98,11 +99,10 @@ public final class SerialTaskRunner<T> {
         }
     }
 
-    /** Runs tasks one at a time in order on another executor. Any thread; never blocks. */
+    /** Runs tasks sequentially and in order on another executor. Thread-safe and non-blocking. */
     public static final class SerialExecutor implements Executor {
         private final SerialTaskRunner<Runnable> tasks;
 
-        /** On top of the given executor. */
         public SerialExecutor(Executor executor) {
             tasks = new SerialTaskRunner<>(executor, Runnable::run, waiting -> {});
         }
@@ -112,7 +112,7 @@ public final class SerialTaskRunner<T> {
             tasks.add(task);
         }
 
-        /** Lets the other tasks go on without waiting for the one that runs now. */
+        /** Continues with the remaining tasks without waiting for the running one. */
         public void passOn() {
             tasks.passOn();
         }

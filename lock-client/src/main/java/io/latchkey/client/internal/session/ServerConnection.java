@@ -20,33 +20,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one server: the frames, and the requests that wait for their answer on it, in order. All frames
- * written in one turn of the loop leave in one write.
+ * One connection to one server, with its framing and its ordered in-flight requests. Frames written in one event loop
+ * iteration are flushed together.
  */
 final class ServerConnection {
-    /** What {@link Listener#onBroken} says after {@link #sendClose} was answered. */
+    /** The reason passed to {@link Listener#onBroken} after the response to {@link #sendClose}. */
     static final String SESSION_CLOSED = "the session is closed";
 
     private static final int SET_WATCHES_BYTES_MAX = 64 * 1024;
 
     private static final WatchEvent.Kind[] KINDS = WatchEvent.Kind.values();
 
-    /** What a session has seen of the tree: by whatever the servers said, and by their answers alone. */
+    /** The highest zxids that a session has seen, in any message and in responses only. */
     record Seen(long lastZxid, long answeredZxid) {
         static final Seen NOTHING = new Seen(0, 0);
     }
 
-    /** What the session hears of its link; never after {@link #discard}. */
+    /** Receives connection events, but never after {@link #discard}. */
     interface Listener {
         void onHandshake(ServerConnection link, HandshakeReply reply);
 
-        /** The server has answered; called before the rest of the frame is looked at. */
+        /** Called when the server responds, before the rest of the frame is parsed. */
         void onAnswered(ServerConnection link);
 
-        /** The answer says that the leader has heard of the session since that time. */
+        /** Called when a response proves that the leader received a session heartbeat at or after that time. */
         void onAcknowledged(ServerConnection link, long sentNanos);
 
-        /** One request less is in flight. */
+        /** Called when an in-flight request completes. */
         void onRoom(ServerConnection link);
 
         void onEvent(WatchEvent event);
@@ -55,7 +55,7 @@ final class ServerConnection {
 
         void onPushed(PushedKeys pushed);
 
-        /** Whether the server accepts the sign-in that {@link #sendSignIn} has sent. */
+        /** Reports whether the server accepted the credentials from {@link #sendSignIn}. */
         void onSignedIn(ServerConnection link, boolean known);
 
         void onBroken(ServerConnection link, String why);
@@ -80,20 +80,19 @@ final class ServerConnection {
     private long handshakeNanos;
     private long closeNanos;
     /**
-     * When the last request was sent that has proved that the leader hears of the session, or the last ping. A request
-     * that was refused proves nothing: a client that is only refused has to send pings too.
+     * The send time of the last ping, or of the last request that proved a heartbeat reached the leader. A rejected
+     * request proves nothing, so a client that only gets rejections must still ping.
      */
     private long lastSentNanos;
 
     private long lastHeardNanos;
     private long pingNanos;
     private boolean pinging;
-    /** The last transaction that the server has mentioned in any way. A server that lags behind it may not serve us. */
+    /** The highest zxid in any message from the server. A server that lags behind it must not serve this client. */
     private long lastZxid;
     /**
-     * The last transaction that an answer has shown: all events before it have come. An event does not prove as much:
-     * more events of the same transaction may follow. If the connection breaks between them, the next server has to
-     * tell the rest.
+     * The highest zxid in a response, up to which all events have arrived. An event does not prove that, because more
+     * events of its transaction may follow. If the connection fails between them, the next server must send the rest.
      */
     private long answeredZxid;
 
@@ -114,7 +113,7 @@ final class ServerConnection {
         connection.listen(this::onBytes, this::broken);
     }
 
-    /** @param seen what earlier connections have shown */
+    /** @param seen the zxids seen on earlier connections */
     void sendHandshake(Seen seen, int timeoutMillis, long sessionId, byte[] password, RequestedFeatures offer) {
         handshakeNanos = clock.nanos();
         lastSentNanos = handshakeNanos;
@@ -154,7 +153,7 @@ final class ServerConnection {
         flushLater();
     }
 
-    /** Says who the client is. The server takes no further request before it has checked that. */
+    /** Sends the credentials. The server processes no further request until it has checked them. */
     void sendSignIn(SignIn signIn) {
         signingIn = true;
         int frame = header(Xid.SIGN_IN, OpCode.AUTH);
@@ -165,7 +164,7 @@ final class ServerConnection {
         flushLater();
     }
 
-    /** Sets all watches again after a reconnect; the server reports what changed meanwhile. */
+    /** Restores all watches after a reconnect. The server reports the changes that were missed. */
     void sendWatches(SessionWatches table) {
         List<List<String>> kinds =
                 List.of(table.dataPaths(), table.existPaths(), table.childrenPaths(), table.treePaths());
@@ -189,15 +188,15 @@ final class ServerConnection {
     }
 
     private void writeWatches(long relativeZxid, List<List<String>> chunk) {
-        boolean lasting = !chunk.get(3).isEmpty(); // which ZooKeeper before 3.6 does not know
+        boolean lasting = !chunk.get(3).isEmpty(); // Not supported before ZooKeeper 3.6.
         int frame = header(Xid.SET_WATCHES, lasting ? OpCode.SET_WATCHES2 : OpCode.SET_WATCHES);
         out.writeLong(relativeZxid);
-        out.writeStrings(chunk.get(0)); // data
-        out.writeStrings(chunk.get(1)); // exist
-        out.writeStrings(chunk.get(2)); // children
+        out.writeStrings(chunk.get(0)); // Data watches.
+        out.writeStrings(chunk.get(1)); // Exist watches.
+        out.writeStrings(chunk.get(2)); // Child watches.
         if (lasting) {
-            out.writeInt(0); // persistent
-            out.writeStrings(chunk.get(3)); // persistent recursive
+            out.writeInt(0); // Persistent watches.
+            out.writeStrings(chunk.get(3)); // Persistent recursive watches.
         }
         out.endFrame(frame);
         flushLater();
@@ -264,7 +263,7 @@ final class ServerConnection {
 
     private void onEvent(FieldReader in, long zxid) {
         int type = in.readInt();
-        in.readInt(); // state
+        in.readInt(); // Connection state.
         String path = chroot.toClient(in.readString());
         if (type >= 1 && type <= KINDS.length) {
             listener.onEvent(new WatchEvent(KINDS[type - 1], path, zxid));
@@ -302,7 +301,7 @@ final class ServerConnection {
         answeredZxid = Math.max(answeredZxid, zxid);
         listener.onAnswered(this);
         if (discarded) {
-            return; // the session was found to be over, and all requests in flight have failed
+            return; // The session has expired and all in-flight requests have failed.
         }
         if (error == 0 && pending.request.ordered) {
             lastSentNanos = Math.max(lastSentNanos, pending.sentNanos());
@@ -325,7 +324,7 @@ final class ServerConnection {
         }
     }
 
-    /** Closes the connection and returns what was in flight; the listener hears nothing more. */
+    /** Closes the connection and returns the in-flight requests. The listener is not called afterwards. */
     List<PendingRequest<?>> discard() {
         discarded = true;
         connection.close();
@@ -334,7 +333,7 @@ final class ServerConnection {
         return lost;
     }
 
-    /** Since when the server owes an answer and has said nothing at all, or -1 when it owes none. */
+    /** Returns how long the server has been silent with a response outstanding, or -1 if none is. */
     long silentNanos(long now) {
         long asked =
                 !attached || signingIn ? handshakeNanos : closing ? closeNanos : pinging ? pingNanos : Long.MAX_VALUE;
@@ -345,7 +344,7 @@ final class ServerConnection {
         return asked == Long.MAX_VALUE ? -1 : now - Math.max(asked, lastHeardNanos);
     }
 
-    /** Up to which version both know Latchkey's own requests; 0 if the server knows none. */
+    /** Returns the negotiated version of Latchkey's extension, or 0 if unsupported. */
     int extension() {
         return extension;
     }
@@ -374,12 +373,12 @@ final class ServerConnection {
         return connection.toString();
     }
 
-    /** Cuts a stream of bytes into length-prefixed frames. */
+    /** Splits a byte stream into length-prefixed frames. */
     static final class FrameSplitter {
-        /** No reply a client asks for is larger; a listing of 100,000 queue entries is 6 MiB. */
+        /** Larger than any expected response. A listing of 100,000 queue entries is 6 MiB. */
         static final int FRAME_BYTES_MAX = 32 << 20;
 
-        /** The letters that an answer begins with. */
+        /** The first bytes of an HTTP response. */
         private static final int HTTP = 0x48545450;
 
         private static final int TLS_ALERT = 0x1503;
@@ -392,9 +391,9 @@ final class ServerConnection {
         }
 
         /**
-         * Takes the next bytes and hands out the frames that are complete.
+         * Consumes bytes and emits the completed frames.
          *
-         * @throws MalformedFrameException for a length that is negative or above the limit
+         * @throws MalformedFrameException if a length is negative or exceeds the limit
          */
         void accept(byte[] chunk) {
             byte[] bytes = chunk;
@@ -417,7 +416,7 @@ final class ServerConnection {
             held = at == 0 ? bytes : Arrays.copyOfRange(bytes, at, bytes.length);
         }
 
-        /** Who answers so is no port for clients, but one that people confuse with it. */
+        /** Identifies the protocol of a port that is commonly mistaken for the client port. */
         private static String speaker(int firstBytes) {
             if (firstBytes == HTTP) {
                 return "; this is an HTTP port, so use the client port, usually 2181";
@@ -426,7 +425,7 @@ final class ServerConnection {
         }
     }
 
-    /** A request on its way: queued, then in flight. */
+    /** A queued or in-flight request. */
     static final class PendingRequest<R> {
         final ZkRequest<R> request;
         final @Nullable ServerSession scope;

@@ -4,12 +4,11 @@ import io.latchkey.client.session.MonotonicClock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One session on the server, from its opening to its end. Each ephemeral node belongs to exactly one session and is
- * deleted when the session ends.
+ * One server-side session, from opening to expiry. Each ephemeral node belongs to one session and is deleted with it.
  *
- * <p>The deadline counts from the moment a request was <em>sent</em> that the server has since acknowledged, since the
- * server's own clock for this session cannot have started earlier. One sixth of the timeout is kept as a margin: a
- * follower may need half a tick to tell the leader that it heard of us, and may die before.
+ * <p>The deadline is measured from when the last acknowledged request was <em>sent</em>, because the server's timer
+ * cannot have started earlier. One sixth of the timeout is kept as a margin: a follower may need half a tick to report
+ * a heartbeat to the leader, and may crash first.
  */
 public final class ServerSession {
     private static final int MARGIN_PARTS = 6;
@@ -27,32 +26,31 @@ public final class ServerSession {
         this.deadline = new SessionDeadline(clock, sentNanos + windowNanos());
     }
 
-    /** The session id. */
     public long id() {
         return id;
     }
 
-    /** The timeout the server granted. */
+    /** Returns the timeout that the server granted. */
     public int timeoutMillis() {
         return timeoutMillis;
     }
 
-    /** Whether no server can have expired it yet. Any thread; false is for ever. */
+    /** Returns whether no server can have expired the session yet. Once false, it stays false. Thread-safe. */
     public boolean alive() {
         return deadline.alive();
     }
 
-    /** How long the session surely lives if no server answers any more, in nanoseconds. Any thread. */
+    /** Returns how long the session is guaranteed to live without another response, in nanoseconds. Thread-safe. */
     public long remainingNanos() {
         return deadline.remainingNanos();
     }
 
-    /** Changes the number of held locks that have a lock-delay. Loop only. */
+    /** Adjusts the number of held locks that have a lock-delay. Confined to the event loop. */
     public void delaysLocks(int more) {
         delayedLocks += more;
     }
 
-    /** Whether the session must expire on the servers rather than be closed: closing it would skip the lock-delays. */
+    /** Returns whether the session must be left to expire, because closing it would skip the lock-delays. */
     boolean mustExpire() {
         return delayedLocks > 0;
     }
@@ -76,14 +74,11 @@ public final class ServerSession {
     }
 
     /**
-     * Until when a session is known to live, judged by our own clock. Once any thread has seen that it has passed, it
-     * stays passed, whatever the server says afterwards: a lease that was once called invalid never becomes valid
-     * again.
+     * The time until which a session is known to be alive, by the local clock. Once any thread has seen it pass, it
+     * stays passed regardless of later responses, so an invalid lease never becomes valid again.
      */
     private static final class SessionDeadline {
-        /**
-         * Says that the deadline has passed. The clock never gives this value: it is 292 years away from all others.
-         */
+        /** A sentinel for a passed deadline. It is 292 years away from any real clock value. */
         private static final long PASSED = Long.MIN_VALUE;
 
         private final MonotonicClock clock;
@@ -98,7 +93,7 @@ public final class ServerSession {
             return remainingNanos() > 0;
         }
 
-        /** Nanoseconds left, 0 once passed. */
+        /** Returns the remaining nanoseconds, or 0 once passed. */
         long remainingNanos() {
             while (true) {
                 long now = until.get();
@@ -115,7 +110,7 @@ public final class ServerSession {
             }
         }
 
-        /** Moves the deadline later; does nothing if it has passed. */
+        /** Extends the deadline unless it has passed. */
         void extendTo(long nanos) {
             while (alive()) {
                 long now = until.get();

@@ -6,15 +6,15 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session needs to know.
+ * The settings of a session.
  *
- * @param servers        where to connect
- * @param timeoutMillis  the session timeout to ask for; the server may grant another
- * @param requestMillis  how long a request may wait for a connection before it fails with {@link ResultCode#UNAVAILABLE}
- * @param offer           what to ask servers for
- * @param queuedMax      how many requests may wait or be in flight at once; more fail with {@link ResultCode#UNAVAILABLE}
- * @param tls            what encrypts the connections; null for clear text
- * @param signIn         sent first on each connection; null for none
+ * @param servers the servers to connect to
+ * @param timeoutMillis the requested session timeout; the server may grant another
+ * @param requestMillis how long a request waits for a connection before failing with {@link ResultCode#UNAVAILABLE}
+ * @param offer the protocol features to request
+ * @param queuedMax the maximum number of queued and in-flight requests; more fail with {@link ResultCode#UNAVAILABLE}
+ * @param tls the TLS context, or null for plaintext
+ * @param signIn the credentials, sent first on each connection, or null for none
  */
 public record SessionConfig(
         ConnectString servers,

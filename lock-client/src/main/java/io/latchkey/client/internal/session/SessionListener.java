@@ -3,14 +3,14 @@ package io.latchkey.client.internal.session;
 import io.latchkey.client.ConnectionState;
 import org.jspecify.annotations.Nullable;
 
-/** Is told, on the loop, what becomes of the session. */
+/** Receives session state changes, on the event loop. */
 @FunctionalInterface
 public interface SessionListener {
     /**
-     * The state has changed.
+     * Called when the state changes.
      *
-     * @param serverSession the session it is about: the one that ended for {@link ConnectionState#EXPIRED}, null when
-     *     none is open
+     * @param serverSession the affected session: the expired one for {@link ConnectionState#EXPIRED}, or null if none
+     *     is open
      */
     void onState(ConnectionState state, @Nullable ServerSession serverSession);
 }

@@ -36,7 +36,7 @@ final class SessionWatches {
         }
     }
 
-    /** Forgets a watcher. The server may still have the watch; its event is ignored then. */
+    /** Removes a watcher locally. If the server still has the watch, its event is ignored. */
     void remove(String path, Watcher watcher) {
         remove(data, path, watcher);
         remove(exist, path, watcher);
@@ -51,7 +51,7 @@ final class SessionWatches {
         }
     }
 
-    /** Removes the one-shot watches that this event uses up, and returns all watchers that must be told of it. */
+    /** Removes the one-shot watches that the event triggers, and returns all watchers to notify. */
     List<Watcher> take(WatchEvent event) {
         List<Watcher> hit = new ArrayList<>(2);
         if (event.kind() == WatchEvent.Kind.DELETED || event.kind() == WatchEvent.Kind.DATA) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the clients of one application share: the loop, the session and the way back to user code. Any thread. */
+/** The state that an application's clients share: the event loop, the session and callback dispatch. Thread-safe. */
 public final class SharedClientState {
     private static final int QUEUED_MAX = 100_000;
     private static final long LOOP_STOP_MILLIS = 2_000;
@@ -64,7 +64,7 @@ public final class SharedClientState {
         try {
             host = InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            host = "unknown"; // some machines don't know their own name
+            host = "unknown"; // Some machines cannot resolve their own name.
         }
         return ProcessHandle.current().pid() + "@" + host;
     }
@@ -72,14 +72,14 @@ public final class SharedClientState {
     /**
      * Connects and waits for the first session.
      *
-     * @param offer what to ask of servers, unless the options want ZooKeeper's protocol alone
-     * @throws ServiceUnavailableException when none is open in time
+     * @param offer the features to request, unless the options select the standard ZooKeeper protocol
+     * @throws ServiceUnavailableException if no session is established in time
      */
     public static SharedClientState open(ClientOptions options, RequestedFeatures offer) {
         return open(options, offer, false);
     }
 
-    /** @param withoutServer whether to go on looking for a server when none has opened a session in time */
+    /** @param withoutServer whether to keep connecting in the background after the connect timeout */
     public static SharedClientState open(ClientOptions options, RequestedFeatures offer, boolean withoutServer) {
         SharedClientState core = new SharedClientState(options, offer);
         CompletableFuture<Boolean> connected = core.connect();
@@ -103,11 +103,11 @@ public final class SharedClientState {
     }
 
     /**
-     * Connects without blocking a thread.
+     * Connects without blocking.
      *
      * @param withoutServer as for {@link #open(ClientOptions, RequestedFeatures, boolean)}
-     * @return completes on the client's executor when the first session is open, or fails with
-     *         {@link ServiceUnavailableException}; if it is cancelled, the client is closed
+     * @return a future that completes on the client's executor when the first session is open, or fails with {@link
+     *     ServiceUnavailableException}; cancelling it closes the client
      */
     public static CompletableFuture<SharedClientState> openAsync(
             ClientOptions options, RequestedFeatures offer, boolean withoutServer) {
@@ -123,7 +123,7 @@ public final class SharedClientState {
         return opened;
     }
 
-    /** Completes on the loop with whether there was a session in time. */
+    /** Completes on the event loop with whether a session was established in time. */
     private CompletableFuture<Boolean> connect() {
         CompletableFuture<Boolean> connected = new CompletableFuture<>();
         loop.execute(() -> {
@@ -137,7 +137,7 @@ public final class SharedClientState {
                 connected.complete(false);
             });
             session.start();
-            // counted here, so that a machine that is slow to start the loop does not use the time up
+            // Started here, so that a slow event loop start does not consume the timeout.
             loop.after(options.connectTimeout().toMillis(), () -> connected.complete(false));
         });
         return connected;
@@ -149,69 +149,67 @@ public final class SharedClientState {
                 + options.servers().servers() + why + "; last error: " + session.lastTrouble());
     }
 
-    /** How long the loop may take to start. After that it is not slow but stuck. */
+    /** Returns how long the event loop may take to start before it is considered stuck. */
     private long startMillisMax() {
         return 2 * options.connectTimeout().toMillis() + LOOP_START_MILLIS;
     }
 
-    /** How the client was set up. */
     public ClientOptions options() {
         return options;
     }
 
-    /** The loop. */
     public NetworkLoop loop() {
         return loop;
     }
 
-    /** The session; loop only, for the most part. */
+    /** Returns the session, which is mostly confined to the event loop. */
     public ZkSession session() {
         return session;
     }
 
-    /** The way to user code. */
+    /** Returns the executor for application code. */
     public Callbacks callbacks() {
         return callbacks;
     }
 
-    /** What is said when the process ends; loop only. */
+    /** Returns the shutdown notifier, which is confined to the event loop. */
     public ShutdownNotifier farewell() {
         return farewell;
     }
 
-    /** Random numbers that nobody can predict. Any thread. */
+    /** Returns a source of unpredictable random numbers. Thread-safe. */
     public Random random() {
         return loop.network().random();
     }
 
-    /** An id that nobody else has. Any thread. */
+    /** Returns a unique id. Thread-safe. */
     public UUID newId() {
-        long most = (random().nextLong() & ~0xf000L) | 0x4000L; // version 4: a random one
+        long most = (random().nextLong() & ~0xf000L) | 0x4000L; // Version 4 (random).
         long least = (random().nextLong() & ~(3L << 62)) | (2L << 62);
         return new UUID(most, least);
     }
 
-    /** What others see of this client as a holder. */
+    /** Returns the description of this client as a lock holder. */
     public String owner() {
         return owner;
     }
 
-    /** The program that this client belongs to. */
+    /** Returns the application name. */
     public String application() {
         return options.application() != null ? options.application() : owner;
     }
 
-    /** What tells this instance from others. */
+    /** Returns the labels of this instance. */
     public Map<String, String> labels() {
         return options.labels();
     }
 
-    /** Runs a task on the loop, at once when already there. */
+    /** Runs a task on the event loop, immediately if already on it. */
     public void onLoop(Runnable task) {
         if (loop.isCurrent()) {
             task.run();
         } else if (!loop.offer(task)) {
-            // the loop has stopped for good: the closed session answers everything at once, on whatever thread
+            // The event loop has stopped, and the closed session completes every request immediately on any thread.
             afterClose.lock();
             try {
                 task.run();
@@ -224,8 +222,8 @@ public final class SharedClientState {
     /**
      * Waits for a result.
      *
-     * @throws LatchkeyException     as the result failed, with the stack of the caller, not that of the loop
-     * @throws IllegalStateException on the loop, which must never wait
+     * @throws LatchkeyException the result's failure, with the caller's stack trace
+     * @throws IllegalStateException if called on the event loop
      */
     public <T> T await(CompletableFuture<T> result) throws InterruptedException {
         checkMayBlock();
@@ -243,17 +241,17 @@ public final class SharedClientState {
         }
     }
 
-    /** Begins something and waits for its result, unless {@link #checkMayWait} throws first. */
+    /** Starts an operation and waits for its result, unless {@link #checkMayWait} throws first. */
     public <T> T await(Supplier<CompletableFuture<T>> begin) throws InterruptedException {
         checkMayWait();
         return await(begin.get());
     }
 
     /**
-     * Repeats something that ended with this code, if that can help: at once when the connection was lost, after a
-     * pause when servers had no time. Loop only.
+     * Retries an operation if the code is retryable: immediately after a connection loss, or after a pause if the
+     * servers were overloaded. Confined to the event loop.
      *
-     * @param otherwise gets the code if it can't help
+     * @param otherwise receives a code that is not retryable
      */
     public void repeatAfter(ResultCode code, Runnable again, Consumer<ResultCode> otherwise) {
         switch (code) {
@@ -263,7 +261,7 @@ public final class SharedClientState {
         }
     }
 
-    /** Throws if the caller is on the loop, which must never wait. */
+    /** Throws if called on the event loop, which must never block. */
     public void checkMayBlock() {
         if (loop.isCurrent()) {
             throw new IllegalStateException(
@@ -271,7 +269,9 @@ public final class SharedClientState {
         }
     }
 
-    /** Throws if the caller can't wait now: asked before something begins that would go on without it. */
+    /**
+     * Throws if the caller cannot wait. Called before starting an operation that would otherwise continue without it.
+     */
     public void checkMayWait() throws InterruptedException {
         checkMayBlock();
         if (Thread.interrupted()) {
@@ -279,15 +279,16 @@ public final class SharedClientState {
         }
     }
 
-    /** Closes the session and what belongs to the client. Waits a moment for the server; may be repeated. */
+    /** Closes the session and the client's resources, waiting briefly for the server. Idempotent. */
     public void close() {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        onLoop(() -> session.close(() -> done.complete(true))); // an application may have stopped its loop before
+        onLoop(() ->
+                session.close(() -> done.complete(true))); // The application may already have stopped its event loop.
         if (loop.isCurrent()) {
-            return; // the loop is the application's own, and the session is closed there later
+            return; // The application owns the event loop, which closes the session later.
         }
         try {
             done.get(options.sessionTimeout().toMillis(), TimeUnit.MILLISECONDS);
@@ -301,11 +302,11 @@ public final class SharedClientState {
     }
 
     /**
-     * Carries results from the loop to the application, so that no user code ever runs on the loop.
+     * Passes results from the event loop to the application, so that user code never runs on the loop.
      *
-     * <p>By {@link Network#callbackThreads threads} of their own: {@code latchkey-callback-N} unless the application
-     * gave an executor, and {@code latchkey-handover-N}, which hand news to the executors that listeners named. These
-     * are apart, so that busy callbacks don't delay the news that a lease is lost.
+     * <p>Uses dedicated {@link Network#callbackThreads threads}: {@code latchkey-callback-N}, unless the application
+     * supplied an executor, and {@code latchkey-handover-N}, which submit notifications to the listeners' own
+     * executors. They are separate so that busy callbacks cannot delay the notification of a lost lease.
      */
     public static final class Callbacks implements Executor {
         private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
@@ -313,15 +314,14 @@ public final class SharedClientState {
         private final Executor executor;
         private final Executor handover;
 
-        /** With the application's executor, or null for threads of our own. */
+        /** Uses the application's executor, or dedicated threads if it is null. */
         public Callbacks(@Nullable Executor executor, Network network) {
             this.executor = executor != null ? executor : network.callbackThreads("latchkey-callback-");
             this.handover = network.callbackThreads("latchkey-handover-");
         }
 
         /**
-         * Runs a task on the client's executor; if that refuses it, on a handover thread, for results must not get
-         * lost.
+         * Runs a task on the client's executor, or on a handover thread if that rejects it, so that no result is lost.
          */
         @Override
         public void execute(Runnable task) {
@@ -334,9 +334,8 @@ public final class SharedClientState {
         }
 
         /**
-         * Runs a user's callback on the executor that the user named; other callbacks can't hold it up. Two callbacks
-         * may run in another order than they were given. Where order matters, {@link SerialTaskRunner} lets the second wait
-         * for the first.
+         * Runs a callback on a user-supplied executor, independently of other callbacks. Callbacks may be reordered;
+         * use {@link SerialTaskRunner} where order matters.
          */
         public void handOver(Executor to, Runnable task) {
             handover.execute(() -> {
@@ -359,7 +358,7 @@ public final class SharedClientState {
             };
         }
 
-        /** The same result, completed on the client's executor. */
+        /** Returns the same result, completed on the client's executor. */
         public <T> CompletionStage<T> publish(CompletableFuture<T> inner) {
             CompletableFuture<T> outer = new CompletableFuture<>();
             var unused = inner.whenComplete((value, failure) -> execute(() -> {

@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client tells the servers when its process ends and nobody has closed it, as when it is stopped by a signal.
- * The session stays open: others may still work under its locks. Loop only.
+ * Notifies the servers when the process exits without closing the client, for example on a signal. The session stays
+ * open, because other threads may still be working under its locks. Confined to the event loop.
  */
 public final class ShutdownNotifier {
-    /** Longer than an answer takes from anywhere, on a busy machine too; nobody notices it when a process ends. */
+    /** Long enough for a response from anywhere on a busy machine, and short enough not to be noticed at exit. */
     private static final long MILLIS_MAX = 1_000;
 
     private final SharedClientState core;
@@ -25,7 +25,7 @@ public final class ShutdownNotifier {
         this.core = core;
     }
 
-    /** @param part called on the loop; its result ends the wait */
+    /** @param part called on the event loop; shutdown waits for its result */
     public void add(Supplier<CompletableFuture<?>> part) {
         parts.add(part);
         if (cancel == null) {
@@ -33,7 +33,7 @@ public final class ShutdownNotifier {
         }
     }
 
-    /** There is nothing to be said any more. */
+    /** Unregisters a notification. */
     public void remove(Supplier<CompletableFuture<?>> part) {
         parts.remove(part);
         if (parts.isEmpty() && cancel != null) {
@@ -54,7 +54,7 @@ public final class ShutdownNotifier {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            // the servers will miss it
+            // The servers will notice the absence.
         }
     }
 }

@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** TLS that trusts the certificates of one file alone. */
+/** Creates TLS contexts that trust only the CA certificates in one file. */
 public final class SslContextFactory {
     private SslContextFactory() {}
 
     /**
-     * Reads certificates in any of the usual forms.
+     * Creates a context from certificates in any common format.
      *
-     * @throws IllegalArgumentException when the file has none; the message says why
+     * @throws IllegalArgumentException if the file contains no certificate
      */
     public static SSLContext trusting(Path authorities) {
         return context(authorities, null);
     }
 
     /**
-     * The same, and the client shows a certificate of its own.
+     * Creates a context that also presents a client certificate.
      *
-     * @throws IllegalArgumentException when one of the files can't be used; the message says which, and why
+     * @throws IllegalArgumentException if a file is unusable
      */
     public static SSLContext trusting(Path authorities, KeyStoreSource own) {
         return context(authorities, new KeyManager[] {OwnCertificate.of(own)});
@@ -64,8 +64,8 @@ public final class SslContextFactory {
     }
 
     /**
-     * The certificate with which the client signs in. An application outlives many certificates, so each handshake has
-     * the files read again, for the next one. Any thread.
+     * The client certificate. Applications outlive certificates, so each handshake triggers a reload for the next one.
+     * Thread-safe.
      */
     static final class OwnCertificate extends X509ExtendedKeyManager {
         private static final Logger log = LoggerFactory.getLogger(OwnCertificate.class);
@@ -80,12 +80,12 @@ public final class SslContextFactory {
             this.readers = readers;
         }
 
-        /** @throws IllegalArgumentException when one of the files can't be used; the message says which, and why */
+        /** @throws IllegalArgumentException if a file is unusable */
         static OwnCertificate of(KeyStoreSource files) {
             return of(files, ForkJoinPool.commonPool());
         }
 
-        /** @param readers where files are read; not where connections live, as that may take long */
+        /** @param readers reads the files, off the event loop because that may be slow */
         static OwnCertificate of(KeyStoreSource files, Executor readers) {
             try {
                 return new OwnCertificate(files, ReloadingKeyManager.of(files), readers);
@@ -125,7 +125,7 @@ public final class SslContextFactory {
 
         @Override
         public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-            return null; // it serves nobody
+            return null; // This is never a server.
         }
 
         @Override

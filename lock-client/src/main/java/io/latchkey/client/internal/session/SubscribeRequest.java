@@ -6,7 +6,7 @@ import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
 import java.util.Map;
 
-/** Requests of those who follow keys of the configuration, for servers that push them. */
+/** Subscription requests for servers that push configuration keys. */
 public final class SubscribeRequest {
     private SubscribeRequest() {}
 
@@ -15,18 +15,18 @@ public final class SubscribeRequest {
     }
 
     /**
-     * Who follows.
+     * The subscriber's identity.
      *
-     * @param client the same on all connections, and in all sessions, of one client
-     * @param application what the people who look at the servers should see of this client
-     * @param instance of the application
+     * @param client an id that is stable across the client's connections and sessions
+     * @param application the application name shown to operators
+     * @param instance the instance of the application
      */
     public record Who(long client, String application, String instance, Map<String, String> labels) {}
 
     /**
-     * Follows the keys below a path.
+     * Subscribes to the keys under a path.
      *
-     * @param held zxid up to which this client has everything; -1 if it has nothing
+     * @param held the zxid up to which the client has everything, or -1 if it has nothing
      */
     public static ZkRequest<Boolean> follow(int id, String path, long held, Who who) {
         return of(OpCode.FOLLOW, (out, chroot) -> {
@@ -44,23 +44,23 @@ public final class SubscribeRequest {
         });
     }
 
-    /** Ends it. */
+    /** Ends a subscription. */
     public static ZkRequest<Boolean> unfollow(int id) {
         return of(OpCode.UNFOLLOW, (out, chroot) -> out.writeInt(id));
     }
 
     /**
-     * A value that the application can't use.
+     * A value that the application rejects.
      *
-     * @param key relative to its namespace
+     * @param key the key, relative to its namespace
      */
     public record Refused(String key, int version, String reason) {}
 
     /**
-     * Says what has become of the values.
+     * Acknowledges delivery.
      *
-     * @param zxid    up to which the application has taken everything
-     * @param refused but for these
+     * @param zxid the zxid up to which the application has applied everything
+     * @param refused the values that it has not applied
      */
     public static ZkRequest<Boolean> taken(int id, long zxid, List<Refused> refused) {
         return of(OpCode.TAKEN, (out, chroot) -> {

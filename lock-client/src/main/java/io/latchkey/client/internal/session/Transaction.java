@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Several changes and checks in one request: either all are done, or none. */
+/** Builds atomic requests of several changes and checks. */
 public final class Transaction {
     private Transaction() {}
 
@@ -32,34 +32,34 @@ public final class Transaction {
     }
 
     /**
-     * How one part ended. If it was done, its answer comes next in the frame. If another part could not be done, the
-     * parts before that one say {@link ResultCode#OK} all the same, but have no answer, and the parts behind it say that they
-     * were not the reason.
+     * Reads the result header of one operation, which is followed by its response if it succeeded. If another operation
+     * failed, those before it report {@link ResultCode#OK} without a response, and those after it report that they were
+     * not the cause.
      *
-     * @return null for one that was done
+     * @return null if the operation succeeded
      */
     private static @Nullable ResultCode readTrouble(FieldReader in) {
         int opcode = in.readInt();
         in.readBool();
-        in.readInt(); // the error once more
+        in.readInt(); // The error code, repeated.
         return opcode == -1 ? ResultCode.of(in.readInt()) : null;
     }
 
     /**
-     * How several changes ended.
+     * The result of a multi.
      *
-     * @param code    of the part at fault
-     * @param faulty  which part that is, from 0; -1 if all are done
-     * @param replies of the parts; empty unless all are done
+     * @param code the code of the failed operation
+     * @param faulty its zero-based index, or -1 if all succeeded
+     * @param replies the responses of the operations, or empty unless all succeeded
      */
     public record MultiReply(ResultCode code, int faulty, List<Object> replies) {
-        /** The answer to a {@link ZkRequest#createNode}. */
+        /** Returns the response to a {@link ZkRequest#createNode}. */
         public Created created(int part) {
             return (Created) replies.get(part);
         }
     }
 
-    /** Creates, deletes, writes and checks. */
+    /** Combines creates, deletes, writes and checks. */
     public static ZkRequest<MultiReply> multi(List<ZkRequest<?>> parts) {
         return ZkRequest.ordered(OpCode.MULTI, body(parts), (in, chroot) -> {
             List<Object> replies = new ArrayList<>(parts.size());
@@ -78,22 +78,22 @@ public final class Transaction {
         });
     }
 
-    /** A node that must exist, in this version; -1 means any. */
+    /** A node that must exist with this version, or any version if -1. */
     public record Guard(String path, int version) {}
 
     /**
-     * How a guarded write ended.
+     * The result of a guarded write.
      *
-     * @param code   {@link ResultCode#UNGUARDED} if the node of a guard that accepts any version is gone
-     * @param failed the guard that was not fulfilled; null if all were
-     * @param reply  the answer to the write; null unless the code is {@link ResultCode#OK}
+     * @param code {@link ResultCode#UNGUARDED} if the node of an any-version guard does not exist
+     * @param failed the guard that failed, or null
+     * @param reply the write's response, or null unless the code is {@link ResultCode#OK}
      */
     public record GuardedReply<W>(
             ResultCode code,
             @Nullable Guard failed,
             @Nullable W reply) {}
 
-    /** A write that is done only if some nodes exist. */
+    /** Returns a write that applies only if all guards hold. */
     public static <W> ZkRequest<GuardedReply<W>> guarded(List<Guard> guards, ZkRequest<W> write) {
         List<ZkRequest<?>> parts = new ArrayList<>();
         guards.forEach(guard -> parts.add(ZkRequest.checkNode(guard.path(), guard.version())));
@@ -102,7 +102,7 @@ public final class Transaction {
         return ZkRequest.ordered(all.op(), all::write, (in, chroot) -> {
             MultiReply reply = all.read(in, chroot);
             if (reply.code() == ResultCode.OK) {
-                @SuppressWarnings("unchecked") // the last part's answer is the write's
+                @SuppressWarnings("unchecked") // The last operation is the write.
                 W done = (W) reply.replies().get(guards.size());
                 return new GuardedReply<>(ResultCode.OK, null, done);
             }
@@ -113,10 +113,10 @@ public final class Transaction {
     }
 
     /**
-     * A key with its history.
+     * A key with its history node.
      *
-     * @param code    of reading the key
-     * @param key     null unless the code is {@link ResultCode#OK}
+     * @param code the result of reading the key
+     * @param key null unless the code is {@link ResultCode#OK}
      * @param history null if there is none
      */
     public record KeyReply(
@@ -125,8 +125,8 @@ public final class Transaction {
             @Nullable NodeStat history) {}
 
     /**
-     * Reads a configuration key and the node that counts its versions, both as of one moment. Every ZooKeeper of today
-     * knows this request, but only Latchkey has such nodes.
+     * Atomically reads a configuration key and its history node. All current ZooKeeper versions support the request,
+     * but only Latchkey has history nodes.
      */
     public static ZkRequest<KeyReply> readKey(String path, String history) {
         ZkRequest<NodeData> key = ZkRequest.readNode(path, null);

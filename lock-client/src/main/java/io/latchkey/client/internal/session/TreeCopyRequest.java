@@ -8,17 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Requests of programs that copy a whole tree; applications don't need them. They concern ACLs, and all fields of a
- * Stat.
- */
+/** Requests for tools that copy a whole tree, covering ACLs and the full Stat. Applications do not need them. */
 public final class TreeCopyRequest {
     private TreeCopyRequest() {}
 
-    /** One entry of an ACL. */
+    /** An ACL entry. */
     public record Grant(int permissions, String scheme, String id) {}
 
-    /** All that clients are told of a node but its data and its times. */
+    /** The metadata of a node, excluding its timestamps. */
     public record WholeStat(
             long czxid,
             long mzxid,
@@ -28,7 +25,7 @@ public final class TreeCopyRequest {
             long ephemeralOwner,
             int dataLength,
             int children) {
-        /** How many children were ever made there: the number that the next sequential one gets. */
+        /** Returns the number of children ever created, which is the next sequence number. */
         public int created() {
             return Math.max(0, (cversion + children) / 2);
         }
@@ -48,10 +45,10 @@ public final class TreeCopyRequest {
         }
     }
 
-    /** Data and Stat of a node. */
+    /** The data and Stat of a node. */
     public record WholeNode(byte @Nullable [] data, WholeStat stat) {}
 
-    /** Reads a node; leaves a one-shot watch when it exists and a watcher is given. */
+    /** Reads a node, and sets a one-shot watch if it exists and a watcher is given. */
     public static ZkRequest<WholeNode> readWhole(String path, @Nullable Watcher watcher) {
         return ZkRequest.readNode(path, watcher, (in, chroot) -> new WholeNode(in.readBuffer(), WholeStat.read(in)));
     }
@@ -59,9 +56,7 @@ public final class TreeCopyRequest {
     /** The children of a node, and its Stat. */
     public record Listing(List<String> names, WholeStat stat) {}
 
-    /**
-     * Lists a node. Leaves a one-shot watch for new and removed children, if the node exists and a watcher is given.
-     */
+    /** Lists a node, and sets a one-shot child watch if it exists and a watcher is given. */
     public static ZkRequest<Listing> readListing(String path, @Nullable Watcher watcher) {
         return ZkRequest.listChildren(
                 OpCode.GET_CHILDREN2, path, watcher, (in, chroot) -> new Listing(in.readStrings(), WholeStat.read(in)));
@@ -95,7 +90,7 @@ public final class TreeCopyRequest {
         return ZkRequest.ordered(OpCode.SET_ACL, body, ZkRequest.DONE);
     }
 
-    /** Makes a persistent node. */
+    /** Creates a persistent node. */
     public static ZkRequest<Boolean> makeNode(String path, byte @Nullable [] data, List<Grant> acl) {
         Body body = (out, chroot) -> {
             out.writeString(chroot.toServer(path));

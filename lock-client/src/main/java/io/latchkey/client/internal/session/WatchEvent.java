@@ -1,15 +1,14 @@
 package io.latchkey.client.internal.session;
 
 /**
- * A change of a watched node.
+ * A change to a watched node.
  *
- * @param kind what happened
- * @param path the node that changed
- * @param zxid the transaction that changed it, or -1 when the server does not say (a change caught up after a
- *     reconnect)
+ * @param kind the type of change
+ * @param path the changed node
+ * @param zxid the transaction that changed it, or -1 if unknown, as for changes missed during a reconnect
  */
 public record WatchEvent(Kind kind, String path, long zxid) {
-    /** What happened to the node. */
+    /** The type of change. */
     public enum Kind {
         CREATED,
         DELETED,

@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.session;
 
-/** Is called on the loop when a watched node changes. */
+/** Receives changes to a watched node, on the event loop. */
 @FunctionalInterface
 public interface Watcher {
-    /** The node changed; a one-shot watch is gone by now. */
+    /** Called when the node changes. A one-shot watch has already been removed. */
     void onEvent(WatchEvent event);
 }

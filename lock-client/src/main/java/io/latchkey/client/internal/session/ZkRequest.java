@@ -8,17 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client may ask of a server. The requests in this file concern one node. Paths are the client's, before the
- * chroot.
+ * A client request. The factories in this class operate on one node, with paths relative to the chroot.
  *
- * @param <R> what a good answer holds
+ * @param <R> the response type
  */
 public final class ZkRequest<R> {
-    /** For requests of which only the end is of interest. */
+    /** For requests whose response has no content. */
     static final Answer<Boolean> DONE = (in, chroot) -> true;
 
     private final OpCode op;
-    /** 0 for what every ZooKeeper knows. */
+    /** The required extension version, or 0 for standard ZooKeeper requests. */
     final int extension;
 
     final boolean ordered;
@@ -26,17 +25,17 @@ public final class ZkRequest<R> {
     private final Answer<R> answer;
     private final @Nullable Watching watching;
 
-    /** Writes the body. */
+    /** Writes the request body. */
     interface Body {
         void write(FieldWriter out, Chroot chroot);
     }
 
-    /** Reads the body of a good reply. */
+    /** Reads the body of a successful response. */
     interface Answer<R> {
         R read(FieldReader in, Chroot chroot);
     }
 
-    /** Remembers the watch that the server set while answering, if it did. */
+    /** Registers the watch that the server set for this request, if any. */
     interface Watching {
         void in(SessionWatches watches, ResultCode code);
     }
@@ -51,20 +50,26 @@ public final class ZkRequest<R> {
         this.watching = watching;
     }
 
-    /** A request that the leader puts in order, so that a good answer proves that it has heard of the session. */
+    /**
+     * Creates a request that the leader orders, so that a successful response proves that the leader received a session
+     * heartbeat.
+     */
     static <R> ZkRequest<R> ordered(OpCode op, Body body, Answer<R> answer) {
         return new ZkRequest<>(op, 0, true, body, answer, null);
     }
 
     /**
-     * A request whose answer proves nothing of the leader. Any server answers a read by itself, even one that is cut
-     * off, and a sync too may be answered before the leader is told of the session.
+     * Creates a request whose response proves nothing about the leader. Even a partitioned server serves reads, and a
+     * sync may complete before the heartbeat reaches the leader.
      */
     static <R> ZkRequest<R> unordered(OpCode op, Body body, Answer<R> answer) {
         return new ZkRequest<>(op, 0, false, body, answer, null);
     }
 
-    /** For servers with this version of Latchkey's extension, or a later one; it must not be sent to others. */
+    /**
+     * Marks the request as requiring this version of Latchkey's extension or later. It must not be sent to other
+     * servers.
+     */
     ZkRequest<R> since(int version) {
         return new ZkRequest<>(op, version, ordered, body, answer, watching);
     }
@@ -73,7 +78,7 @@ public final class ZkRequest<R> {
         return new ZkRequest<>(op, extension, ordered, body, answer, with);
     }
 
-    // ---- for the connection
+    // Methods for the connection.
 
     OpCode op() {
         return op;
@@ -93,9 +98,9 @@ public final class ZkRequest<R> {
         }
     }
 
-    // ---- writes
+    // Writes.
 
-    /** How a node is made. */
+    /** The creation mode of a node. */
     public enum Mode {
         PERSISTENT(0, OpCode.CREATE2),
         EPHEMERAL(1, OpCode.CREATE2),
@@ -111,10 +116,10 @@ public final class ZkRequest<R> {
         }
     }
 
-    /** A new node's name and properties. */
+    /** The path and Stat of a new node. */
     public record Created(String path, NodeStat stat) {}
 
-    /** Makes a node that everybody may do anything with. */
+    /** Creates a node with an open ACL. */
     public static ZkRequest<Created> createNode(String path, byte @Nullable [] data, Mode mode) {
         return ordered(
                 mode.op,
@@ -122,7 +127,7 @@ public final class ZkRequest<R> {
                 (in, chroot) -> new Created(chroot.toClient(in.readString()), NodeStat.read(in)));
     }
 
-    /** Makes one of the nodes that the chroot of the connect string names. */
+    /** Creates one of the chroot's nodes. */
     static ZkRequest<Boolean> createRoot(String serverPath) {
         return ordered(Mode.PERSISTENT.op, (out, chroot) -> writeNew(out, serverPath, null, Mode.PERSISTENT), DONE);
     }
@@ -134,12 +139,12 @@ public final class ZkRequest<R> {
         out.writeInt(mode.flags);
     }
 
-    /** Removes a node; version -1 means any. */
+    /** Deletes a node. Version -1 matches any. */
     public static ZkRequest<Boolean> deleteNode(String path, int version) {
         return ordered(OpCode.DELETE, withNumber(path, version), DONE);
     }
 
-    /** Part of a {@link Transaction}: the node exists, in that version; -1 means any. */
+    /** Checks within a {@link Transaction} that the node exists with that version. Version -1 matches any. */
     public static ZkRequest<Boolean> checkNode(String path, int version) {
         return ordered(OpCode.CHECK, withNumber(path, version), DONE);
     }
@@ -151,7 +156,7 @@ public final class ZkRequest<R> {
         };
     }
 
-    /** Replaces a node's data; version -1 means any. */
+    /** Replaces a node's data. Version -1 matches any. */
     public static ZkRequest<NodeStat> writeNode(String path, byte @Nullable [] data, int version) {
         Body body = (out, chroot) -> {
             out.writeString(chroot.toServer(path));
@@ -161,7 +166,7 @@ public final class ZkRequest<R> {
         return ordered(OpCode.SET_DATA, body, (in, chroot) -> NodeStat.read(in));
     }
 
-    /** A write, with the author and the comment that the history of a configuration key shows. */
+    /** Attaches an author and comment, for the history of a configuration key, to a write. */
     public static <R> ZkRequest<R> noted(String author, String comment, ZkRequest<R> write) {
         Body body = (out, chroot) -> {
             out.writeString(author);
@@ -172,12 +177,12 @@ public final class ZkRequest<R> {
         return ordered(OpCode.NOTED, body, write.answer).since(ProtocolExtension.NOTED);
     }
 
-    // ---- reads; with a watcher, the server leaves a one-shot watch
+    // Reads. If a watcher is given, the server sets a one-shot watch.
 
-    /** A node's data and properties. */
+    /** The data and Stat of a node. */
     public record NodeData(byte @Nullable [] data, NodeStat stat) {}
 
-    /** Asks whether a node exists; the watch is left in either case. */
+    /** Checks whether a node exists, and sets the watch in either case. */
     public static ZkRequest<NodeStat> nodeExists(String path, @Nullable Watcher watcher) {
         return look(OpCode.EXISTS, path, watcher != null, (in, chroot) -> NodeStat.read(in))
                 .watching(
@@ -192,7 +197,7 @@ public final class ZkRequest<R> {
                                 });
     }
 
-    /** Reads a node; the watch is left if it exists. */
+    /** Reads a node, and sets the watch if it exists. */
     public static ZkRequest<NodeData> readNode(String path, @Nullable Watcher watcher) {
         return readNode(path, watcher, (in, chroot) -> new NodeData(in.readBuffer(), NodeStat.read(in)));
     }
@@ -209,7 +214,7 @@ public final class ZkRequest<R> {
                                 });
     }
 
-    /** Names the children of a node; the watch, for new and removed children, is left if the node exists. */
+    /** Lists a node's children, and sets a child watch if it exists. */
     public static ZkRequest<List<String>> listChildren(String path, @Nullable Watcher watcher) {
         return listChildren(OpCode.GET_CHILDREN, path, watcher, (in, chroot) -> in.readStrings());
     }
@@ -234,18 +239,18 @@ public final class ZkRequest<R> {
         return unordered(op, body, answer);
     }
 
-    /** Waits until the server has applied everything committed before. */
+    /** Waits until the server has applied everything committed earlier. */
     public static ZkRequest<Boolean> sync(String path) {
         return unordered(OpCode.SYNC, (out, chroot) -> out.writeString(chroot.toServer(path)), DONE);
     }
 
-    // ---- watches
+    // Watches.
 
     private static final int PERSISTENT_RECURSIVE = 1;
     private static final int DATA_WATCHES = 2;
     private static final int ALL_WATCHES = 3;
 
-    /** Watches a node and all below it until the session ends. */
+    /** Watches a subtree until the session ends. */
     public static ZkRequest<Boolean> watchTree(String path, Watcher watcher) {
         return unordered(OpCode.ADD_WATCH, withNumber(path, PERSISTENT_RECURSIVE), DONE)
                 .watching((watches, code) -> {
@@ -255,12 +260,12 @@ public final class ZkRequest<R> {
                 });
     }
 
-    /** Removes the session's watches on a node that {@link #readNode} and {@link #nodeExists} have left. */
+    /** Removes the session's watches set by {@link #readNode} and {@link #nodeExists} on a node. */
     public static ZkRequest<Boolean> removeDataWatches(String path) {
         return unordered(OpCode.REMOVE_WATCHES, withNumber(path, DATA_WATCHES), DONE);
     }
 
-    /** Removes all watches of the session on this path, {@link #watchTree} too. */
+    /** Removes all of the session's watches on this path, including {@link #watchTree}. */
     public static ZkRequest<Boolean> removeWatches(String path) {
         return unordered(OpCode.REMOVE_WATCHES, withNumber(path, ALL_WATCHES), DONE);
     }

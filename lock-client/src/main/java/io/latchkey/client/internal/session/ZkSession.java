@@ -18,26 +18,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session with an ensemble, kept alive over any number of connections, and replaced by a new one when it has expired.
+ * A session with a cluster that spans reconnections and is replaced when it expires.
  *
- * <p>Loop only, except {@link #state}, {@link #serverSession} and {@link #lastTrouble}, which any thread may read.
+ * <p>Confined to the event loop, except for {@link #state}, {@link #serverSession} and {@link #lastTrouble}.
  *
- * <p>When our own clock says that a session may have expired, it <em>is</em> over, even if a server would still take
- * it: before a new session is opened, the old one is closed on the server, so that nothing ephemeral of it stays
- * behind. Only a session that held locks with a lock-delay is not closed: the delay begins when the servers let the
- * session expire.
+ * <p>Once the local clock indicates that a session may have expired, it <em>is</em> expired, even if a server would
+ * still accept it. The old session is closed on the server before a new one is opened, so that none of its ephemerals
+ * remain. The exception is a session that held locks with a lock-delay, which starts only when the servers expire the
+ * session.
  */
 public final class ZkSession {
     private static final Logger LOG = LoggerFactory.getLogger(ZkSession.class);
-    /** Pings are sent after a third of the timeout, a silent server is given up after another third. */
+    /** A ping is sent after a third of the timeout, and an unresponsive server is abandoned after another third. */
     private static final int PARTS = 3;
 
-    /** Requests that wait for their answer on a connection: more would keep pings waiting until the session is over. */
+    /** The in-flight limit per connection. More could delay pings until the session expires. */
     private static final int IN_FLIGHT_MAX = 1_024;
 
     /**
-     * After how many refusals the sign-in counts as wrong. One server may not know yet of a user or a token that was
-     * made just now.
+     * The number of rejections after which credentials are considered invalid. One server may not know a new user or
+     * token yet.
      */
     private static final int REFUSALS = 2;
 
@@ -64,9 +64,9 @@ public final class ZkSession {
     private volatile String lastTrouble = "no server has responded yet";
     private @Nullable ServerSession sessionToClose;
     private @Nullable ServerConnection link;
-    /** When {@link #checkTimeouts} ran last: as it runs often, a long gap shows that the process stood still. */
+    /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
     private long lookedNanos;
-    /** Sign-ins that were refused since the last good connection. */
+    /** Authentication failures since the last successful connection. */
     private int refusals;
 
     private Runnable whenRefused = () -> {};
@@ -77,7 +77,7 @@ public final class ZkSession {
     private Loop.@Nullable Timer housekeeping;
     private @Nullable Runnable whenClosed;
 
-    /** Makes a session; {@link #start} opens it. */
+    /** Creates a session, which {@link #start} opens. */
     public ZkSession(SessionConfig config, NetworkLoop loop, MonotonicClock clock) {
         this.config = config;
         this.loop = loop;
@@ -86,7 +86,7 @@ public final class ZkSession {
         this.chroot = new Chroot(config.servers().chroot());
         this.lostHistory = new DataLossDetector(config.timeoutMillis() * 1_000_000L);
         this.queue = new RequestQueue(config.requestMillis() * 1_000_000L, clock.nanos());
-        // two servers can be tried within the margin that is left when a silent one is given up
+        // Allows two servers to be tried in the margin left after abandoning an unresponsive one.
         this.dialer = new Dialer(
                 loop,
                 config.tls() == null ? loop.network() : new TlsNetwork(loop.network(), config.tls()),
@@ -95,7 +95,7 @@ public final class ZkSession {
                 config.timeoutMillis());
     }
 
-    /** Begins to connect. */
+    /** Starts connecting. */
     public void start() {
         long period = Math.min(
                 HOUSEKEEPING_MILLIS_MAX,
@@ -104,59 +104,60 @@ public final class ZkSession {
         dial();
     }
 
-    /** Sets what to run when servers refuse the client's sign-in. To be called before {@link #start}. */
+    /** Sets the callback for authentication failure. Must be called before {@link #start}. */
     void whenRefused(Runnable then) {
         whenRefused = then;
     }
 
-    /** The state as of now. Any thread. */
+    /** Returns the current state. Thread-safe. */
     public ConnectionState state() {
         return state;
     }
 
-    /** The session that is open, if any. Any thread. */
+    /** Returns the open session, if any. Thread-safe. */
     public @Nullable ServerSession serverSession() {
         return serverSession;
     }
 
-    /** Why the last connection failed, in words. Any thread. */
+    /** Returns why the last connection failed. Thread-safe. */
     public String lastTrouble() {
         return lastTrouble;
     }
 
-    /** Whether servers refuse the client's sign-in, so that waiting for a connection is of no use. Loop only. */
+    /**
+     * Returns whether the servers reject the credentials, so that waiting for a connection is pointless. Confined to
+     * the event loop.
+     */
     public boolean isRefused() {
         return refusals >= REFUSALS;
     }
 
-    /** Adds a listener, called in the order of adding. */
+    /** Adds a listener. Listeners are called in registration order. */
     public void addListener(SessionListener listener) {
         listeners.add(listener);
     }
 
-    /** Forgets a listener. */
     public void removeListener(SessionListener listener) {
         listeners.remove(listener);
     }
 
-    /** Forgets a watcher. */
+    /** Removes a watcher locally. */
     public void unwatch(String path, Watcher watcher) {
         watches.remove(path, watcher);
     }
 
-    /** Number of watches held. */
     public int watchCount() {
         return watches.size();
     }
 
-    /** Number of entries in queues that servers follow for this session. */
+    /** Returns the number of queue entries whose status the servers push to this session. */
     public int followedCount() {
         return entries.size();
     }
 
     /**
-     * Whether to try one of Latchkey's own requests: if the server has agreed on them, or if there is no connection
-     * just now. If the next server doesn't know them, the request fails with {@link ResultCode#UNIMPLEMENTED} without being
+     * Returns whether to try an extension request, which is the case if the server negotiated the extension or there is
+     * no connection. If the next server lacks it, the request fails with {@link ResultCode#UNIMPLEMENTED} without being
      * sent.
      */
     public boolean mayBeExtended() {
@@ -164,19 +165,19 @@ public final class ZkSession {
                 && (state != ConnectionState.CONNECTED || link == null || link.extension() > 0);
     }
 
-    /** Whether the present server pushes keys to who follows them. */
+    /** Returns whether the current server pushes keys to subscribers. */
     public boolean isPushedTo() {
         return link != null && link.extension() >= ProtocolExtension.PUSHED;
     }
 
-    /** Who gets what is pushed. */
+    /** Returns the listeners for pushed keys. */
     public PushTable pushes() {
         return pushes;
     }
 
     /**
-     * Sets who is told of an entry that the server follows since this session's {@link LockRequest#acquire}; one
-     * listener for each path.
+     * Sets the listener, one per path, for an entry whose status is pushed after this session's {@link
+     * LockRequest#acquire}.
      */
     public void follow(String path, EntryListener listener) {
         entries.add(path, listener);
@@ -188,12 +189,12 @@ public final class ZkSession {
     }
 
     /**
-     * Sends a request, behind all requests submitted before.
+     * Sends a request after all previously submitted ones.
      *
-     * @param scope    the session it belongs to: it waits for a connection as long as that session lives and fails with
-     *                 {@link ResultCode#SESSION_EXPIRED} with it. Null for any session: it waits for a connection at most the
-     * request time.
-     * @param callback is called exactly once, on the loop, possibly before this returns
+     * @param scope the owning session. The request waits for a connection as long as that session lives, and fails with
+     *     {@link ResultCode#SESSION_EXPIRED} when it ends. If null, any session may be used and the wait is limited by
+     *     the request timeout.
+     * @param callback called exactly once, on the event loop, possibly before this method returns
      */
     public <R> void submit(ZkRequest<R> request, @Nullable ServerSession scope, Consumer<RequestResult<R>> callback) {
         PendingRequest<R> pending = new PendingRequest<>(request, scope, clock.nanos(), callback);
@@ -209,10 +210,7 @@ public final class ZkSession {
         }
     }
 
-    /**
-     * Makes the nodes that the chroot of the connect string names, as far as they are missing. To be called before the
-     * first node below them is made.
-     */
+    /** Creates the missing nodes of the chroot. Must be called before the first node under it is created. */
     public void makeRoot() {
         for (String level : chroot.levels()) {
             submit(ZkRequest.createRoot(level), null, outcome -> {
@@ -226,7 +224,7 @@ public final class ZkSession {
         }
     }
 
-    /** Sends as many requests as the connection takes. This is called again when one of them is answered. */
+    /** Sends queued requests up to the in-flight limit. Called again after each response. */
     private void sendQueued() {
         while (state == ConnectionState.CONNECTED && link != null && link.inFlightCount() < IN_FLIGHT_MAX) {
             PendingRequest<?> next = queue.poll();
@@ -245,7 +243,7 @@ public final class ZkSession {
         }
     }
 
-    /** Closes the session on the server, or gives up after half a timeout; everything outstanding fails. */
+    /** Closes the session on the server, giving up after half the timeout. All outstanding requests fail. */
     public void close(Runnable closed) {
         if (state == ConnectionState.CLOSED) {
             closed.run();
@@ -275,7 +273,7 @@ public final class ZkSession {
             return;
         }
         whenClosed = null;
-        // what was sent may have happened, but nothing of the session outlives it
+        // Sent requests may have been applied, but nothing scoped to the session outlives it.
         discardLink()
                 .forEach(pending ->
                         pending.failed(pending.scope == null ? ResultCode.CONNECTION_LOST : ResultCode.CLOSED));
@@ -288,7 +286,7 @@ public final class ZkSession {
         closed.run();
     }
 
-    // ---- connecting
+    // Connecting.
 
     private void dial() {
         if (state != ConnectionState.CLOSED) {
@@ -307,7 +305,7 @@ public final class ZkSession {
         link = opened;
         ServerSession wanted = sessionToClose != null ? sessionToClose : serverSession;
         if (wanted == null) {
-            // with the last zxid seen, so that a server that lags behind does not show us older data
+            // Send the last seen zxid so that a lagging server cannot serve older data.
             opened.sendHandshake(seen, config.timeoutMillis(), 0, new byte[0], wishFor(null));
         } else {
             opened.sendHandshake(seen, wanted.timeoutMillis(), wanted.id(), wanted.password, wishFor(wanted));
@@ -315,7 +313,8 @@ public final class ZkSession {
     }
 
     /**
-     * Looks for the leader only if there is time: a session that may end soon goes to the first server that takes it.
+     * Requests redirection to the leader only if there is time. A session close to expiry uses the first server that
+     * accepts it.
      */
     private RequestedFeatures wishFor(@Nullable ServerSession wanted) {
         if (config.offer() != RequestedFeatures.LEADER) {
@@ -360,9 +359,9 @@ public final class ZkSession {
     }
 
     /**
-     * The server lacks changes that this client has seen. It may catch up, and other servers may have them. If servers
-     * say so again and again for as long as a session lasts, the changes are lost for good. Then the client starts
-     * over, since it could never connect otherwise.
+     * Handles a server that lacks changes this client has seen. It may catch up, or other servers may have them. If
+     * servers keep reporting this for a whole session timeout, the changes are permanently lost and the client starts
+     * over, since it could otherwise never connect.
      */
     private void onBehind(ServerConnection link) {
         lostHistory.serverIsBehind(clock.nanos());
@@ -385,7 +384,7 @@ public final class ZkSession {
         }
     }
 
-    /** Closes, on the server, a session that is over for this client. */
+    /** Closes a locally expired session on the server. */
     private void closeOldSession(ServerConnection link, HandshakeReply reply) {
         if (reply.refused()) {
             sessionToClose = null;
@@ -396,8 +395,8 @@ public final class ZkSession {
     }
 
     /**
-     * The connection counts only when the server has accepted the sign-in. A server that refuses it is left, like one
-     * that does not answer.
+     * Authenticates before the connection is used. A server that rejects the credentials is treated like an
+     * unresponsive one.
      */
     private void signIn(ServerConnection link, ServerSession current) {
         if (config.signIn() == null) {
@@ -412,7 +411,7 @@ public final class ZkSession {
         refusals = 0;
         LOG.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
-        // first, so that what listeners submit now is sent behind what has waited
+        // Change the state first, so that what listeners submit is sent after the queued requests.
         become(ConnectionState.CONNECTED, current);
         sendQueued();
         if (link.extension() > 0) {
@@ -422,7 +421,7 @@ public final class ZkSession {
         }
     }
 
-    // ---- losing
+    // Connection loss.
 
     private final class Events implements ServerConnection.Listener {
         @Override
@@ -481,10 +480,7 @@ public final class ZkSession {
         }
     }
 
-    /**
-     * A server refuses the sign-in. From the second refusal on, requests that wait for a connection fail at once: to
-     * wait longer would change nothing.
-     */
+    /** Handles rejected credentials. From the second rejection, requests waiting for a connection fail immediately. */
     private void refused(ServerConnection by) {
         if (++refusals == 1) {
             LOG.error("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
@@ -496,7 +492,7 @@ public final class ZkSession {
     }
 
     private void broken(String why) {
-        // after too many refusals, servers close the connection without an answer
+        // After too many failures, servers close the connection without responding.
         boolean refused = isRefused();
         lastTrouble = (link == null ? "" : link.server() + ": ") + (refused ? REFUSED : why);
         if (state == ConnectionState.CLOSED) {
@@ -513,10 +509,10 @@ public final class ZkSession {
             LOG.info("session {} is suspended: {}", current, lastTrouble);
             become(ConnectionState.SUSPENDED, current);
         }
-        // what was sent is repeated before what was not sent yet
+        // Retries of sent requests go before the unsent ones.
         List<PendingRequest<?>> unsent = queue.takeAll();
         lost.forEach(pending -> pending.failed(ResultCode.CONNECTION_LOST));
-        if (state == ConnectionState.CLOSED) { // one of those callbacks has closed the client
+        if (state == ConnectionState.CLOSED) { // A callback closed the client.
             unsent.forEach(pending -> pending.failed(ResultCode.CLOSED));
         } else {
             queue.addAll(unsent);
@@ -577,7 +573,7 @@ public final class ZkSession {
         }
     }
 
-    // ---- time
+    // Timeouts.
 
     private void checkTimeouts() {
         if (state == ConnectionState.CLOSED || !checkAlive()) {

@@ -1,6 +1,6 @@
 /**
- * The connection to an ensemble over the ZooKeeper client protocol: one event loop, one server session at a time.
- * Everything in here runs on the loop unless its documentation says otherwise.
+ * The connection to a cluster over the ZooKeeper client protocol, with one event loop and one server session at a time.
+ * Everything is confined to the event loop unless documented otherwise.
  */
 @NullMarked
 package io.latchkey.client.internal.session;

@@ -21,18 +21,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file with the keys of one view. It is replaced as a whole, so whoever reads it finds an old one or a new one, and
- * several processes may share it: the last one to write wins, and all write what they get from the servers. Any thread.
+ * The snapshot file of one view. It is replaced atomically, so several processes may share it: all write the servers'
+ * values, and the last writer wins. Thread-safe.
  *
- * <p>Format 1, in network byte order: a mark and the format, 4 bytes each; the path of the view; the number of keys;
- * for each its name, version, zxid and value; then the CRC-32C of all this in 8 bytes. Texts are in UTF-8, and they and
- * values begin with their length in 4 bytes.
+ * <p>Format 1, in network byte order: magic and format version, 4 bytes each; the view's path; the key count; each
+ * key's name, version, zxid and value; and a CRC-32C of all this in 8 bytes. Strings are UTF-8. Strings and values have
+ * a 4-byte length prefix.
  */
 public final class ConfigSnapshotFile {
     private static final String SUFFIX = ".snapshot";
     private static final String UNFINISHED = ".tmp";
     private static final Duration ABANDONED = Duration.ofHours(1);
-    private static final int MARK = 0x4c6b4366; // LkCf
+    private static final int MARK = 0x4c6b4366; // "LkCf" in ASCII.
     private static final int FORMAT = 1;
     private static final int CHECKSUM_BYTES = Long.BYTES;
     private static final int KEY_BYTES_MIN = 4 + Integer.BYTES + Long.BYTES + 4;
@@ -43,13 +43,13 @@ public final class ConfigSnapshotFile {
     private final String name;
 
     /**
-     * What a file had.
+     * The contents of a snapshot file.
      *
-     * @param written when it was written
+     * @param written the time it was written
      */
     public record Contents(Instant written, List<SnapshotEntry> keys) {}
 
-    /** @param path of the view on the servers */
+    /** @param path the view's path on the servers */
     public ConfigSnapshotFile(Path dir, String path) {
         this.dir = dir;
         this.path = path;
@@ -63,21 +63,20 @@ public final class ConfigSnapshotFile {
         return Long.toHexString(crc.getValue());
     }
 
-    /** Whether there is any such file in a directory. */
+    /** Returns whether the directory contains any snapshot file. */
     public static boolean isIn(Path dir) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SUFFIX)) {
             return files.iterator().hasNext();
         } catch (IOException e) {
-            return false; // usually there is no such directory yet
+            return false; // Usually the directory does not exist yet.
         }
     }
 
-    /** Where it is. */
     public Path file() {
         return dir.resolve(name);
     }
 
-    /** Replaces the file. Only the owner of the process may read it. */
+    /** Replaces the file, which only the process owner can read. */
     public void write(List<SnapshotEntry> keys) throws IOException {
         byte[] bytes = encode(keys);
         Files.createDirectories(dir);
@@ -94,7 +93,7 @@ public final class ConfigSnapshotFile {
         }
     }
 
-    /** Removes what processes have left that were killed while they wrote. */
+    /** Deletes temporary files left by processes that were killed while writing. */
     private void removeAbandoned(Instant before) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + UNFINISHED)) {
             for (Path each : files) {
@@ -133,8 +132,8 @@ public final class ConfigSnapshotFile {
     /**
      * Reads the file.
      *
-     * @return null if there is none
-     * @throws IOException if it can't be used; the message says why
+     * @return null if it does not exist
+     * @throws IOException if it is unusable
      */
     public @Nullable Contents read() throws IOException {
         byte[] bytes;

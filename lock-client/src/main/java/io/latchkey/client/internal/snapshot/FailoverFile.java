@@ -11,22 +11,23 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * Values that count whatever the servers say: a file of properties in UTF-8, with names like {@code orders/pool.max}.
+ * Overrides that take precedence over published values: a UTF-8 properties file with names such as {@code
+ * orders/pool.max}.
  */
 public final class FailoverFile {
     private FailoverFile() {}
 
     /**
-     * The values for one view, by the names of the keys there. None if there is no file.
+     * Returns the overrides for one view by relative key, or none if the file does not exist.
      *
-     * @throws IllegalArgumentException if the file can't be read: who has written it wants it to count
+     * @throws IllegalArgumentException if the file is unreadable, since overrides must not be silently ignored
      */
     public static Map<String, String> read(Path file, String prefix) {
         Properties all = new Properties();
         try (Reader text = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             all.load(text);
         } catch (NoSuchFileException e) {
-            return Map.of(); // as it is on most days
+            return Map.of(); // The normal case.
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException("the failover file " + file + " must be a properties file in UTF-8", e);
         }

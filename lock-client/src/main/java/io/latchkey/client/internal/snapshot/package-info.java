@@ -1,4 +1,4 @@
-/** Configuration in files, for times when no server answers. Not part of the public interface. */
+/** Local configuration files for when no server is reachable. Internal API. */
 @NullMarked
 package io.latchkey.client.internal.snapshot;
 

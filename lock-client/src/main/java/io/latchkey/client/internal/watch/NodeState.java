@@ -5,13 +5,13 @@ import io.latchkey.client.internal.session.ZkRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was seen of a node.
+ * The observed state of a node.
  *
- * @param code {@link ResultCode#OK}, {@link ResultCode#NO_NODE}, or why nothing can be seen
+ * @param code {@link ResultCode#OK}, {@link ResultCode#NO_NODE}, or the error that prevented the read
  * @param node null unless {@link ResultCode#OK}
  */
 public record NodeState(ResultCode code, ZkRequest.@Nullable NodeData node) {
-    /** Whether there is no such node. */
+    /** Returns whether the node does not exist. */
     public boolean absent() {
         return code == ResultCode.NO_NODE;
     }

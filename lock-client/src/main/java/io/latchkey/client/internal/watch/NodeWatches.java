@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Watches single nodes for all parts of a client. There is one watch for each node, however many listeners it has. It
- * is removed from the server with the last listener. Nothing else may watch the same nodes. Loop only.
+ * Multiplexes single-node watches for the whole client. Each node has one server watch, which is removed with its last
+ * listener. Nothing else may watch the same nodes. Confined to the event loop.
  */
 public final class NodeWatches {
     private final SharedClientState core;
     private final Map<String, NodeWatch> watches = new HashMap<>();
 
-    /** Makes it. Any thread. */
+    /** Thread-safe. */
     public NodeWatches(SharedClientState core) {
         this.core = core;
         core.onLoop(() -> core.session().addListener((state, serverSession) -> {
@@ -30,20 +30,19 @@ public final class NodeWatches {
         }));
     }
 
-    /** Whose watches these are. */
     public SharedClientState core() {
         return core;
     }
 
     /**
-     * Calls the listener with the state of the node: after all requests that were submitted before, and again whenever
-     * the node may have changed.
+     * Calls the listener with the node's state after all previously submitted requests, and whenever it may have
+     * changed.
      */
     public void add(String path, Consumer<NodeState> listener) {
         watches.computeIfAbsent(path, p -> new NodeWatch(core, p, this)).add(listener);
     }
 
-    /** Stops calling the listener. */
+    /** Removes the listener. */
     public void remove(String path, Consumer<NodeState> listener) {
         NodeWatch watch = watches.get(path);
         if (watch != null) {
@@ -51,12 +50,15 @@ public final class NodeWatches {
         }
     }
 
-    /** False if it was retired before: who stops waiting may begin again at once, with another watch. */
+    /**
+     * Returns false if the watch was already retired. A caller that stopped waiting may have started again with a new
+     * watch.
+     */
     boolean retire(String path, NodeWatch watch) {
         return watches.remove(path, watch);
     }
 
-    /** Watches one node until the last listener is gone. Loop only. */
+    /** Watches one node until its last listener is removed. Confined to the event loop. */
     private static final class NodeWatch {
         private static final long AGAIN_MILLIS = 100;
 
@@ -65,7 +67,7 @@ public final class NodeWatches {
         private final NodeWatches all;
         private final List<Consumer<NodeState>> listeners = new ArrayList<>(1);
         private final Watcher watcher = event -> look();
-        /** Only the newest look counts. */
+        /** Only the result of the latest read is used. */
         private int looks;
 
         private int underWay;
@@ -86,9 +88,7 @@ public final class NodeWatches {
             retireIfDone();
         }
 
-        /**
-         * Reads the node and sets a watch. Without a connection it does nothing: the next connection begins with this.
-         */
+        /** Reads the node and sets a watch. Does nothing while disconnected, since each new connection calls it. */
         void look() {
             ConnectionState state = core.session().state();
             if (listeners.isEmpty()) {
@@ -101,7 +101,7 @@ public final class NodeWatches {
             }
             int mine = ++looks;
             underWay += 2;
-            // the watch first: on one connection a change is then either in what is read or told afterwards
+            // Set the watch first, so that every change is either in the read or reported afterwards.
             core.session()
                     .submit(ZkRequest.nodeExists(path, watcher), core.session().serverSession(), outcome -> {
                         underWay--;
@@ -120,7 +120,7 @@ public final class NodeWatches {
             switch (outcome.code()) {
                 case OK, NO_NODE, NO_AUTH, CLOSED -> tell(new NodeState(outcome.code(), outcome.reply()));
                 case CONNECTION_LOST, SESSION_EXPIRED -> {
-                    // the next connection begins with a look
+                    // The next connection starts with a read.
                 }
                 default -> core.loop().after(AGAIN_MILLIS, this::look);
             }
@@ -131,8 +131,8 @@ public final class NodeWatches {
         }
 
         /**
-         * Removes the watch if nobody needs it any more, but not before all answers have come: a watch that is still
-         * being set can't be removed.
+         * Removes an unused watch once all responses have arrived, because a watch that is still being set cannot be
+         * removed.
          */
         private void retireIfDone() {
             if (!listeners.isEmpty() || underWay > 0 || !all.retire(path, this)) {
@@ -141,7 +141,7 @@ public final class NodeWatches {
             core.session().unwatch(path, watcher);
             if (core.session().state() == ConnectionState.CONNECTED) {
                 core.session().submit(ZkRequest.removeDataWatches(path), null, outcome -> {
-                    // no watch is there: the event of a change has used it up
+                    // The watch has already fired.
                 });
             }
         }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches nodes and all below them, for all parts of a client. There is one lasting watch for each node, which is
- * removed from the server with the last listener. Loop only.
+ * Multiplexes subtree watches for the whole client. Each node has one persistent server watch, which is removed with
+ * its last listener. Confined to the event loop.
  */
 public final class TreeWatches {
     private static final Logger LOG = LoggerFactory.getLogger(TreeWatches.class);
@@ -26,7 +26,7 @@ public final class TreeWatches {
     private final SharedClientState core;
     private final Map<String, Tree> trees = new HashMap<>();
 
-    /** Makes it. Any thread. */
+    /** Thread-safe. */
     public TreeWatches(SharedClientState core) {
         this.core = core;
         core.onLoop(() -> core.session().addListener((state, serverSession) -> {
@@ -37,8 +37,8 @@ public final class TreeWatches {
     }
 
     /**
-     * Calls the listener with each change, and with null when anything may have changed: at the beginning and with each
-     * new connection. After that call the watch is set, so no change is missed that comes after a read.
+     * Calls the listener with each change, and with null when anything may have changed: initially and on each new
+     * connection. The watch is set by then, so no change after a subsequent read is missed.
      */
     public void add(String path, Consumer<@Nullable WatchEvent> listener) {
         Tree tree = trees.computeIfAbsent(path, Tree::new);
@@ -50,7 +50,7 @@ public final class TreeWatches {
         }
     }
 
-    /** Stops calling the listener. */
+    /** Removes the listener. */
     public void remove(String path, Consumer<@Nullable WatchEvent> listener) {
         Tree tree = trees.get(path);
         if (tree != null) {
@@ -88,7 +88,7 @@ public final class TreeWatches {
             core.session().submit(ZkRequest.watchTree(path, watcher), serverSession, outcome -> {
                 underWay--;
                 if (!outcome.ok() && watchedIn == serverSession) {
-                    watchedIn = null; // the next connection sets it again
+                    watchedIn = null; // The next connection sets it again.
                 }
                 if (!outcome.ok()
                         && outcome.code() != ResultCode.CONNECTION_LOST
@@ -107,7 +107,7 @@ public final class TreeWatches {
             core.session().unwatch(path, watcher);
             if (core.session().state() == ConnectionState.CONNECTED) {
                 core.session().submit(ZkRequest.removeWatches(path), null, outcome -> {
-                    // if the connection goes, the watch goes with it
+                    // If the connection is lost, so is the watch.
                 });
             }
         }

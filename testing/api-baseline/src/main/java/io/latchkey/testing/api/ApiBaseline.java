@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What was released goes on working: things are added, and none is taken away. Each kind of thing has a file with a
- * line for all that any release has offered.
+ * Checks backward compatibility: released elements may be added to but never removed. Each kind of element has a
+ * baseline file with one line for everything that any release has offered.
  */
 public final class ApiBaseline {
-    /** In a line that says what somebody has to give who uses the thing before it. */
+    /** In a baseline line, separates an element from something that its users must supply. */
     public static final String NEEDS = " needs ";
 
     private ApiBaseline() {}
 
     /**
-     * Compares what there is with what there was.
+     * Compares the current elements with the baseline.
      *
-     * @param kind names the file
-     * @param now  a line for each thing
-     * @throws AssertionError when something is gone, or something released needs more than it did
+     * @param kind the name of the baseline file
+     * @param now one line per current element
+     * @throws AssertionError if a released element was removed or has a new requirement
      */
     public static void check(String kind, Collection<String> now) {
         write(kind, now);
@@ -42,9 +42,8 @@ public final class ApiBaseline {
         SortedSet<String> needed = new TreeSet<>(now);
         needed.removeIf(line -> !line.contains(NEEDS) || released.contains(line) || !released.contains(user(line)));
         if (!gone.isEmpty() || !needed.isEmpty()) {
-            throw new AssertionError(
-                    say("Released, and gone. It must come back, as it was; mark it as deprecated:", gone)
-                            + say("Released, and now needs what nobody gives it. It must do without:", needed));
+            throw new AssertionError(say("Released API was removed. Restore it and mark it as deprecated:", gone)
+                    + say("Released API has new requirements. Make them optional:", needed));
         }
     }
 

@@ -27,13 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What programs can do with a package: a line for each thing. A member whose type has parameters has two, one for
- * programs that are compiled and one for their sources. Patterns that take records apart are left out, since a record
- * may get more components.
+ * Lists the public API of a package, one element per line. A member with a generic type has two lines, for binary and
+ * for source compatibility. Record patterns are excluded, since a record may gain components.
  */
 public final class PublicApi {
     private static final String OURS = "io.latchkey.";
-    /** What each class or record is anyway. */
+    /** The implicit supertypes of every class or record. */
     private static final Set<String> LANGUAGE = Set.of(
             "java.lang.Record",
             "java.lang.Enum",
@@ -48,7 +47,7 @@ public final class PublicApi {
 
     private PublicApi() {}
 
-    /** Of the public classes of some packages, without the packages below them. */
+    /** Lists the public classes of the given packages, excluding subpackages. */
     public static SortedSet<String> of(Path classes, String... packages) {
         PublicApi api = new PublicApi();
         for (String name : packages) {
@@ -134,7 +133,7 @@ public final class PublicApi {
         }
     }
 
-    /** With all that it extends and implements. */
+    /** Returns the type and all its supertypes. */
     private static Collection<Class<?>> family(Class<?> type) {
         Set<Class<?>> family = new LinkedHashSet<>(List.of(type));
         if (type.getSuperclass() != null && type.getSuperclass() != Object.class) {
@@ -174,7 +173,7 @@ public final class PublicApi {
         return variables(member) + (member.isVarArgs() ? parameters.replaceFirst("\\[]\\)$", "...)") : parameters);
     }
 
-    /** Only what a program has to catch, or can't. */
+    /** Lists only the checked exceptions. */
     private static String thrown(Executable member) {
         Type[] checked = Arrays.stream(member.getExceptionTypes())
                 .filter(type -> !RuntimeException.class.isAssignableFrom(type) && !Error.class.isAssignableFrom(type))

@@ -3,7 +3,7 @@ package io.latchkey.zab.runtime.dispatch;
 import io.latchkey.zab.runtime.ZabServer.TurnRunner;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a turn that a thread has promised to do, until it has time. Used by that thread alone. */
+/** Holds a scheduled turn until its thread is free to run it. Confined to that thread. */
 public final class DeferredTurn implements TurnRunner {
     private @Nullable Runnable turn;
 
@@ -13,7 +13,7 @@ public final class DeferredTurn implements TurnRunner {
         return true;
     }
 
-    /** Does it, if one was promised. */
+    /** Runs the scheduled turn, if any. */
     public void keep() {
         Runnable promised = turn;
         if (promised != null) {

@@ -3,13 +3,13 @@ package io.latchkey.zab.runtime.dispatch;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** How the engine's threads end. */
+/** Helpers for waiting on the engine's threads. */
 public final class EngineThreads {
     private EngineThreads() {}
 
     /**
-     * Waits until the thread has ended, unless it is the calling thread. An interrupt does not end the wait, and is
-     * restored afterwards.
+     * Waits uninterruptibly for the thread to exit, unless it is the calling thread. Restores the interrupt status
+     * afterwards.
      */
     public static void join(@Nullable Thread thread) {
         if (thread == null || thread == Thread.currentThread()) {

@@ -15,18 +15,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that goes to the engine. Any thread may put something in, and none waits. The thread that does the next
- * turn takes all of it at once; the package's documentation tells which thread that is.
+ * The engine's only input queue. Any thread may add to it without blocking. The thread that runs the next turn drains
+ * it completely; see the package documentation.
  *
- * <p>Each kind of input has a bound. Submissions count until they are {@link #release}d, by number and by bytes, and
- * are refused beyond the limit. If a peer sends more than fits into its {@link PeerFrameQueue}, its link is reset, since
- * frames must not be lost on a link that is up. Of ticks, tickets, states of links and ends of snapshots only the last
- * one is kept.
+ * <p>Every kind of input is bounded. Submissions count against a number and a byte limit until {@link #release}, and
+ * are rejected beyond them. A peer that overflows its {@link PeerFrameQueue} has its link reset, because frames must
+ * not be lost on a live link. Only the latest tick, ticket, link state and snapshot outcome are kept.
  */
 public final class Inbox implements PeerTransport.Listener {
     private static final int TOUCHES_MAX = 1 << 20;
     private static final int SUBSCRIBERS_MAX = 1 << 10;
-    /** More work than this is left to the engine's thread: a {@code TurnRunner} has clients to serve. */
+    /** More work than this goes to the engine thread, because a {@code TurnRunner} has clients to serve. */
     private static final int LENT_SUBMISSIONS_MAX = 64;
 
     private static final long LENT_BYTES_MAX = 256 << 10;
@@ -37,13 +36,13 @@ public final class Inbox implements PeerTransport.Listener {
     private final long pendingBytesMax;
     private final long mailBytesMax;
     private final PeerTransport peers;
-    private final PeerFrameQueue[] mailboxes = new PeerFrameQueue[256]; // by server id
+    private final PeerFrameQueue[] mailboxes = new PeerFrameQueue[256]; // By server id.
     private final List<PeerFrameQueue> mailboxesUsed = new ArrayList<>();
     private Set<Long> touches = new HashSet<>();
     private List<TurnInput.QueuedSubmission> submissions = new ArrayList<>();
     private final List<ReplyTo> syncs = new ArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
-    private final List<Subscriber> unsubscribers = new ArrayList<>(); // at most as many as have subscribed
+    private final List<Subscriber> unsubscribers = new ArrayList<>(); // Bounded by the number of subscribers.
     private boolean serving;
     private int pending;
     private long pendingBytes;
@@ -62,8 +61,8 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * @param mailBytesMax what each peer may have sent that was not read yet
-     * @param peers whence frames come; a link is reset when a peer sends more than the engine keeps up with
+     * @param mailBytesMax the limit for unread bytes per peer
+     * @param peers the source of frames; a link is reset when its peer outpaces the engine
      */
     public Inbox(int pendingMax, long pendingBytesMax, long mailBytesMax, PeerTransport peers) {
         this.mailBytesMax = mailBytesMax;
@@ -73,18 +72,18 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * Called once, before the engine's thread starts.
+     * Initializes the inbox. Called once, before the engine thread starts.
      *
-     * @param aTurn takes what is here by {@link #lend} and deals with it
-     * @param diskIsLate whether submissions and what peers say are to stay here for now, because they would only make
-     *     more to write; called under the lock
+     * @param aTurn takes the input with {@link #lend} and processes it
+     * @param diskIsLate whether to hold back submissions and peer messages because the disk is lagging; called under
+     *     the lock
      */
     public void serve(Runnable aTurn, BooleanSupplier diskIsLate) {
         turn = aTurn;
         diskLags = diskIsLate;
     }
 
-    /** False, and nothing is taken, if the server does not serve or too much is pending. */
+    /** Queues a submission, or returns false if the server is not serving or too much is pending. */
     public boolean offer(Submission submission, ReplyTo whose, int bytes) {
         lock.lock();
         try {
@@ -102,10 +101,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /**
-     * Like {@link #offer}, for a caller that only wants to see everything that is committed. It counts as one
-     * submission without bytes.
-     */
+    /** Like {@link #offer}, for a sync. It counts as one submission of zero bytes. */
     public boolean offerSync(ReplyTo whose) {
         lock.lock();
         try {
@@ -121,7 +117,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** These many submissions, and their bytes, wait no longer. */
+    /** Releases the capacity of completed submissions. */
     public void release(int count, long bytes) {
         lock.lock();
         try {
@@ -132,7 +128,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** From now on submissions are taken. Engine's turn. */
+    /** Starts accepting submissions. Confined to the engine's turn. */
     public void acceptSubmissions() {
         lock.lock();
         try {
@@ -142,7 +138,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** From now on submissions are refused, and those that wait here are forgotten. Engine's turn. */
+    /** Starts rejecting submissions and discards the queued ones. Confined to the engine's turn. */
     public void refuseSubmissions() {
         lock.lock();
         try {
@@ -168,7 +164,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** Kept until the next tick, or until the next sync, since a sync must come after it. Wakes nobody. */
+    /** Queues session heartbeats until the next tick or sync, which must follow them. Does not wake the engine. */
     public void touch(long[] sessionIds) {
         lock.lock();
         try {
@@ -182,7 +178,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** False if the engine has ended and will tell nobody anything any more. */
+    /** Returns false if the engine has stopped and will publish nothing more. */
     public boolean subscribe(Subscriber subscriber) {
         lock.lock();
         try {
@@ -200,7 +196,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** After all that have subscribed before. */
+    /** Queues the removal, which is processed after all earlier subscriptions. */
     public void unsubscribe(Subscriber subscriber) {
         put(() -> {
             if (!closed) {
@@ -209,7 +205,7 @@ public final class Inbox implements PeerTransport.Listener {
         });
     }
 
-    /** @param clock does a turn if the engine's thread sleeps and nobody has promised one */
+    /** @param clock runs a turn if the engine thread is asleep and no turn is scheduled */
     public void tick(TurnRunner clock) {
         lock.lock();
         try {
@@ -225,9 +221,9 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * All up to this ticket is on disk.
+     * Reports that all writes up to this ticket are durable.
      *
-     * @param near does a turn if the engine's thread sleeps
+     * @param near runs a turn if the engine thread is asleep
      */
     public void durable(long ticket, TurnRunner near) {
         lock.lock();
@@ -243,7 +239,7 @@ public final class Inbox implements PeerTransport.Listener {
         put(() -> snapshot = new TurnInput.SnapshotOutcome(zxid, problem));
     }
 
-    /** An error after which this server must stop; the first one counts. */
+    /** Reports a fatal error. Only the first is kept. */
     public void fail(Throwable problem) {
         put(() -> failure = failure == null ? problem : failure);
     }
@@ -297,7 +293,7 @@ public final class Inbox implements PeerTransport.Listener {
         return box;
     }
 
-    /** The engine ends: nothing is taken any more. */
+    /** Stops the engine and rejects further input. */
     public void close() {
         put(() -> {
             closed = true;
@@ -315,7 +311,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** Wakes the engine's thread, for work that is urgent or rare. */
+    /** Wakes the engine thread for urgent or rare work. */
     private void wake() {
         if (owner == TurnOwner.NOBODY || owner == TurnOwner.PROMISED) {
             arrival.signal();
@@ -324,7 +320,7 @@ public final class Inbox implements PeerTransport.Listener {
 
     private void wake(TurnRunner near) {
         if (owner != TurnOwner.NOBODY) {
-            return; // somebody is at work, or about to be, and looks here afterwards
+            return; // A turn is running or scheduled, and will check the inbox afterwards.
         }
         if (serving && near.defer(turn)) {
             owner = TurnOwner.PROMISED;
@@ -334,8 +330,8 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * Waits until there is something to do, then hands everything over; nothing, if a turn was begun by a
-     * {@code TurnRunner} and is to be ended first. On the engine's thread alone.
+     * Blocks until there is work, then moves all of it to {@code input}. Moves nothing if a turn started by a {@code
+     * TurnRunner} must be finished first. Confined to the engine thread.
      */
     public void take(TurnInput input) {
         lock.lock();
@@ -357,9 +353,9 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * Hands everything over to a {@code TurnRunner} that has promised a turn, which calls {@link #giveBack} afterwards.
+     * Moves all input to a {@code TurnRunner} that scheduled a turn. It must call {@link #giveBack} afterwards.
      *
-     * @return false if the engine's thread has done it meanwhile, or is to do it: nothing was handed over
+     * @return false if nothing was moved because the engine thread has run the turn or must run it
      */
     public boolean lend(TurnInput input) {
         lock.lock();
@@ -384,9 +380,9 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * The turn of a {@code TurnRunner} is over; what has come meanwhile is for the engine's thread.
+     * Ends the turn of a {@code TurnRunner}. Input that arrived during it goes to the engine thread.
      *
-     * @param whole false if the engine's thread is to go on with this turn, right where it is
+     * @param whole false if the engine thread must resume this turn where it stopped
      */
     public void giveBack(boolean whole) {
         lock.lock();
@@ -403,7 +399,7 @@ public final class Inbox implements PeerTransport.Listener {
     private boolean isEveryday() {
         long bytes = 0;
         boolean links = false;
-        for (int i = 0; i < mailboxesUsed.size(); i++) { // without an iterator, since each turn passes here
+        for (int i = 0; i < mailboxesUsed.size(); i++) { // Avoids an iterator because this runs in every turn.
             bytes += mailboxesUsed.get(i).bytes();
             links |= mailboxesUsed.get(i).hasInput();
         }
@@ -428,11 +424,11 @@ public final class Inbox implements PeerTransport.Listener {
         input.durableTicket = durableTicket;
         input.tick = tick;
         boolean lags = diskLags.getAsBoolean();
-        // the leader has to hear of a session before it answers its sync
+        // The leader must receive a session's heartbeat before it responds to its sync.
         boolean hears = tick || (!lags && !syncs.isEmpty());
         if (hears && !touches.isEmpty()) {
             input.touches = touches.stream().mapToLong(Long::longValue).toArray();
-            touches = new HashSet<>(); // one that has been full is slow for good
+            touches = new HashSet<>(); // A set that was once large stays slow.
         }
         snapshot = null;
         durableTicket = 0;
@@ -461,22 +457,22 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * Which thread does the engine's next turn. Changes under the inbox's lock. The package's documentation tells how a
-     * turn changes hands.
+     * The thread that runs the next turn. Guarded by the inbox's lock; the package documentation describes the
+     * transitions.
      */
     private enum TurnOwner {
-        /** The engine's thread is awake. */
+        /** The engine thread is awake. */
         ENGINE_THREAD,
-        /** It sleeps, and there is nothing to do. */
+        /** The engine thread is asleep and there is no work. */
         NOBODY,
         /**
-         * It sleeps, and a {@code TurnRunner} has promised to do the next turn. If that is late, the engine's thread
-         * does it.
+         * The engine thread is asleep and a {@code TurnRunner} has scheduled the next turn. The engine thread runs it
+         * if that is late.
          */
         PROMISED,
-        /** A {@code TurnRunner} does a turn. */
+        /** A {@code TurnRunner} is running a turn. */
         TURN_RUNNER,
-        /** A {@code TurnRunner} has done a part of a turn; the engine's thread does the rest. */
+        /** A {@code TurnRunner} ran part of a turn, and the engine thread must finish it. */
         UNFINISHED
     }
 }

@@ -4,19 +4,19 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Frames from one peer that the engine has not read yet. When a link is lost, its frames are dropped, so only the last
- * link counts. Under the inbox's lock.
+ * The unread frames from one peer. Frames of a lost link are dropped, so only the latest link matters. Guarded by the
+ * inbox's lock.
  */
 public final class PeerFrameQueue {
     public static final long NO_LINK = -1;
 
-    /** What a frame costs beside its bytes. */
+    /** The memory overhead of a frame. */
     private static final int FRAME_OVERHEAD_BYTES = 64;
 
     private final int peer;
     private final long bytesMax;
     private Queue<byte[]> frames = new ArrayDeque<>();
-    private Queue<byte[]> handed = new ArrayDeque<>(); // to the last turn
+    private Queue<byte[]> handed = new ArrayDeque<>(); // The queue passed to the last turn.
     private long bytes;
     private long link = NO_LINK;
     private int version;
@@ -52,12 +52,14 @@ public final class PeerFrameQueue {
         snapshotSent = false;
     }
 
-    /** The last chunk of a snapshot has been sent on this link: what was said since may follow. */
+    /** Records that a snapshot was completely sent on this link, so held-back messages may follow. */
     void snapshotSent(long ofLink) {
         snapshotSent |= ofLink == link && up;
     }
 
-    /** True if this frame was the first one too many: the link is of no more use, and what follows on it is dropped. */
+    /**
+     * Queues a frame. Returns true on the first overflow, after which the link is unusable and its frames are dropped.
+     */
     boolean add(long ofLink, byte[] frame) {
         if (ofLink != link || !up || overflowed) {
             return false;
@@ -71,17 +73,17 @@ public final class PeerFrameQueue {
         return false;
     }
 
-    /** Of frames that wait here, about. */
+    /** Returns the approximate size of the queued frames. */
     long bytes() {
         return bytes;
     }
 
-    /** Of the link itself. */
+    /** Returns whether there is input from the link. */
     boolean hasInput() {
         return changed || snapshotSent;
     }
 
-    /** The turn before has ended, so its queue can be used again. */
+    /** Moves the frames to {@code input}. The previous turn has ended, so its queue is reused. */
     void handTo(TurnInput input) {
         if (changed || snapshotSent || !frames.isEmpty()) {
             Queue<byte[]> now = frames;

@@ -7,14 +7,14 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 
 /**
- * How much of a turn its thread may do. The engine's thread does all of it. A {@code TurnRunner} has clients to serve:
- * it does as much as they can wait for, and leaves the rest to the engine's thread. Engine's turn.
+ * Limits how much of a turn a thread may run. The engine thread is unlimited. A {@code TurnRunner} has clients to
+ * serve, so it leaves the remainder to the engine thread. Confined to the engine's turn.
  */
 public final class TurnBudget {
-    /** Changes to the tree; each takes some microseconds, so all of them about one millisecond. */
+    /** The budget in tree changes. Each takes a few microseconds, about one millisecond in total. */
     static final int LENT_MAX = 256;
 
-    /** What takes about as long to copy and to sum up as a change takes otherwise. */
+    /** The number of bytes that take about as long to copy and checksum as one change. */
     private static final int BYTES_PER_CHANGE = 4 << 10;
 
     private long left = Long.MAX_VALUE;
@@ -33,15 +33,18 @@ public final class TurnBudget {
         spent = false;
     }
 
-    /** False if to apply this is more than what is left: it is not to be done now, and nothing behind it is. */
+    /**
+     * Charges the cost of applying a proposal. Returns false if it exceeds the budget, in which case it and everything
+     * after it must be deferred.
+     */
     public boolean take(Proposal committed) {
         return whole || take(TxnFormat.changes(committed.bytes(), committed.from()), committed.txnBytes());
     }
 
     /**
-     * As the other one, for what a leader makes of a request.
+     * Charges the cost of preparing a request on the leader.
      *
-     * @param tree from which the end of a session takes all its ephemerals
+     * @param tree used to count the ephemerals that closing a session deletes
      */
     public boolean take(Submission submission, long bytes, DataTree tree) {
         int changes = 1;
@@ -61,15 +64,15 @@ public final class TurnBudget {
     }
 
     /**
-     * Takes all that is left, for work of unknown length. Returns false if the thread is a {@code TurnRunner}: then the
-     * engine's thread is to do it.
+     * Charges for work of unknown length. Returns false on a {@code TurnRunner}, which must leave it to the engine
+     * thread.
      */
     public boolean takeAll() {
         spent |= !whole;
         return !spent;
     }
 
-    /** Something was left undone. */
+    /** Returns whether any work was deferred. */
     public boolean isSpent() {
         return spent;
     }

@@ -9,24 +9,23 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine has taken from its {@link Inbox} for one turn and has not finished yet. The same object is used for
- * every turn. Engine's turn.
+ * The unprocessed input that the current turn took from the {@link Inbox}. Reused for every turn, and confined to it.
  */
 public final class TurnInput {
-    /** A submission that waits to be numbered. */
+    /** A submission that has not been numbered yet. */
     public record QueuedSubmission(Submission submission, ReplyTo replyTo, int bytes) {}
 
     /**
-     * What came from a peer.
+     * The input from one peer.
      *
-     * @param link the link it came by, or the last one that there was
-     * @param version of the peer protocol that is spoken on it
-     * @param up whether that link is up, as far as is known
-     * @param snapshotSent whether a snapshot has been sent on it whole
+     * @param link the link that it arrived on, or the most recent one
+     * @param version the link's peer protocol version
+     * @param up whether the link is believed to be up
+     * @param snapshotSent whether a snapshot was completely sent on the link
      */
     public record Mail(int peer, long link, int version, boolean up, boolean snapshotSent, Queue<byte[]> frames) {}
 
-    /** How the writing of a snapshot ended: well if there is no failure. */
+    /** The outcome of writing a snapshot. The failure is null on success. */
     public record SnapshotOutcome(long zxid, @Nullable Throwable failure) {}
 
     public List<QueuedSubmission> submissions = new ArrayList<>();

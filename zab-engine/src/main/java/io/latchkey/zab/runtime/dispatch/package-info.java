@@ -1,38 +1,37 @@
 /**
- * The engine's inbox, and which thread does the engine's next turn.
+ * The engine's inbox and the scheduling of turns.
  *
- * <p>The engine works in turns. A turn takes everything from the {@link Inbox}, steps the core for each item, and then
- * hands out what the steps asked for. Turns never overlap, and each sees all that the one before it did. So whatever is
- * said to happen on <i>the engine's turn</i> needs no lock, although the thread may differ from turn to turn.
+ * <p>The engine works in turns. A turn drains the {@link Inbox}, steps the core for each item, and dispatches the
+ * effects. Turns never overlap, and each happens-before the next. State confined to <i>the engine's turn</i> therefore
+ * needs no lock, although the thread may differ between turns.
  *
- * <p><b>Why other threads do turns.</b> The engine has a thread, which sleeps while there is nothing to do. To wake it
- * costs more than a usual turn, and the thread that brought the work has to be woken for the answer. So that thread
- * does the turn itself, after what it does at the moment. It is a {@link io.latchkey.zab.runtime.TurnRunner}: an event
- * loop that brings a frame or a request, the log thread that brings a ticket and has nothing to write, or the ticker.
+ * <p><b>Why other threads run turns.</b> The engine thread sleeps while idle. Waking it costs more than a typical turn,
+ * and the submitting thread must then be woken for the response. That thread therefore runs the turn itself, after its
+ * current task. It is a {@link io.latchkey.zab.runtime.TurnRunner}: an event loop with a frame or request, the
+ * otherwise idle log thread with a ticket, or the ticker.
  *
- * <p><b>How a turn changes hands.</b> {@code TurnOwner} says whose turn it is; it changes under the inbox's lock alone.
+ * <p><b>Ownership.</b> {@code TurnOwner} records who runs the next turn, and changes only under the inbox's lock.
  * <ol>
- *   <li>The engine's thread finds the inbox empty and sleeps: {@code NOBODY}.
- *   <li>A thread brings work and agrees to do the turn ({@code TurnRunner.defer}): {@code PROMISED}. If it does not
- *       agree, the engine's thread is woken.
- *   <li>The thread has time and takes the work ({@code Inbox.lend}): {@code TURN_RUNNER}. What arrives now waits.
- *   <li>It is done ({@code Inbox.giveBack}): {@code NOBODY} again, and the engine's thread is woken if more has
+ *   <li>The engine thread finds the inbox empty and sleeps: {@code NOBODY}.
+ *   <li>A thread adds work and agrees to run the turn ({@code TurnRunner.defer}): {@code PROMISED}. If it declines, the
+ *       engine thread is woken.
+ *   <li>The thread takes the work ({@code Inbox.lend}): {@code TURN_RUNNER}. New input waits.
+ *   <li>It finishes ({@code Inbox.giveBack}): {@code NOBODY} again, and the engine thread is woken if more input has
  *       arrived.
  * </ol>
  *
- * <p><b>What can go wrong, and what happens then.</b>
+ * <p><b>Fallbacks.</b>
  * <ul>
- *   <li>The thread is late: the next tick wakes the engine's thread, which does the turn. The late thread then finds
- *       that it has nothing to do.
- *   <li>The work is not of every day, for instance a new link, a snapshot or the end of the server, or it is more than
- *       64 requests or 256 KiB of frames: the engine's thread does it.
- *   <li>The turn takes too long for a thread that has clients to serve: {@link TurnBudget} stops it after 256 changes
- *       to the tree. What is left stays in the {@link TurnInput}, and the engine's thread goes on exactly there:
- *       {@code UNFINISHED}.
- *   <li>The turn fails: the engine's thread gets the error and stops the server.
+ *   <li>If the thread is late, the next tick wakes the engine thread, which runs the turn. The late thread then finds
+ *       no work.
+ *   <li>The engine thread handles unusual work, such as a new link, a snapshot or shutdown, and batches of more than 64
+ *       requests or 256 KiB of frames.
+ *   <li>{@link TurnBudget} stops a borrowed turn after 256 tree changes. The remainder stays in the {@link TurnInput},
+ *       and the engine thread resumes there: {@code UNFINISHED}.
+ *   <li>If the turn fails, the engine thread receives the error and stops the server.
  * </ul>
  *
- * <p>Any thread may put something into the inbox, and none waits for room: what does not fit is refused.
+ * <p>Any thread may add to the inbox. It never blocks, and rejects what does not fit.
  */
 @NullMarked
 package io.latchkey.zab.runtime.dispatch;

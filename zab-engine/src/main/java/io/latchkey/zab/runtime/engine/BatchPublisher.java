@@ -12,11 +12,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the subscribers what was committed and what this server is. Engine's turn, but for {@link #remove}. */
+/**
+ * Publishes committed transactions and the server state to subscribers. Confined to the engine's turn, except for
+ * {@link #remove}.
+ */
 final class BatchPublisher {
     private static final Logger log = LoggerFactory.getLogger(BatchPublisher.class);
 
-    /** Each transaction holds the tree as it was after it, so a batch must not grow without end. */
+    /** Bounds a batch, because each transaction retains its resulting tree. */
     private static final int BATCH_MAX = 1_000;
 
     private static final long BATCH_BYTES_MAX = 1 << 20;
@@ -34,19 +37,19 @@ final class BatchPublisher {
         this.state = state;
     }
 
-    /** Tells the new subscriber the present state, and everything that follows. */
+    /** Adds a subscriber and sends it the current state. */
     void add(Subscriber subscriber) {
-        flush(); // the others are told first, so that nothing is told to the newcomer twice
+        flush(); // Flush first, so that the new subscriber receives nothing twice.
         subscribers.add(subscriber);
         tell(subscriber, new Batch(tree, List.of(), state));
     }
 
-    /** Any thread; a batch that is on its way may still arrive. */
+    /** Removes a subscriber, which may still receive a batch in flight. Thread-safe. */
     void remove(Subscriber subscriber) {
         subscribers.remove(subscriber);
     }
 
-    /** Whether any subscriber waits for commits. */
+    /** Returns whether any subscriber is waiting for commits. */
     boolean isAwaited() {
         for (Subscriber subscriber : subscribers) {
             if (subscriber.isAwaited()) {
@@ -60,7 +63,7 @@ final class BatchPublisher {
         return state;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     DataTree tree() {
         return tree;
     }
@@ -83,7 +86,7 @@ final class BatchPublisher {
         changed = true;
     }
 
-    /** Published at once, after what was committed before: no state is skipped. */
+    /** Publishes the new state immediately, after any earlier commits, so that no state is skipped. */
     void stateChanged(ServerState newState) {
         flush();
         if (!newState.equals(state)) {
@@ -93,7 +96,7 @@ final class BatchPublisher {
         }
     }
 
-    /** Publishes what has come since the last batch, if anything has. */
+    /** Publishes the changes since the last batch, if any. */
     void flush() {
         if (committed.isEmpty() && synced.isEmpty() && !changed) {
             return;

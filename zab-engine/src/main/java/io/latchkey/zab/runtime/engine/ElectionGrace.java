@@ -3,24 +3,24 @@ package io.latchkey.zab.runtime.engine;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 
 /**
- * The grace that clients get between two leaders. An election takes less time than a client needs to find another
- * server. So a server that has lost its leader keeps its clients for a while: submissions wait, more are taken, and
- * reads see the last tree, as on a follower that lags. Engine's turn.
+ * The grace period between two leaders. An election is faster than a client failover, so a server that loses its leader
+ * keeps its clients for a while: it queues submissions and serves reads from the last tree, like a lagging follower.
+ * Confined to the engine's turn.
  */
 final class ElectionGrace {
     private final int graceTicks;
     private int ticksLeft;
 
-    /** @param graceTicks how long it may last, 0 for not at all */
+    /** @param graceTicks the maximum duration, or 0 to disable */
     ElectionGrace(int graceTicks) {
         this.graceTicks = graceTicks;
     }
 
     /**
-     * The state that clients see.
+     * Returns the state that clients see.
      *
-     * @param was the same, before
-     * @param core what the server is to the core now
+     * @param was the state that clients saw before
+     * @param core the current state according to the core
      */
     ServerState stateForClients(ServerState was, ServerState core) {
         if (core.inBroadcast()) {
@@ -33,12 +33,12 @@ final class ElectionGrace {
         return core.withElectionGrace(ticksLeft > 0);
     }
 
-    /** True if the grace has just run out. */
+    /** Returns true if the grace period has just expired. */
     boolean onTick() {
         return ticksLeft > 0 && --ticksLeft == 0;
     }
 
-    /** It is over, without a leader. */
+    /** Ends the grace period without a leader. */
     void end() {
         ticksLeft = 0;
     }

@@ -5,7 +5,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs which servers a server with an empty disk waits for, whenever these are others. Engine's turn. */
+/**
+ * Logs the servers that a server with an empty disk is waiting for, whenever that set changes. Confined to the engine's
+ * turn.
+ */
 final class EmptyDiskLogger {
     private static final Logger log = LoggerFactory.getLogger(EmptyDiskLogger.class);
     private static final int PATIENCE_MS = 5_000;

@@ -12,9 +12,9 @@ import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import java.util.function.LongSupplier;
 
 /**
- * What the engine works with, made when the server starts.
+ * The engine's components, created at startup.
  *
- * @param gotBack transactions that the journal had lost, and other servers gave back
+ * @param gotBack the number of lost journal transactions recovered from peers
  */
 record EngineComponents(
         EngineConfig config,

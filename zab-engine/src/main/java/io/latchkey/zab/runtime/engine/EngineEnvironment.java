@@ -16,13 +16,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an engine gets from outside: disk, peers, time, and what is known from earlier runs of the server. The engine
- * closes all of it.
+ * The engine's external dependencies: storage, peers, time, and information from earlier runs. The engine closes all of
+ * them.
  *
- * @param loop where peers and clients bring their work, if it can write
- * @param wallClockMs ms since 1970, for the times of znodes alone; it may jump
- * @param dataBytesMax what the tree may take in memory of these members, as far as this server knows: beyond it, a
- *     leader refuses data
+ * @param loop the event loop that handles peers and clients, if it can write to disk
+ * @param wallClockMs epoch milliseconds, used only for znode timestamps; may jump
+ * @param dataBytesMax the tree's memory limit for the given members, as far as this server knows; a leader rejects data
+ *     beyond it
  */
 public record EngineEnvironment(
         Storage storage,
@@ -36,7 +36,7 @@ public record EngineEnvironment(
         this(storage, peers, ticker, wallClockMs, PastDivergences.NONE, AsyncDiskIo.NONE, members -> Long.MAX_VALUE);
     }
 
-    /** With this machine's clocks. */
+    /** Creates an environment with the system clocks. */
     public static EngineEnvironment of(EngineConfig config, Storage storage, PeerTransport peers) {
         Ticker ticker = new ThreadTicker("latchkey-ticker-" + config.zab().self(), config.tickMs());
         return new EngineEnvironment(storage, peers, ticker, System::currentTimeMillis);
@@ -46,7 +46,7 @@ public record EngineEnvironment(
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax);
     }
 
-    /** Small writes to the journal are left to that loop. */
+    /** Returns a copy that delegates small journal writes to the given loop. */
     public EngineEnvironment with(AsyncDiskIo writing) {
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, writing, dataBytesMax);
     }
@@ -56,9 +56,8 @@ public record EngineEnvironment(
     }
 
     /**
-     * Ticks by the monotonic clock, on a thread of its own. After a pause of the process, one tick comes at once and
-     * the next a whole period later: a server that stood still must not believe that its peers were silent all that
-     * time.
+     * Ticks on a dedicated thread, using the monotonic clock. After a process pause, one tick fires immediately and the
+     * next a full period later, so that a paused server does not conclude that its peers timed out.
      */
     static final class ThreadTicker implements Ticker {
         private final String name;
@@ -97,14 +96,15 @@ public record EngineEnvironment(
         }
 
         /**
-         * When the tick after the one due at {@code due} is due: a period later, or from now if that is past already.
+         * Returns the deadline of the next tick: one period after {@code due}, or after {@code now} if that has already
+         * passed.
          */
         static long next(long due, long now, long period) {
             long next = due + period;
             return next - now < 0 ? now + period : next;
         }
 
-        /** False if closed meanwhile. */
+        /** Returns false if the ticker was closed while waiting. */
         private boolean waitUntil(long dueNanos) {
             lock.lock();
             try {
@@ -114,7 +114,7 @@ public record EngineEnvironment(
                 }
                 return !closed;
             } catch (InterruptedException e) {
-                return false; // nobody but close() may end it, so whoever interrupts wants the process to end
+                return false; // Only close() stops the ticker, so an interrupt means that the process is shutting down.
             } finally {
                 lock.unlock();
             }

@@ -50,16 +50,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the engine's turns, one after the other: takes what has come from the {@link Inbox}, steps the core for each
- * item, then empties the outbox once, to the log, the peers and the subscribers. It owns the core, the committed tree,
- * the tree ahead and the deadlines of sessions. The package {@code turns} tells which thread does a turn.
+ * Runs the engine's turns sequentially. Each turn drains the {@link Inbox}, steps the core for each item, and drains
+ * the outbox once to the log, the peers and the subscribers. Owns the core, the committed and speculative trees, and
+ * the session deadlines. The {@code turns} package describes which thread runs a turn.
  */
 final class EngineLoop implements Effects, LinkReader.Handler {
     private static final Logger log = LoggerFactory.getLogger(EngineLoop.class);
 
     /**
-     * Transactions that are kept for the other servers take this at least. Beyond it half as much as the data: a server
-     * that lacks more is as soon there with a snapshot.
+     * The minimum memory for transactions retained for peers. Above it, the budget is half the data size, because a
+     * server that lags further catches up as fast with a snapshot.
      */
     private static final long HISTORY_BYTES_MIN = 16 << 20;
 
@@ -82,7 +82,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final SnapshotManager snapshots;
     private final long logLagBytesMax;
     private final long inFlightMax;
-    private final DeferredTurn clockTurn = new DeferredTurn(); // ticker's thread
+    private final DeferredTurn clockTurn = new DeferredTurn(); // Confined to the ticker thread.
     private DataTree tree;
     private final EngineMetrics work;
     private final EngineStatusHolder board;
@@ -131,19 +131,19 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                 parts.config().heldBytesMax());
     }
 
-    /** Figures of a tick ago at most. Any thread. */
+    /** Returns a status that is at most one tick old. Thread-safe. */
     EngineStatus status() {
         return board.status();
     }
 
-    /** One tick. The ticker's thread. */
+    /** Handles one tick, on the ticker thread. */
     void onClock() {
         inbox.tick(clockTurn);
         clockTurn.keep();
         keepAlive.onTick();
     }
 
-    /** Until the inbox is closed or something happens that this server can't survive: that is returned. */
+    /** Runs until the inbox is closed or a fatal error occurs, and returns that error. */
     @Nullable
     Throwable run() {
         Throwable problem = null;
@@ -159,7 +159,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                     process();
                 }
             } while (problem == null && !input.closed);
-        } catch (RuntimeException | Error e) { // InvariantViolationError and Divergence among them
+        } catch (RuntimeException | Error e) { // Includes InvariantViolationError and Divergence.
             problem = e;
         }
         end();
@@ -167,8 +167,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     /**
-     * Does a turn on the calling thread, or as much of it as {@link TurnBudget} allows; nothing if the engine's thread
-     * was faster. An error goes to the engine's thread, which stops the server.
+     * Runs a turn on the calling thread, as far as {@link TurnBudget} allows, unless the engine thread has already
+     * taken it. Errors are passed to the engine thread, which stops the server.
      */
     private void runBorrowedTurn() {
         if (!inbox.lend(input)) {
@@ -192,8 +192,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     /**
-     * Steps the core for each item of the input. What is done leaves the input, so if the budget ends, the next call
-     * goes on with the rest.
+     * Steps the core for each input item. Processed items are removed, so the next call resumes if the budget runs out.
      */
     private void process() {
         work.turnBegins();
@@ -206,7 +205,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         }
         if (!input.subscribers.isEmpty() || !input.unsubscribers.isEmpty()) {
             input.subscribers.forEach(publisher::add);
-            // behind those that were added, since a subscriber may have come and gone in the meantime
+            // After the additions, since a subscriber may have been added and removed in the same turn.
             input.unsubscribers.forEach(publisher::remove);
         }
         for (int i = 0; i < input.mails.size(); i++) {
@@ -235,7 +234,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         }
     }
 
-    /** Does what the steps have asked for, as far as the budget allows. */
+    /** Performs the effects of the steps, as far as the budget allows. */
     private void settle() {
         drain();
         if (budget.isSpent()) {
@@ -243,9 +242,9 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         }
         syncs.release(tree.zxid());
         idleReport.settle();
-        links.flush(); // first, since more follows there than here
+        links.flush(); // First, because more work follows on the peers than here.
         journal.flush();
-        submissions.release(); // first, so that a client that gets its answer finds room for its next request
+        submissions.release(); // First, so that a client that receives its response has capacity for its next request.
         publisher.flush();
         snapshots.keepUp(tree);
     }
@@ -297,7 +296,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         boolean lost = known != PeerFrameQueue.NO_LINK && (known != mail.link() || !mail.up());
         boolean found = mail.up() && known != mail.link();
         if (lost || found) {
-            drain(); // what was said to the lost link must not go to the next one
+            drain(); // Messages for the lost link must not be sent on the next one.
         }
         if (lost) {
             links.down(peer);
@@ -314,7 +313,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         links.read(peer, mail.frames(), budget);
     }
 
-    // What peers say.
+    // Peer messages.
 
     @Override
     public void onMessage(int from, Message message) {
@@ -332,11 +331,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void onForwarded(int from, PeerFrame.Forwarded forwarded) {
         Submission submission = SubmissionFormat.decode(forwarded.frame(), PeerCodec.FORWARDED_HEAD_BYTES);
         if (!budget.take(submission, forwarded.frame().length, tree)) {
-            return; // it is read again
+            return; // The frame will be read again.
         }
-        if (primary.pending() >= inFlightMax) { // only if a server ignores its own limit
+        if (primary.pending() >= inFlightMax) { // Only if a peer ignores its own limit.
             links.reset(from, "the peer exceeded the limit of pending forwarded requests");
-        } else if (forwarded.epoch() == publisher.state().epoch()) { // otherwise its sender has lost this leader
+        } else if (forwarded.epoch() == publisher.state().epoch()) { // Otherwise the sender has lost this leader.
             primary.submitForwarded(from, forwarded, submission);
         }
     }
@@ -358,14 +357,14 @@ final class EngineLoop implements Effects, LinkReader.Handler {
             links.answerProposals(from, ProposalFetchHandler.answer(asked, zab.history(), serves));
             return;
         }
-        long link = links.number(from); // they are in memory no more; the journal may reach back further
+        long link = links.number(from); // They are no longer in memory, but the journal may still have them.
         logWriter.afterwards(disk -> {
             try {
                 links.answerProposals(
                         from,
                         link,
                         ProposalFetchHandler.answer(asked, disk.proposals(asked.from(), asked.to()), serves));
-            } catch (IOException | UncheckedIOException e) { // old data of this server are damaged too
+            } catch (IOException | UncheckedIOException e) { // This server's old data is corrupt too.
                 log.warn("cannot send server {} the proposals missing from its journal: {}", from, e.getMessage());
                 links.answerProposals(from, link, ProposalFetchHandler.answer(asked, List.of(), serves));
             }
@@ -419,8 +418,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void deliver(Proposal committed) {
-        links.flush(); // the others go on while this thread applies the transaction,
-        journal.flush(); // and the disk writes
+        links.flush(); // Let the peers proceed while this thread applies the transaction.
+        journal.flush(); // Likewise for the disk.
         long zxid = committed.zxid();
         Preparer.Prepared own = primary.takeCommitted(zxid);
         TxnRecord txn = own == null ? TxnFormat.decode(committed.bytes(), committed.from(), submissions) : own.txn();
@@ -444,7 +443,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void restore(long zxid, SnapshotHandle image) {
-        electionGrace.end(); // nobody knows which submissions the tree has, or how watched nodes have changed
+        electionGrace.end(); // It is unknown which submissions the snapshot includes, and how watched nodes changed.
         change(publisher.state().withElectionGrace(false));
         tree = ((ReceivedSnapshot) image).tree();
         publisher.restored(tree);
@@ -481,7 +480,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         work.stateChanged(was, now);
         syncs.stateChanged(was, now);
         idleReport.stateChanged();
-        board.update(now); // first, so that subscribers already see the new state there
+        board.update(now); // First, so that subscribers already see the new state in the status.
         publisher.stateChanged(now);
         leaderNotice.onChange(was, now);
     }

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
- * Counts what the engine does, and how long proposals take. The clock is read once in a turn, so that this costs nearly
- * nothing. Engine's turn.
+ * Collects engine counters and proposal latencies. Reads the clock only once per turn to keep the overhead negligible.
+ * Confined to the engine's turn.
  */
 final class EngineMetrics {
     private static final int OPEN_MAX = 100_000;
@@ -63,7 +63,7 @@ final class EngineMetrics {
         }
     }
 
-    /** The state of the server has changed, so proposals that are under way may be lost. */
+    /** Handles a state change, after which in-flight proposals may be lost. */
     void stateChanged(ServerState was, ServerState now) {
         boolean found = now.inBroadcast() && !(was.inBroadcast() && was.epoch() == now.epoch());
         if (found) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The figures of this server, for any thread to read. The engine renews them with each tick. */
+/** Holds the engine status for any thread to read. The engine refreshes it on every tick. */
 final class EngineStatusHolder {
     private final Zab zab;
     private final Inbox inbox;
@@ -43,17 +43,17 @@ final class EngineStatusHolder {
         status = figures(state, zab.status());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     EngineStatus status() {
         return status;
     }
 
-    /** Engine's turn. */
+    /** Confined to the engine's turn. */
     void update(ServerState state) {
         status = figures(state, zab.status());
     }
 
-    /** A tick has passed. Engine's turn. */
+    /** Confined to the engine's turn. */
     void onTick(ServerState state) {
         ZabStatus core = zab.status();
         lags.onTick(core);
@@ -83,7 +83,7 @@ final class EngineStatusHolder {
                 snapshots.trouble());
     }
 
-    /** Logs when the disk hangs, and when it goes on. Engine's turn. */
+    /** Logs when the disk stalls and when it recovers. Confined to the engine's turn. */
     private static final class HungDiskNotice {
         private static final Logger log = LoggerFactory.getLogger(EngineStatusHolder.class);
 
@@ -104,14 +104,14 @@ final class EngineStatusHolder {
     }
 
     /**
-     * Knows for how long each learner has lacked what is committed. Under load every server always lacks the last few
-     * transactions, so what counts is when it last had all that had been committed a moment before. Engine's turn.
+     * Tracks each learner's lag. Under load every server lacks the last few transactions, so lag is measured from when
+     * the learner last had everything that was committed a moment earlier. Confined to the engine's turn.
      */
     private static final class LearnerLags {
         private final Map<Integer, Mark> marks = new HashMap<>();
         private long ticks;
 
-        /** At that tick, everything up to this zxid was committed. */
+        /** The commit point at a given tick. */
         private record Mark(long zxid, long tick) {}
 
         void onTick(ZabStatus leader) {
@@ -127,7 +127,7 @@ final class EngineStatusHolder {
             }
         }
 
-        /** In ticks; 0 if it has everything. */
+        /** Returns the lag in ticks, or 0 if the learner is caught up. */
         long of(LearnerStatus l, long committed) {
             Mark mark = marks.get(l.id());
             return mark == null || l.ackedZxid() >= committed ? 0 : ticks - mark.tick();

@@ -4,20 +4,20 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.peers.PeerLinks;
 
 /**
- * Tells the leader whether this server is idle: none of its clients waits for commits. The leader then sends a commit
- * together with the next proposal, or with its next tick at the latest. This saves frames, and each frame wakes a
- * thread on both sides. Most followers are idle where clients only take locks, since lock clients connect to the
- * leader. Engine's turn.
+ * Reports to the leader whether this server is idle, meaning that none of its clients is waiting for commits. The
+ * leader then piggybacks commits on the next proposal, or sends them on its next tick. This saves frames, each of which
+ * wakes a thread on both sides. In lock-only workloads most followers are idle, because lock clients connect to the
+ * leader. Confined to the engine's turn.
  */
 final class IdleReporter {
-    /** So long nobody must have waited before the leader is told: clients come and go. */
+    /** How long the server must be idle before reporting it, to avoid flapping. */
     static final int QUIET_TICKS = 50;
 
     private final PeerLinks links;
     private final SubmissionRouter submissions;
     private final BatchPublisher publisher;
     private int quietTicks;
-    /** Whether the leader may still think that this server is idle. */
+    /** Whether the leader may still consider this server idle. */
     private boolean believed;
 
     IdleReporter(PeerLinks links, SubmissionRouter submissions, BatchPublisher publisher) {
@@ -26,7 +26,7 @@ final class IdleReporter {
         this.publisher = publisher;
     }
 
-    /** A new leader may have led before, and remember what this server told it then. */
+    /** Handles a state change. A new leader may have led before and still remember an earlier report. */
     void stateChanged() {
         believed = true;
         quietTicks = 0;
@@ -39,7 +39,7 @@ final class IdleReporter {
         }
     }
 
-    /** At the end of each turn: if somebody waits again, the leader is told at once. */
+    /** Notifies the leader immediately if a client is waiting again. Called at the end of each turn. */
     void settle() {
         if (believed && isWaiting()) {
             tell(false);

@@ -11,13 +11,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The submissions of this server that are not yet committed, by number. Numbers rise by one. Each start of the server
- * begins with another random number, so a transaction from before the start answers nobody. Engine's turn.
+ * This server's uncommitted submissions, by consecutive number. Numbering starts at a random value on each start, so
+ * that a transaction from an earlier run matches no submission. Confined to the engine's turn.
  */
 final class PendingSubmissions {
-    private final Map<Long, TurnInput.QueuedSubmission> entries = new LinkedHashMap<>(); // in order of numbers
+    private final Map<Long, TurnInput.QueuedSubmission> entries =
+            new LinkedHashMap<>(); // In ascending order of number.
     private final Inbox inbox;
-    /** Tells this start of the server from others. */
+    /** Distinguishes this run of the server from others. */
     final long startId;
 
     private long lastNumber;
@@ -25,7 +26,7 @@ final class PendingSubmissions {
     private long releasedBytes;
     private long lost;
 
-    /** @param start at least 0, and random, so that no two starts have the same */
+    /** @param start a random, non-negative value that is unique to this run */
     PendingSubmissions(Inbox inbox, long start) {
         this.inbox = inbox;
         startId = start;
@@ -36,13 +37,13 @@ final class PendingSubmissions {
         return entries.isEmpty();
     }
 
-    /** The number under which the submission waits from now on. */
+    /** Adds a submission and returns its number. */
     long add(TurnInput.QueuedSubmission submitted) {
         entries.put(++lastNumber, submitted);
         return lastNumber;
     }
 
-    /** Removes the submission with this number, and returns who waits for its answer. */
+    /** Removes a submission and returns its requester. */
     @Nullable
     ReplyTo remove(long number) {
         TurnInput.QueuedSubmission entry = entries.remove(number);
@@ -53,7 +54,7 @@ final class PendingSubmissions {
         return entry.replyTo();
     }
 
-    /** What the submission with this number puts into a node. */
+    /** Returns the znode data that the submission writes. */
     byte @Nullable [] data(long number) {
         TurnInput.QueuedSubmission entry = entries.get(number);
         Request request = entry == null ? null : entry.submission().request();
@@ -63,30 +64,30 @@ final class PendingSubmissions {
         return request instanceof Request.Create r ? r.data() : null;
     }
 
-    /** All that wait, in order of numbers. */
+    /** Visits all pending submissions in ascending order of number. */
     void forEach(BiConsumer<Long, Submission> action) {
         entries.forEach((number, entry) -> action.accept(number, entry.submission()));
     }
 
-    /** Notes that one submission counted by the inbox is finished. */
+    /** Records the completion of one submission counted by the inbox. */
     void free(int bytes) {
         releasedCount++;
         releasedBytes += bytes;
     }
 
-    /** None of them will be answered. */
+    /** Abandons all submissions without a response. */
     void clear() {
         lost += entries.size();
         entries.values().forEach(e -> free(e.bytes()));
         entries.clear();
     }
 
-    /** How many were given up since the start. */
+    /** Returns the number of submissions abandoned since startup. */
     long lost() {
         return lost;
     }
 
-    /** Makes room in the inbox for as many as have left since the last call. */
+    /** Releases inbox capacity for the submissions completed since the last call. */
     void release() {
         if (releasedCount > 0) {
             inbox.release(releasedCount, releasedBytes);

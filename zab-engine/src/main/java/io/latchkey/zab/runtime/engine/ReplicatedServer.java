@@ -50,14 +50,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The engine of one server: threads around a core, a journal, and links to peers. */
+/** The engine of one server: the threads around the core, the journal and the peer links. */
 public final class ReplicatedServer implements ZabServer {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedServer.class);
 
-    /** Longer requests and transactions might not fit into a frame. */
+    /** Larger requests and transactions might not fit in a frame. */
     private static final int FORWARDED_BYTES_MAX = PeerTransport.FRAME_BYTES_MAX - PeerCodec.FORWARDED_HEAD_BYTES;
 
-    /** Lost proposals of fewer bytes are always put back. */
+    /** Losses smaller than this are always repaired. */
     private static final long REPAIR_BYTES_MIN = 8 << 20;
 
     private final EngineConfig config;
@@ -69,18 +69,18 @@ public final class ReplicatedServer implements ZabServer {
     private final CountDownLatch released = new CountDownLatch(1);
     private boolean started;
     private boolean closed;
-    private long gotBack; // proposals that the journal had lost
+    private long gotBack; // Number of lost proposals recovered from peers.
     private volatile @Nullable LogWriter logWriter;
     private volatile @Nullable SnapshotWriter snapshotWriter;
     private volatile @Nullable Thread thread;
     private volatile @Nullable EngineLoop loop;
-    private volatile @Nullable PeerRepair peerRepair; // if the journal had lost something
+    private volatile @Nullable PeerRepair peerRepair; // Set if the journal lost records.
 
     /**
-     * @param peers {@link PeerTransport#none} for an ensemble of one
-     * @param rules asked on the leader, in order, for each op that succeeds
-     * @param onFatal called once, on the engine's thread, if the server had to stop: disk failure, broken invariant.
-     *     It serves no more then; close it and end the process.
+     * @param peers {@link PeerTransport#none} for a standalone server
+     * @param rules applied in order on the leader to each successful operation
+     * @param onFatal called once, on the engine thread, after a disk failure or broken invariant. The server no longer
+     *     serves; close it and exit the process.
      */
     public static ReplicatedServer create(
             EngineConfig config,
@@ -91,7 +91,7 @@ public final class ReplicatedServer implements ZabServer {
         return create(config, EngineEnvironment.of(config, storage, peers), rules, onFatal);
     }
 
-    /** As the other one, with a clock of the caller's. */
+    /** Creates a server with a caller-supplied environment, including the clock. */
     public static ReplicatedServer create(
             EngineConfig config, EngineEnvironment environment, List<WriteRule> rules, Consumer<Throwable> onFatal) {
         return new ReplicatedServer(config, environment, rules, onFatal);
@@ -107,8 +107,8 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     /**
-     * @throws UncheckedIOException if the disk can't be read, or what is there is damaged: the message says what
-     * @throws IllegalStateException if it was started or closed before
+     * @throws UncheckedIOException if the stored data is unreadable or corrupt
+     * @throws IllegalStateException if the server was already started or closed
      */
     @Override
     public void start() {
@@ -146,12 +146,12 @@ public final class ReplicatedServer implements ZabServer {
         }
     }
 
-    /** On a thread that ends when the engine's begins. */
+    /** Runs on a thread that exits when the engine thread starts. */
     private void repair(PeerRepair peers, MissingProposalsException lost) {
         try {
             ProposalFetcher.Outcome outcome = peers.await();
             if (outcome == ProposalFetcher.Outcome.OPEN) {
-                return; // closed
+                return; // Closed.
             }
             RecoveredState repaired =
                     outcome == ProposalFetcher.Outcome.FOUND ? repaired(peers.found()) : emptied(lost);
@@ -180,7 +180,7 @@ public final class ReplicatedServer implements ZabServer {
                     gotBack);
             return repaired;
         } catch (MissingProposalsException again) {
-            return emptied(again); // a disk that loses what was just written is of no use
+            return emptied(again); // A disk that loses what was just written is unusable.
         }
     }
 
@@ -250,13 +250,13 @@ public final class ReplicatedServer implements ZabServer {
     private void stop(Throwable problem) {
         log.error("server {} is stopping after a fatal error", config.zab().self(), problem);
         environment.ticker().close();
-        environment.peers().close(); // so that the others notice at once, and need not wait for a timeout
+        environment.peers().close(); // Lets the peers notice immediately instead of after a timeout.
         onFatal.accept(problem);
     }
 
     @Override
     public void subscribe(Subscriber subscriber) {
-        if (peerRepair != null && loop == null) { // it may take long until there is an engine that says so
+        if (peerRepair != null && loop == null) { // It may be a long time until the engine exists to report this.
             subscriber.onBatch(new Batch(DataTree.empty(), List.of(), status().state()));
         }
         if (!inbox.subscribe(subscriber)) {
@@ -289,7 +289,7 @@ public final class ReplicatedServer implements ZabServer {
         return inbox.offerSync(replyTo);
     }
 
-    /** A refusal, which keeps the submission's place in the order of its session. */
+    /** Returns a rejection that keeps the submission's position in its session's order. */
     private static Submission tooLarge(Submission s) {
         Caller nobody = new Caller(List.of(), false);
         return new Submission(
@@ -322,8 +322,8 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     /**
-     * What was submitted and not yet committed may or may not survive. Errors of closing the disk are logged. Returns
-     * when everything has ended; called by {@code onFatal}, when everything but the calling thread has.
+     * Stops the server. Uncommitted submissions may or may not survive, and errors from closing the storage are logged.
+     * Blocks until all threads have exited, except the calling thread if called from {@code onFatal}.
      */
     @Override
     public void close() {
@@ -338,7 +338,7 @@ public final class ReplicatedServer implements ZabServer {
         if (first) {
             release();
             released.countDown();
-        } else if (thread != Thread.currentThread()) { // otherwise the first waits for this thread
+        } else if (thread != Thread.currentThread()) { // Otherwise the first caller is waiting for this thread.
             EngineThreads.await(released);
         }
         EngineThreads.join(thread);
@@ -368,7 +368,7 @@ public final class ReplicatedServer implements ZabServer {
         }
     }
 
-    /** An upper bound for the bytes of a submission's encoded form, without encoding it. */
+    /** Computes an upper bound for a submission's encoded size without encoding it. */
     private static final class SubmissionSize {
         private static final int OVERHEAD_BYTES = 64;
         private static final int BYTES_PER_CHAR = 3;

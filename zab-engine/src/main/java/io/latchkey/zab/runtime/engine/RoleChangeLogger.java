@@ -5,15 +5,13 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs what becomes of this server, as its clients see it; the steps between only for those who debug. Engine's turn.
- */
+/** Logs client-visible role changes, and intermediate states at debug level. Confined to the engine's turn. */
 final class RoleChangeLogger {
     private static final Logger log = LoggerFactory.getLogger(RoleChangeLogger.class);
     private static final int PATIENCE_MS = 10_000;
 
     private final int patienceTicks;
-    private int ticks; // without a leader
+    private int ticks; // Ticks without a leader.
 
     RoleChangeLogger(int tickMs) {
         patienceTicks = Math.max(1, PATIENCE_MS / tickMs);

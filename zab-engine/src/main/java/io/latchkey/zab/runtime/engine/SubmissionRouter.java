@@ -20,13 +20,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the submissions of this server's clients to the leader. While there is no leader, they wait.
+ * Routes the submissions of this server's clients to the leader, and holds them while there is none.
  *
- * <p>When there is a leader again, this server has already delivered everything from earlier epochs that will ever be
- * delivered: a follower gets UPTODATE only after that, and so does a leader enter its epoch. So what still waits was
- * lost with the old leader, and is submitted again in its old order. There is one exception: the follower may have lost
- * only the link, and found the same leader in the same epoch. Then that leader ignores what it has already
- * ({@code DuplicateFilter}). Engine's turn.
+ * <p>By the time there is a new leader, this server has delivered everything that will ever be delivered from earlier
+ * epochs: only then does a follower receive UPTODATE, or a leader enter its epoch. Anything still pending was therefore
+ * lost with the old leader, and is resubmitted in its original order. The exception is a follower that only lost its
+ * link and rejoins the same leader in the same epoch. That leader ignores the duplicates ({@code DuplicateFilter}).
+ * Confined to the engine's turn.
  */
 final class SubmissionRouter implements TxnFormat.Origins {
     private final int self;
@@ -35,7 +35,7 @@ final class SubmissionRouter implements TxnFormat.Origins {
     private final PeerLinks links;
     private final Primary primary;
     private final Encoder encoder = new Encoder();
-    /** Sessions that were heard of while there was no leader to tell. */
+    /** Sessions that sent heartbeats while there was no leader. */
     private final Set<Long> untoldSessions = new LinkedHashSet<>();
 
     private boolean mustResend;
@@ -60,8 +60,8 @@ final class SubmissionRouter implements TxnFormat.Origins {
     }
 
     /**
-     * If the leader refuses it, or it is lost on the way, this leader's epoch is over for this server. It is sent again
-     * to the next leader.
+     * Sends a submission to the leader. If it is rejected or lost in transit, this leader's epoch is over for this
+     * server, and it is resent to the next leader.
      */
     private void send(long number, Submission submission, ServerState state) {
         if (state.leading()) {
@@ -74,8 +74,8 @@ final class SubmissionRouter implements TxnFormat.Origins {
     }
 
     /**
-     * A leader of an earlier version can't read requests for locks. It gets another request instead, which it refuses.
-     * Then the client takes the lock by ZooKeeper's own requests.
+     * Replaces a lock request that an older leader cannot parse with a request that it rejects. The client then falls
+     * back to plain ZooKeeper requests.
      */
     private Submission forVersionOf(Submission s, int leader) {
         boolean locks = s.request() instanceof Request.Acquire || s.request() instanceof Request.TakePermits;
@@ -89,12 +89,12 @@ final class SubmissionRouter implements TxnFormat.Origins {
                 : s;
     }
 
-    /** Whether something that was submitted here is not answered yet. */
+    /** Returns whether any local submission is pending. */
     boolean isWaiting() {
         return !openSubmissions.isEmpty();
     }
 
-    /** Whose submission a committed transaction is, if it is one of this server's. */
+    /** Returns the requester of a committed transaction if it was submitted on this server. */
     @Nullable
     ReplyTo takeCommitted(TxnRecord txn) {
         return txn.originServer() == self ? openSubmissions.remove(txn.originNumber()) : null;
@@ -105,7 +105,10 @@ final class SubmissionRouter implements TxnFormat.Origins {
         return server == self ? openSubmissions.data(number) : null;
     }
 
-    /** In broadcast, submissions are taken, and those that have outlived a leader go on in {@link #resend}. */
+    /**
+     * Handles a state change. In broadcast, submissions are accepted, and those that outlived a leader are sent by
+     * {@link #resend}.
+     */
     void stateChanged(ServerState now) {
         mustResend = now.inBroadcast();
         if (now.inBroadcast()) {
@@ -117,7 +120,7 @@ final class SubmissionRouter implements TxnFormat.Origins {
         }
     }
 
-    /** Not to be called during a step of the core, since this is a step too. */
+    /** Steps the core, so it must not be called during a step. */
     void resend(ServerState state) {
         if (!mustResend) {
             return;
@@ -130,7 +133,7 @@ final class SubmissionRouter implements TxnFormat.Origins {
         }
     }
 
-    /** A sync is done with, which the inbox counts as one of them. */
+    /** Records completed syncs, which the inbox counts as submissions. */
     void free(int syncs) {
         for (int i = 0; i < syncs; i++) {
             openSubmissions.free(0);
@@ -138,8 +141,8 @@ final class SubmissionRouter implements TxnFormat.Origins {
     }
 
     /**
-     * To be called before the next sync asks the leader: then the answer to that sync proves that the leader has heard
-     * of these sessions.
+     * Reports session heartbeats. Must be called before the next sync is sent, so that the sync response proves that
+     * the leader received them.
      */
     void touch(long[] sessionIds, ServerState state) {
         if (sessionIds.length == 0) {
@@ -150,14 +153,14 @@ final class SubmissionRouter implements TxnFormat.Origins {
         } else if (state.inBroadcast()) {
             links.touch(state.leader(), sessionIds);
         } else if (state.serving()) {
-            // a new leader gives all sessions a full timeout, but the old one may lead again
+            // A new leader resets all timeouts, but the old one may resume leading.
             for (long id : sessionIds) {
                 untoldSessions.add(id);
             }
         }
     }
 
-    /** Makes room for as many as have been answered or given up. */
+    /** Releases inbox capacity for completed and abandoned submissions. */
     void release() {
         openSubmissions.release();
     }

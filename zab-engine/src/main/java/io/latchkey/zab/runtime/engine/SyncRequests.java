@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Brings a sync from a client of this server to the leader, which asks a quorum, and back. Engine's turn. */
+/**
+ * Forwards client syncs to the leader, which confirms them with a quorum, and completes them. Confined to the engine's
+ * turn.
+ */
 final class SyncRequests {
     private final int self;
     private final long pendingMax;
@@ -20,7 +23,9 @@ final class SyncRequests {
     private final SyncQueue queue = new SyncQueue();
     private final SyncConfirmations confirmations;
 
-    /** @param pendingMax syncs of all servers that may wait; a server that asks for more loses its link */
+    /**
+     * @param pendingMax the maximum number of pending syncs from all servers; a server that exceeds it is disconnected
+     */
     SyncRequests(
             EngineComponents parts,
             PeerLinks links,
@@ -35,7 +40,7 @@ final class SyncRequests {
         confirmations = new SyncConfirmations(parts.zab());
     }
 
-    /** Those that clients of this server have asked for. */
+    /** Queues the syncs of local clients. */
     void take(List<ReplyTo> syncs) {
         if (syncs.isEmpty()) {
             return;
@@ -48,8 +53,8 @@ final class SyncRequests {
     }
 
     /**
-     * Asks the leader for those that wait, if there is one. Not to be called during a step of the core, since this is a
-     * step too, on the leader.
+     * Sends the queued syncs to the leader, if there is one. On the leader this steps the core, so it must not be
+     * called during a step.
      */
     void ask() {
         ServerState state = publisher.state();
@@ -63,17 +68,18 @@ final class SyncRequests {
         }
     }
 
-    /** On the leader. */
+    /** Handles a follower's sync request on the leader. */
     void asked(int from, PeerFrame.SyncAsked asked) {
         ServerState state = publisher.state();
         if (confirmations.pending() >= pendingMax) {
             links.reset(from, "the peer exceeded the limit of pending sync requests");
-        } else if (state.leading() && asked.epoch() == state.epoch()) { // otherwise its sender asks the next leader
+        } else if (state.leading()
+                && asked.epoch() == state.epoch()) { // Otherwise the sender retries with the next leader.
             confirmations.ask(from, asked.number());
         }
     }
 
-    /** On the leader: a quorum has said that it leads. */
+    /** Handles a quorum's confirmation on the leader. */
     void confirmed(long round) {
         confirmations.confirmed(round);
     }
@@ -90,7 +96,7 @@ final class SyncRequests {
         queue.answered(answered.number(), answered.zxid());
     }
 
-    /** Publishes the syncs that this tree satisfies, and answers those of others that may be answered. */
+    /** Publishes the local syncs that this tree satisfies, and responds to the remote ones that are ready. */
     void release(long treeZxid) {
         if (confirmations.pending() > 0) {
             confirmations.answer(this::answer);
@@ -114,20 +120,19 @@ final class SyncRequests {
     }
 
     /**
-     * Syncs of this server's clients: each wants to see everything that was committed anywhere before it asked. All
-     * that came together are one question to the leader. They are answered when this server has delivered up to the
-     * zxid that the leader names. While there is no leader they wait, and the next leader is asked again. Engine's
-     * turn.
+     * The syncs of local clients. Each must observe everything committed anywhere before it was issued. Syncs that
+     * arrive together share one request to the leader, and complete once this server has delivered the zxid in the
+     * response. Without a leader they wait, and are resent to the next one. Confined to the engine's turn.
      */
     private static final class SyncQueue {
         private static final long UNKNOWN = -1;
 
-        /** Asks the leader, which may be this server. */
+        /** Sends a sync request to the leader, which may be this server. */
         interface Question {
             void ask(long number);
         }
 
-        /** Syncs for which the leader was asked together. */
+        /** Syncs that share one request. */
         private static final class Group {
             final long number;
             final List<ReplyTo> members;
@@ -155,14 +160,14 @@ final class SyncRequests {
             return !asked.isEmpty();
         }
 
-        /** Asks for those that wait; to be called when there are any, and a leader. */
+        /** Sends a request for the queued syncs. Requires a leader and at least one queued sync. */
         void ask(Question question) {
             asked.add(new Group(++lastNumber, next));
             next = new ArrayList<>();
             question.ask(lastNumber);
         }
 
-        /** The leader is lost. Syncs that it has not answered will ask the next leader. */
+        /** Requeues the unanswered syncs for the next leader. */
         void leaderLost() {
             List<ReplyTo> again = new ArrayList<>();
             asked.removeIf(group -> {
@@ -175,7 +180,7 @@ final class SyncRequests {
             next = again;
         }
 
-        /** The leader has answered; ignored if that question is not open any more. */
+        /** Records the leader's response, unless the request is no longer outstanding. */
         void answered(long number, long zxid) {
             for (Group group : asked) {
                 if (group.number == number) {
@@ -184,7 +189,7 @@ final class SyncRequests {
             }
         }
 
-        /** Hands over those who are to see what is committed up to {@code zxid}, in their order. */
+        /** Completes, in order, the syncs that are satisfied by {@code zxid}. */
         void release(long zxid, Consumer<ReplyTo> done) {
             Group first = asked.peek();
             while (first != null && first.zxid != UNKNOWN && first.zxid <= zxid) {
@@ -194,7 +199,7 @@ final class SyncRequests {
             }
         }
 
-        /** Drops all syncs, since none will be answered. Returns their number. */
+        /** Abandons all syncs and returns their number. */
         int clear() {
             int count = next.size();
             for (Group group : asked) {

@@ -1,17 +1,15 @@
 /**
- * Puts the engine together. {@link ReplicatedServer} starts and stops its threads; {@code EngineLoop} is one turn after
- * the other.
+ * Assembles the engine. {@link ReplicatedServer} starts and stops its threads, and {@code EngineLoop} runs the turns.
  *
- * <p>A turn goes like this: {@code EngineLoop.process} gives everything from the inbox to the core, to the leader's
- * part or to {@code SubmissionRouter}. {@code EngineLoop.settle} then empties the core's outbox, so that the effects
- * happen in this order: the journal gets its records, the peers get their frames, and the subscribers get the new tree
- * with all that was committed ({@code Publisher}).
+ * <p>In each turn, {@code EngineLoop.process} dispatches the inbox to the core, the leader components or {@code
+ * SubmissionRouter}. {@code EngineLoop.settle} then drains the core's outbox in this order: records to the journal,
+ * frames to the peers, and the new tree and committed transactions to the subscribers ({@code Publisher}).
  *
- * <p>A client's request is a <i>submission</i> from the moment when the engine takes it until it is answered.
- * {@code SubmissionRouter} brings it to the leader, {@code PendingSubmissions} knows who waits for it. When the leader is
- * lost, both keep it for the next one, for as long as {@code ElectionGrace} allows.
+ * <p>A client request is a <i>submission</i> from when the engine accepts it until it completes. {@code
+ * SubmissionRouter} routes it to the leader, and {@code PendingSubmissions} tracks its requester. If the leader is
+ * lost, both retain it for the next leader for as long as {@code ElectionGrace} allows.
  *
- * <p>Everything here happens on the engine's turn, except where a method says that any thread may call it.
+ * <p>Everything here is confined to the engine's turn unless documented as thread-safe.
  */
 @NullMarked
 package io.latchkey.zab.runtime.engine;

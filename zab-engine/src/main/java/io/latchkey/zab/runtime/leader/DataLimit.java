@@ -27,7 +27,7 @@ final class DataLimit {
     /** Written when a key or namespace is deleted. */
     private static final List<String> DELETION_RECORDS = List.of("/latchkey/history", "/latchkey/removed");
 
-    /** Written for sign-ins, audit records, forced releases, deadlock resolution and backups. */
+    /** Written for logins, audit records, forced releases, deadlock resolution and backups. */
     private static final List<String> ADMINISTRATION_RECORDS =
             List.of("/latchkey/access", "/latchkey/forced-releases", "/latchkey/deadlocks", "/latchkey/backup");
 
@@ -89,7 +89,7 @@ final class DataLimit {
         overdraftBytes = 0;
     }
 
-    /** Whether the request, which turns {@code before} into {@code after}, may be proposed. */
+    /** Returns whether the request, which turns {@code before} into {@code after}, may be proposed. */
     boolean admits(Request request, DataTree before, DataTree after) {
         long bytes = after.memoryBytes();
         long growth = bytes - before.memoryBytes();
@@ -158,7 +158,7 @@ final class DataLimit {
     private static Priority priority(Request.SetData set, @Nullable ZNode node) {
         String path = set.path();
         if (path.startsWith(CONFIG)) {
-            return set.data() == null ? Priority.DELETION : Priority.DATA; // any new value adds a version
+            return set.data() == null ? Priority.DELETION : Priority.DATA; // Any new value adds a version.
         } else if (isAdministration(path)) {
             return isSmall(set.data()) ? Priority.ADMINISTRATION : Priority.DATA;
         } else if (node != null && length(set.data()) <= node.dataLength()) {
@@ -169,7 +169,7 @@ final class DataLimit {
     }
 
     private static boolean isAdministration(String path) {
-        boolean settings = ZPath.isAtOrBelow(path, NAMESPACE_SETTINGS) && ZPath.depth(path) <= 3; // schemas are deeper
+        boolean settings = ZPath.isAtOrBelow(path, NAMESPACE_SETTINGS) && ZPath.depth(path) <= 3; // Schemas are deeper.
         return settings || isUnder(ADMINISTRATION_RECORDS, path);
     }
 

@@ -11,18 +11,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The leader's deadlines for tombstones in queues of locks: when their lock-delay is over. Not replicated; for a new
- * leader each delay begins anew, so that none is ever shorter. Not for use by several threads.
+ * The leader's lock-delay deadlines for tombstones in lock queues. Not replicated: a new leader restarts every delay,
+ * so none is ever shortened. Not thread-safe.
  */
 public final class LockDelays {
-    /** The tick that has begun counts for nothing, and the one after may come early because that one was late. */
+    /** The current tick is partly over, and the next may come early because this one was late. */
     private static final int SPARE_TICKS = 2;
 
     private final int tickMs;
     private final Map<String, Long> deadlines = new HashMap<>();
     private final NavigableMap<Long, TreeSet<String>> paths = new TreeMap<>();
 
-    /** @param tickMs length of a tick in ms, at least 1 */
+    /** @param tickMs the tick length in milliseconds, at least 1 */
     public LockDelays(int tickMs) {
         if (tickMs < 1) {
             throw new IllegalArgumentException("tickMs must be positive");
@@ -30,14 +30,14 @@ public final class LockDelays {
         this.tickMs = tickMs;
     }
 
-    /** Forgets everything, then lets the delay of each tombstone begin. */
+    /** Discards all deadlines and restarts the delay of each given tombstone. */
     public void reset(Collection<String> tombstones, long nowTicks) {
         deadlines.clear();
         paths.clear();
         tombstones.forEach(path -> add(path, nowTicks));
     }
 
-    /** There is a tombstone: its delay begins. */
+    /** Starts the delay of a tombstone. */
     public void add(String tombstone, long nowTicks) {
         remove(tombstone);
         long deadline = nowTicks + (LockDelay.ms(tombstone) + tickMs - 1) / tickMs + SPARE_TICKS;
@@ -45,7 +45,7 @@ public final class LockDelays {
         paths.computeIfAbsent(deadline, d -> new TreeSet<>()).add(tombstone);
     }
 
-    /** It has gone; no effect if it is unknown. */
+    /** Removes a tombstone if it is present. */
     public void remove(String tombstone) {
         Long deadline = deadlines.remove(tombstone);
         TreeSet<String> due = deadline == null ? null : paths.get(deadline);
@@ -57,12 +57,12 @@ public final class LockDelays {
         }
     }
 
-    /** Whether there are any of {@link #due}. */
+    /** Returns whether {@link #due} is non-empty. */
     public boolean isDue(long nowTicks) {
         return !paths.isEmpty() && paths.firstKey() <= nowTicks;
     }
 
-    /** Those whose delay is over, the longest due first; again and again until they are removed. */
+    /** Returns the tombstones whose delay has elapsed, oldest first. They are returned until they are removed. */
     public List<String> due(long nowTicks) {
         if (!isDue(nowTicks)) {
             return List.of();

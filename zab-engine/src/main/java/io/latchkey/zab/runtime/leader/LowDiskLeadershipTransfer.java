@@ -5,9 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands leadership over when the leader's disk is nearly full. Every write goes through the leader's disk, so clients
- * of the other servers can then go on writing. It does so once each time the disk fills up: if all disks are full,
- * leadership must not go round and round. Engine's turn.
+ * Transfers leadership when the leader's disk is nearly full. Every write goes through the leader's disk, so this lets
+ * the clients of other servers continue to write. It happens once each time the disk fills up, so that leadership does
+ * not flap if all disks are full. Confined to the engine's turn.
  */
 public final class LowDiskLeadershipTransfer {
     private static final Logger log = LoggerFactory.getLogger(LowDiskLeadershipTransfer.class);

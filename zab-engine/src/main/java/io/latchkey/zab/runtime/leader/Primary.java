@@ -38,17 +38,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns submissions into proposals against the tree ahead, ends sessions, and deletes empty containers and tombstones.
- * It works between {@link #lead} and {@link #resign}. The ZAB paper calls the process that proposes the primary.
- * Engine's turn.
+ * Turns submissions into proposals against the speculative tree, expires sessions, and deletes empty containers and
+ * tombstones. Active between {@link #lead} and {@link #resign}. Named after the proposing process in the ZAB paper.
+ * Confined to the engine's turn.
  */
 public final class Primary {
     private static final Logger log = LoggerFactory.getLogger(Primary.class);
 
-    /** Before each transaction, which is encoded right where the frame for the others needs it. */
+    /** Reserved before each transaction, so that it is encoded in place in its peer frame. */
     private static final int ROOM = PeerCodec.PROPOSED_HEAD_BYTES;
 
-    /** Some minutes. */
+    /** A few minutes. */
     private static final long TOLD_TICKS = 10_000;
 
     private record Proposed(long zxid, Preparer.Prepared prepared) {}
@@ -68,7 +68,9 @@ public final class Primary {
     private final long lastCounter;
     private final Encoder encoder = new Encoder();
     private final ArrayDeque<Proposed> inFlight = new ArrayDeque<>();
-    /** Submissions that came during a hand-over of leadership, which may yet be given up, or behind a beginning. */
+    /**
+     * Submissions that arrived during a leadership transfer, which may still be aborted, or behind a restore marker.
+     */
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
     private final DuplicateFilter origins = new DuplicateFilter();
@@ -81,8 +83,8 @@ public final class Primary {
     private Measurements proposalBytes = Measurements.NONE;
 
     /**
-     * @param txnBytesMax what journals and frames take: a transaction that is longer is refused
-     * @param dataBytesMax what the tree may take in memory of these members, see {@link DataLimit}
+     * @param txnBytesMax the size limit of journal records and frames; larger transactions are rejected
+     * @param dataBytesMax the tree's memory limit for the given members; see {@link DataLimit}
      */
     public Primary(
             EngineConfig config,
@@ -108,20 +110,17 @@ public final class Primary {
         return leading;
     }
 
-    /** The sizes of all transactions that were proposed here. */
+    /** Returns the size statistics of the transactions proposed by this server. */
     public Measurements proposalBytes() {
         return proposalBytes;
     }
 
-    /** How many transactions are proposed, or are to be, and not committed. */
+    /** Returns the number of queued and proposed transactions that are not yet committed. */
     public int pending() {
         return inFlight.size() + waiting.size();
     }
 
-    /**
-     * This server leads. Everything that was proposed before is committed, and {@code committed} is the tree of it.
-     * Every session gets its full timeout.
-     */
+    /** Starts leading from {@code committed}, which includes all earlier proposals. Resets every session's timeout. */
     public void lead(DataTree committed, long newEpoch) {
         leading = true;
         epoch = newEpoch;
@@ -129,7 +128,7 @@ public final class Primary {
         forget();
         Request beginning = RestoreMarker.firstRequest(committed);
         if (beginning != null) {
-            waiting.add(new Waiting(self, 0, Submission.ofServer(beginning))); // nothing is proposed before it
+            waiting.add(new Waiting(self, 0, Submission.ofServer(beginning))); // Must be proposed before anything else.
         }
         sessions.reset(ahead.sessions(), ticks);
         delays.reset(ahead.tombstones(), ticks);
@@ -137,11 +136,11 @@ public final class Primary {
 
     public void resign() {
         leading = false;
-        ahead = DataTree.empty(); // holds on to no old tree
+        ahead = DataTree.empty(); // Release the old tree.
         forget();
     }
 
-    /** Forgets what was not committed: the servers that submitted it do so again in the next epoch. */
+    /** Discards uncommitted work. The originating servers resubmit it in the next epoch. */
     private void forget() {
         dataLimit.reset();
         inFlight.clear();
@@ -150,14 +149,14 @@ public final class Primary {
         containers.reset();
     }
 
-    /** Proposes it as soon as it can be, in its turn. Ignored unless this server leads. */
+    /** Proposes a submission as soon as possible, in order. Ignored unless this server leads. */
     public void submit(int originServer, long originNumber, Submission submission) {
         if (leading && (!waiting.isEmpty() || !propose(originServer, originNumber, submission))) {
             waiting.add(new Waiting(originServer, originNumber, submission));
         }
     }
 
-    /** As {@link #submit}; what was forwarded in this epoch before is ignored. */
+    /** Like {@link #submit}, but ignores a submission that was already forwarded in this epoch. */
     public void submitForwarded(int from, PeerFrame.Forwarded forwarded, Submission submission) {
         if (leading && origins.isNew(from, forwarded)) {
             submit(from, forwarded.number(), submission);
@@ -173,8 +172,8 @@ public final class Primary {
     }
 
     /**
-     * @param originNumber 0 if nobody waits for it
-     * @return false if nothing was proposed: this server does not lead, or will soon not any more
+     * @param originNumber 0 if no requester is waiting
+     * @return false if nothing was proposed because this server is not the leader or is stepping down
      */
     private boolean propose(int originServer, long originNumber, Submission submission) {
         long zxid = leading ? zab.nextZxid() : Zxid.NONE;
@@ -182,8 +181,8 @@ public final class Primary {
             return false;
         }
         if (submission.request() instanceof Request.TransferLeadership && Zxid.counter(zxid) == lastCounter) {
-            // a full epoch ends with a hand-over to the leader itself: fills this epoch, and does the transfer in the
-            // next one
+            // An exhausted epoch ends with a transfer to the leader itself, so fill this epoch and do the requested
+            // transfer in the next.
             propose(self, 0, Submission.ofServer(new Request.Sync()));
             return false;
         }
@@ -221,12 +220,18 @@ public final class Primary {
         }
     }
 
-    /** Begins to hand leadership over to whoever lacks least; false if this server doesn't lead, or nobody can. */
+    /**
+     * Starts a transfer to the most up-to-date voter. Returns false if this server is not the leader or there is no
+     * candidate.
+     */
     boolean handOver() {
         return leading && zab.onTransfer(reconfiguration.best());
     }
 
-    /** Proposes the change of membership that is due: to end one, or to readmit who has lost its disk. */
+    /**
+     * Proposes any due membership change, which completes a joint configuration or readmits a server that lost its
+     * disk.
+     */
     public void reconfigureIfDue() {
         QuorumConfig next = leading ? zab.nextConfig() : null;
         if (next != null) {
@@ -241,8 +246,8 @@ public final class Primary {
         try {
             return preparer.prepare(ahead, zxid, originServer, originNumber, lastTimeMs, submission);
         } catch (RuntimeException e) {
-            // This is a bug, probably in a write rule. If it stopped this server, the next leader would get the same
-            // request and stop too, and so on until no server is left.
+            // This is a bug, probably in a write rule. If it stopped this server, each successive leader would receive
+            // the same request and stop too.
             log.error(
                     "rejected a request that could not be prepared: {}",
                     submission.request().getClass(),
@@ -253,8 +258,8 @@ public final class Primary {
     }
 
     /**
-     * Refuses a transaction that is too long. Only the end of a session always succeeds: then the history of
-     * configuration leaves it out.
+     * Rejects an oversized transaction. Closing a session must always succeed, so it is prepared without configuration
+     * history instead.
      */
     private Preparer.Prepared prepareShorter(
             long zxid, int originServer, long originNumber, Submission submission, int bytes) {
@@ -269,12 +274,12 @@ public final class Primary {
         return prepare(zxid, originServer, originNumber, refused(submission, ErrorCode.BAD_ARGUMENTS));
     }
 
-    /** A refusal, which keeps the submission's place in the order of its session. */
+    /** Returns a rejection that keeps the submission's position in its session's order. */
     private static Submission refused(Submission s, ErrorCode why) {
         return new Submission(s.sessionId(), s.attachment(), s.caller(), s.note(), new Request.Refused(why));
     }
 
-    /** What the transaction does, if it was proposed here: then that is known already. */
+    /** Returns the already computed result of a transaction that this server proposed. */
     public Preparer.@Nullable Prepared takeCommitted(long zxid) {
         Proposed first = inFlight.peek();
         if (first == null || first.zxid() != zxid) {
@@ -283,7 +288,7 @@ public final class Primary {
         return inFlight.remove().prepared();
     }
 
-    /** Updates deadlines from a committed transaction, proposed here or not. */
+    /** Updates the deadlines from a committed transaction, regardless of which server proposed it. */
     public void onCommitted(long timeMs, Applied applied) {
         lastTimeMs = Math.max(lastTimeMs, timeMs);
         if (!leading) {
@@ -304,7 +309,7 @@ public final class Primary {
         }
     }
 
-    /** The time of a transaction on disk: the times of later ones are never below it. */
+    /** Records the timestamp of a stored transaction. Later transactions never have an earlier one. */
     public void onTimeSeen(long timeMs) {
         lastTimeMs = Math.max(lastTimeMs, timeMs);
     }
@@ -317,7 +322,7 @@ public final class Primary {
         }
     }
 
-    /** Whether the next tick brings more than the passing of time: sessions to end, or nodes to delete. */
+    /** Returns whether the next tick has sessions to expire or nodes to delete. */
     public boolean hasDuties() {
         long next = ticks + 1;
         return leading
@@ -333,13 +338,12 @@ public final class Primary {
         for (long id : sessions.expired(ticks)) {
             Session session = ahead.session(id);
             if (session != null && !propose(self, 0, Submission.ofServer(new Request.ExpireSession(id)))) {
-                // a hand-over is under way: if it is given up, nobody else ends the session
+                // A leadership transfer is in progress. If it is aborted, this leader must still expire the session.
                 sessions.add(session, ticks);
             }
         }
         for (String path : delays.due(ticks)) {
-            // after the proposal, the tree ahead has no tombstone any more; the deadline goes when the proposal is
-            // committed
+            // The proposal removes the tombstone from the speculative tree. The deadline is removed on commit.
             if (ahead.node(path) != null) {
                 propose(self, 0, Submission.ofServer(new Request.Delete(path, Request.ANY_VERSION)));
             }
@@ -350,17 +354,17 @@ public final class Primary {
     }
 
     /**
-     * Ignores submissions that a follower forwards twice in one epoch. A follower that has lost the link for a moment
-     * can't know what has arrived. It sends everything that still waits again, in order of numbers. So for each
-     * follower the last number is enough. Engine's turn.
+     * Ignores submissions that a follower forwards twice in one epoch. After a brief link failure, a follower cannot
+     * know what arrived, so it resends everything pending in ascending order. The last number per follower is therefore
+     * sufficient. Confined to the engine's turn.
      */
     static final class DuplicateFilter {
-        /** @param last all submissions up to this number have come since that start of the server */
+        /** @param last the highest submission number received from that run of the server */
         private record Progress(long startId, long last) {}
 
-        private final Map<Integer, Progress> progress = new HashMap<>(); // by server
+        private final Map<Integer, Progress> progress = new HashMap<>(); // By server id.
 
-        /** Whether this submission is new. The next call with the same one says no. */
+        /** Records a submission, and returns whether it had not been seen before. */
         boolean isNew(int server, PeerFrame.Forwarded forwarded) {
             Progress known = progress.get(server);
             if (known != null && known.startId() == forwarded.startId() && forwarded.number() <= known.last()) {
@@ -370,21 +374,20 @@ public final class Primary {
             return true;
         }
 
-        /** A new epoch: what came before it and was not committed has to come again. */
+        /** Resets the filter for a new epoch, in which uncommitted submissions must be sent again. */
         void clear() {
             progress.clear();
         }
     }
 
     /**
-     * Chooses, for each tick, the empty containers and the nodes with a time to live that is over, to be deleted. A
-     * round takes all that there are at its beginning and spreads them over its ticks. So containers can't pile up
-     * under load, and their deletion doesn't slow the load down. A tree never changes, so a round can go on with the
-     * set that it began with. Engine's turn.
+     * Selects, on each tick, the empty containers and expired TTL nodes to delete. A round spreads the candidates
+     * present at its start over its ticks, so containers do not accumulate under load and their deletion does not slow
+     * it down. Trees are immutable, so a round can keep iterating over its initial set. Confined to the engine's turn.
      */
     static final class ContainerSweep {
         /**
-         * Far more than clients can leave behind in a tick. A round with more than that in each goes on into the next.
+         * Far more than clients can produce in one tick. A round that needs more per tick extends into the next round.
          */
         static final int EACH_TICK_MAX = 500;
 
@@ -392,17 +395,17 @@ public final class Primary {
         private Iterator<String> due = Collections.emptyIterator();
         private int eachTick;
 
-        /** @param roundTicks how often to look for empty containers, at least 1 */
+        /** @param roundTicks the sweep interval, at least 1 */
         ContainerSweep(int roundTicks) {
             this.roundTicks = roundTicks;
         }
 
-        /** Forgets the present round: it was of another tree. */
+        /** Discards the current round, which belongs to another tree. */
         void reset() {
             due = Collections.emptyIterator();
         }
 
-        /** Whether {@link #onTick} has something to look at. */
+        /** Returns whether {@link #onTick} has work to do. */
         boolean isDue(long ticks, DataTree tree) {
             return due.hasNext()
                     || (ticks % roundTicks == 0
@@ -410,7 +413,7 @@ public final class Primary {
                                     && tree.timeToLivePaths().isEmpty()));
         }
 
-        /** Those of {@code tree} that are to be deleted now. */
+        /** Returns the paths in {@code tree} to delete now. */
         List<String> onTick(long ticks, DataTree tree, long nowMs) {
             if (ticks % roundTicks == 0 && !due.hasNext()) {
                 int all = tree.reapable().size() + tree.timeToLivePaths().size();
@@ -422,7 +425,9 @@ public final class Primary {
             for (int i = 0; i < eachTick && due.hasNext(); i++) {
                 String path = due.next();
                 ZNode node = tree.node(path);
-                if (node != null && (node.isReapable() || TimeToLive.isOver(node, nowMs))) { // else somebody was faster
+                if (node != null
+                        && (node.isReapable()
+                                || TimeToLive.isOver(node, nowMs))) { // Otherwise it was changed concurrently.
                     now.add(path);
                 }
             }

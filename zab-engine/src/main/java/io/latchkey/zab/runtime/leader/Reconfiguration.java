@@ -14,18 +14,18 @@ import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares requests about the ensemble itself: to change its members, or to transfer leadership. Engine's turn. */
+/** Prepares membership changes and leadership transfers. Confined to the engine's turn. */
 final class Reconfiguration {
-    /** In place of {@link Request.Reconfigure#fromZxid}: the configuration is given as it is to be, by this server. */
+    /** A value for {@link Request.Reconfigure#fromZxid} that marks a configuration supplied verbatim by this server. */
     static final long OWN = -2;
 
     private static final long ANY = -1;
 
     /**
-     * What to propose in place of a request.
+     * What to propose instead of the original request.
      *
-     * @param config the configuration that comes with it
-     * @param successor whom leadership goes to once it is proposed, or {@link Abdicate#NOBODY}
+     * @param config the configuration that the proposal carries
+     * @param successor the server to transfer leadership to after proposing, or {@link Abdicate#NOBODY}
      */
     record Step(Submission submission, @Nullable QuorumConfig config, int successor) {}
 
@@ -35,7 +35,7 @@ final class Reconfiguration {
         this.zab = zab;
     }
 
-    /** @param zxid of the transaction that comes of it */
+    /** @param zxid the zxid of the resulting transaction */
     Step prepare(DataTree ahead, long zxid, Submission submission) {
         Request request = submission.request();
         if (request instanceof Request.Reconfigure r) {
@@ -72,7 +72,7 @@ final class Reconfiguration {
                 : new Step(with(submission, QuorumNode.store(next, zxid)), next, Abdicate.NOBODY);
     }
 
-    /** The transaction itself changes nothing: it is there so that the asker has an answer. */
+    /** Prepares a transfer. The transaction is a no-op that only provides the response. */
     private Step transfer(Submission submission, int wanted) {
         int successor = wanted == Abdicate.NOBODY ? best() : wanted;
         boolean possible =
@@ -82,7 +82,7 @@ final class Reconfiguration {
                 : refused(submission, ErrorCode.BAD_ARGUMENTS);
     }
 
-    /** The voter that lacks least, {@link Abdicate#NOBODY} if none follows. */
+    /** Returns the most up-to-date voter, or {@link Abdicate#NOBODY} if no voter follows. */
     int best() {
         int best = Abdicate.NOBODY;
         long acked = -1;

@@ -11,19 +11,18 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The leader's deadlines: which sessions have been silent for too long. Not replicated; a new leader gives every
- * session its full timeout. Deadlines are rounded up to the end of a bucket of several ticks, and a session ends late
- * by up to a bucket, never early. A touch only notes the new deadline: the session leaves its bucket when that is due.
- * Not for use by several threads.
+ * The leader's session expiry deadlines. Not replicated: a new leader resets every timeout. Deadlines are rounded up to
+ * a bucket of several ticks, so a session expires up to one bucket late and never early. A touch only records the new
+ * deadline; the session is moved when its bucket is due. Not thread-safe.
  */
 public final class SessionDeadlines {
     private final int tickMs;
     private final int bucketTicks;
     private final Map<Long, Entry> entries = new HashMap<>();
-    /** Ticks to the ring of those that are to be looked at then: their deadlines are not earlier. */
+    /** Maps a tick to the entries to check then. Their deadlines are at or after that tick. */
     private final NavigableMap<Long, Ring> buckets = new TreeMap<>();
 
-    /** A place in a ring of entries. So a touch allocates nothing, and very many idle sessions need little memory. */
+    /** A node in a circular linked list, so that a touch does not allocate and idle sessions need little memory. */
     private static class Ring {
         private Ring before = this;
         private Ring after = this;
@@ -56,8 +55,8 @@ public final class SessionDeadlines {
     }
 
     /**
-     * @param tickMs length of a tick in ms, at least 1
-     * @param bucketTicks ticks in a bucket, at least 1
+     * @param tickMs the tick length in milliseconds, at least 1
+     * @param bucketTicks the ticks per bucket, at least 1
      */
     public SessionDeadlines(int tickMs, int bucketTicks) {
         if (tickMs < 1 || bucketTicks < 1) {
@@ -67,14 +66,14 @@ public final class SessionDeadlines {
         this.bucketTicks = bucketTicks;
     }
 
-    /** Forgets everything, then gives each of {@code all} its full timeout from {@code nowTicks} on. */
+    /** Discards all deadlines and gives each session in {@code all} a full timeout from {@code nowTicks}. */
     public void reset(Collection<Session> all, long nowTicks) {
         entries.clear();
         buckets.clear();
         all.forEach(s -> add(s, nowTicks));
     }
 
-    /** Watches over a new session, or one with a new timeout. */
+    /** Tracks a new session, or one whose timeout changed. */
     public void add(Session session, long nowTicks) {
         remove(session.id());
         int timeoutTicks = (int) ((session.timeoutMs() + tickMs - 1L) / tickMs);
@@ -84,9 +83,9 @@ public final class SessionDeadlines {
     }
 
     /**
-     * The session was heard of: its timeout starts anew.
+     * Restarts the session's timeout.
      *
-     * @return false if it is not watched over: unknown, removed or reported by {@link #expired}
+     * @return false if the session is unknown, removed or already reported by {@link #expired}
      */
     public boolean touch(long id, long nowTicks) {
         Entry entry = entries.get(id);
@@ -97,7 +96,7 @@ public final class SessionDeadlines {
         return true;
     }
 
-    /** The session has ended; no effect if it is unknown. */
+    /** Stops tracking a session if it is present. */
     public void remove(long id) {
         Entry entry = entries.remove(id);
         if (entry != null) {
@@ -105,12 +104,12 @@ public final class SessionDeadlines {
         }
     }
 
-    /** Whether {@link #expired} has anything to do. */
+    /** Returns whether {@link #expired} has work to do. */
     public boolean isDue(long nowTicks) {
         return !buckets.isEmpty() && buckets.firstKey() <= nowTicks;
     }
 
-    /** Ids whose deadline has come, the longest due first; each is reported once and not watched over any more. */
+    /** Removes and returns the ids of the expired sessions, oldest deadline first. */
     public List<Long> expired(long nowTicks) {
         if (!isDue(nowTicks)) {
             return List.of();
@@ -132,7 +131,7 @@ public final class SessionDeadlines {
         return due.stream().map(entry -> entry.id).toList();
     }
 
-    /** How many sessions are watched over. */
+    /** Returns the number of tracked sessions. */
     public int size() {
         return entries.size();
     }

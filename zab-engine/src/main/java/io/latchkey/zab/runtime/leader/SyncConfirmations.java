@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The leader's part of a sync. The leader notes what may be committed anywhere at the moment of the question. Then it
- * asks a quorum whether it still leads, and answers with what it noted, once that is committed here too: what a server
- * is told to wait for must come. One round of questions is under way at a time, and serves all syncs that came before
- * it began.
+ * The leader's side of a sync. The leader records the highest zxid that may be committed anywhere when the request
+ * arrives, and confirms its leadership with a quorum. It responds with that zxid once it is committed locally too, so
+ * that a follower never waits for a zxid that will not arrive. One round is in flight at a time, and serves all syncs
+ * that arrived before it started.
  *
- * <p>Why this is enough: a server that confirms has not promised a later epoch yet. A later leader needs such promises
- * from a quorum, so there was no later leader when the sync came, and nobody had seen a commit beyond what this leader
- * noted. Engine's turn.
+ * <p>This is sufficient because a confirming server has not yet promised a later epoch, and a later leader needs such
+ * promises from a quorum. There was thus no later leader when the sync arrived, and no commit beyond the recorded zxid
+ * was visible. Confined to the engine's turn.
  */
 public final class SyncConfirmations {
-    /** Gets the answer to a sync. */
+    /** Receives the response to a sync. */
     public interface Answer {
-        /** @param zxid all up to here was committed when the sync was asked for, and nothing beyond was known to be */
+        /** @param zxid covers everything known to be committed when the sync was requested */
         void answer(int server, long number, long zxid);
     }
 
@@ -27,38 +27,38 @@ public final class SyncConfirmations {
     private final Zab zab;
     private List<Asked> next = new ArrayList<>();
     private List<Asked> underWay = List.of();
-    private final ArrayDeque<Asked> confirmed = new ArrayDeque<>(); // to be answered once that is committed
+    private final ArrayDeque<Asked> confirmed = new ArrayDeque<>(); // Waiting for their zxid to be committed.
     private long round;
 
     public SyncConfirmations(Zab zab) {
         this.zab = zab;
     }
 
-    /** How many wait for their answer. */
+    /** Returns the number of syncs awaiting a response. */
     public int pending() {
         return next.size() + underWay.size() + confirmed.size();
     }
 
-    /** @param number by which {@code server} knows the sync again */
+    /** @param number the id with which {@code server} correlates the response */
     public void ask(int server, long number) {
         next.add(new Asked(server, number, zab.committedAnywhere()));
     }
 
     /**
-     * Begins a round if any wait and none is under way. Not to be called during a step of the core, since this is a
-     * step too.
+     * Starts a round if syncs are waiting and none is in flight. Steps the core, so it must not be called during a
+     * step.
      */
     public void begin() {
         if (!next.isEmpty() && underWay.isEmpty()) {
             round = zab.confirm();
-            if (round > 0) { // otherwise the role has ended, and they are about to be forgotten
+            if (round > 0) { // Otherwise the role has ended and they are about to be discarded.
                 underWay = next;
                 next = new ArrayList<>();
             }
         }
     }
 
-    /** A quorum has confirmed this round, and so all before it. */
+    /** Records that a quorum confirmed this round, and thus all earlier ones. */
     public void confirmed(long confirmedRound) {
         if (confirmedRound >= round) {
             confirmed.addAll(underWay);
@@ -66,7 +66,7 @@ public final class SyncConfirmations {
         }
     }
 
-    /** Answers those that have been confirmed and see here what they are to see. */
+    /** Responds to the confirmed syncs whose zxid is committed locally. */
     public void answer(Answer answer) {
         long committed = zab.history().committed();
         for (Asked one = confirmed.peek(); one != null && one.zxid() <= committed; one = confirmed.peek()) {
@@ -75,7 +75,7 @@ public final class SyncConfirmations {
         }
     }
 
-    /** The role has ended: who has asked will ask the next leader. */
+    /** Discards all syncs when the role ends. The requesters retry with the next leader. */
     public void clear() {
         next.clear();
         underWay = List.of();

@@ -1,14 +1,14 @@
 /**
- * What only the leader does, all of it on the engine's turn.
+ * Leader-only work, all of it confined to the engine's turn.
  *
- * <p>{@link Primary} turns requests into transactions against the tree <i>ahead</i>, which has all that is proposed,
- * and gives them to the core to be broadcast. With each tick it ends sessions that were silent for too long
- * ({@link SessionDeadlines}), deletes empty containers and nodes whose time to live is over ({@code ContainerSweep}),
- * and tombstones in queues of locks ({@link LockDelays}).
+ * <p>{@link Primary} turns requests into transactions against the <i>speculative</i> tree, which includes all
+ * proposals, and passes them to the core for broadcast. On each tick it expires sessions ({@link SessionDeadlines}),
+ * and deletes empty containers and expired TTL nodes ({@code ContainerSweep}) and lock queue tombstones ({@link
+ * LockDelays}).
  *
- * <p>None of this is replicated. A new leader starts with full timeouts, so nothing ends too early.
+ * <p>None of this state is replicated. A new leader starts with full timeouts, so nothing expires early.
  *
- * <p>How leadership goes from one server to another without an election is told in {@code core.LeadershipTransfer}.
+ * <p>{@code core.LeadershipTransfer} describes leadership transfer.
  */
 @NullMarked
 package io.latchkey.zab.runtime.leader;

@@ -5,7 +5,9 @@ import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gathers the journal records of one turn, and hands them to the log thread at once. Engine's turn. */
+/**
+ * Collects the journal records of one turn and passes them to the log thread together. Confined to the engine's turn.
+ */
 public final class JournalBatch {
     private static final int RECORD_OVERHEAD_BYTES = 64;
 

@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the journal on a thread of its own. Everything that gathered during the last sync is written and synced
- * together, so batches grow with the load and nobody waits for a timer.
+ * Writes the journal on a dedicated thread with group commit: everything queued during one fsync is written and fsynced
+ * together, so batches grow with the load and no timer is needed.
  *
- * <p>A few transactions that come on the thread of a {@link AsyncDiskIo} while nothing is written are left to that loop,
- * which is sooner told of their end. The journal is then its own until that end.
+ * <p>A small batch of transactions that arrives on the thread of a {@link AsyncDiskIo} while the journal is idle is
+ * written by that loop, which learns of completion sooner. The loop owns the journal until then.
  *
- * <p>After a write or sync that failed, nobody knows what is on disk, and a second try may succeed without the data of
- * the first. So it is never repeated: the server stops.
+ * <p>After a failed write or fsync the disk content is unknown, and a retry may succeed without the original data.
+ * Failures are therefore never retried; the server stops.
  */
 public final class LogWriter implements TurnRunner {
     /** One write to the journal. */
@@ -37,13 +37,13 @@ public final class LogWriter implements TurnRunner {
         void writeTo(Journal journal) throws IOException;
     }
 
-    /** How often room on the disk is measured, in ticks. */
+    /** The interval for measuring free disk space, in ticks. */
     private static final int MEASURE_TICKS = 25;
 
-    /** More than this is left to the log thread, since an event loop has clients to serve. */
+    /** Larger batches go to the log thread, because an event loop has clients to serve. */
     private static final long LOOP_BYTES_MAX = 4 << 10;
 
-    /** Of a single transaction. */
+    /** The limit for a single transaction. */
     private static final long LOOP_TXN_BYTES_MAX = 64 << 10;
 
     private final Journal journal;
@@ -55,29 +55,29 @@ public final class LogWriter implements TurnRunner {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition arrival = lock.newCondition();
     private List<Write> writes = new ArrayList<>();
-    private List<Write> written = new ArrayList<>(); // of whom has the journal
-    private final DeferredTurn turn = new DeferredTurn(); // log thread
+    private List<Write> written = new ArrayList<>(); // Accessed by the journal's current owner.
+    private final DeferredTurn turn = new DeferredTurn(); // Confined to the log thread.
     private final List<Write> afterwards = new ArrayList<>();
     private long lastTicket;
     private long bytes;
     private boolean idle = true;
-    /** Whether there is nothing but transactions to write. */
+    /** Whether the queue contains only transactions. */
     private boolean plain = true;
 
-    private boolean loopComes; // with transactions
-    private boolean onLoop; // has the journal
+    private boolean loopComes; // An event loop is about to write transactions.
+    private boolean onLoop; // An event loop owns the journal.
     private boolean failed;
     private int ticksToMeasure;
     private boolean measure;
     private boolean closed;
-    private long ticket; // of what is written now, as its weight
+    private long ticket; // The ticket and weight of the batch being written.
     private long weight;
     private volatile long queuedBytes;
     private volatile long journalBytes;
-    private final DurationCounts syncs = new DurationCounts(); // written by whom has the journal
-    private volatile Measurements syncNanos = Measurements.NONE; // the same
+    private final DurationCounts syncs = new DurationCounts(); // Updated by the journal's current owner.
+    private volatile Measurements syncNanos = Measurements.NONE; // Updated by the journal's current owner.
 
-    /** @throws IOException if the room on the disk can't be measured */
+    /** @throws IOException if the free disk space cannot be determined */
     public LogWriter(String name, Storage storage, Inbox inbox, AsyncDiskIo loop, LongSupplier nanoClock)
             throws IOException {
         journal = storage.journal();
@@ -96,11 +96,11 @@ public final class LogWriter implements TurnRunner {
     }
 
     /**
-     * Takes over these writes, in order; the list is the caller's again.
+     * Queues the writes in order. The caller may reuse the list.
      *
-     * @param ticket that of the last of them
-     * @param weight bytes to write, about
-     * @param transactions whether it is nothing else
+     * @param ticket the ticket of the last write
+     * @param weight the approximate size in bytes
+     * @param transactions whether all writes are transactions
      */
     void write(List<Write> more, long ticket, long weight, boolean transactions) {
         boolean here;
@@ -134,7 +134,7 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** Runs an action as soon as everything that was given before is durable. */
+    /** Runs an action once all previously queued writes are durable. */
     public void afterwards(Write step) {
         lock.lock();
         try {
@@ -145,7 +145,7 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** Time passes. Engine's turn. */
+    /** Confined to the engine's turn. */
     public void onTick() {
         if (--ticksToMeasure > 0) {
             return;
@@ -160,27 +160,27 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** As of half a second ago or so. Any thread. */
+    /** Returns the disk status, up to about half a second old. Thread-safe. */
     public DiskStatus disk() {
         return gauge.status();
     }
 
-    /** Bytes taken over and not yet durable. Any thread. */
+    /** Returns the bytes that are queued but not yet durable. Thread-safe. */
     public long queuedBytes() {
         return queuedBytes;
     }
 
-    /** What the journal takes on disk, as of the last sync. Any thread. */
+    /** Returns the journal's size on disk as of the last fsync. Thread-safe. */
     public long journalBytes() {
         return journalBytes;
     }
 
-    /** How long syncs took. Any thread. */
+    /** Returns the fsync duration statistics. Thread-safe. */
     public Measurements syncNanos() {
         return syncNanos;
     }
 
-    /** The same by duration; goes on counting. Any thread. */
+    /** Returns the live histogram of fsync durations. Thread-safe. */
     public DurationCounts syncs() {
         return syncs;
     }
@@ -189,7 +189,7 @@ public final class LogWriter implements TurnRunner {
         try {
             while (awaitWork()) {
                 work();
-                release(); // before its turn: that brings answers, and these the next writes
+                release(); // Before the turn, whose responses trigger the next writes.
                 turn.keep();
             }
         } catch (IOException | RuntimeException | Error e) {
@@ -197,7 +197,7 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** False when closed and everything is written. */
+    /** Returns false once the writer is closed and drained. */
     private boolean awaitWork() {
         lock.lock();
         try {
@@ -211,7 +211,7 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** An event loop may have the journal from now on. */
+    /** Makes the journal available to an event loop. */
     private void release() {
         lock.lock();
         try {
@@ -225,7 +225,7 @@ public final class LogWriter implements TurnRunner {
         return !writes.isEmpty() || !afterwards.isEmpty() || measure;
     }
 
-    /** Under the lock: what has gathered is written next. */
+    /** Makes the queued writes the current batch. Requires the lock. */
     private void take() {
         List<Write> now = writes;
         writes = written;
@@ -268,7 +268,7 @@ public final class LogWriter implements TurnRunner {
             gauge.measure();
         }
         if (lend) {
-            journal.lendTo(loop); // here, since a loop must not wait until a file is open
+            journal.lendTo(loop); // Done here because an event loop must not block on opening a file.
         }
         journalBytes = journal.sizeBytes();
     }
@@ -278,7 +278,7 @@ public final class LogWriter implements TurnRunner {
         syncs.record(nanos);
     }
 
-    // ---- on an event loop
+    // Event loop writes.
 
     private boolean isForLoop() {
         return plain
@@ -311,7 +311,7 @@ public final class LogWriter implements TurnRunner {
         journalBytes = journal.sizeBytes();
         forget(weight);
         DeferredTurn next = new DeferredTurn();
-        inbox.durable(ticket, next); // before the log thread can have the journal, and tell of more
+        inbox.durable(ticket, next); // Before the log thread can take the journal and report a later ticket.
         boolean more;
         lock.lock();
         try {
@@ -345,7 +345,7 @@ public final class LogWriter implements TurnRunner {
         inbox.fail(problem);
     }
 
-    /** Agrees to a turn only if there is nothing to write. */
+    /** Accepts a turn only if there is nothing to write. */
     @Override
     public boolean defer(Runnable aTurn) {
         return queuedBytes == 0 && turn.defer(aTurn);
@@ -361,7 +361,7 @@ public final class LogWriter implements TurnRunner {
         }
     }
 
-    /** Writes what was given, then ends the thread; returns when it has ended. May be called again. */
+    /** Writes everything queued and waits for the thread to exit. Idempotent. */
     public void close() {
         lock.lock();
         try {
@@ -373,7 +373,7 @@ public final class LogWriter implements TurnRunner {
         EngineThreads.join(thread);
     }
 
-    /** Watches how full the disks are. Measured on one thread at a time, read on any. */
+    /** Monitors free disk space. One thread at a time measures, and any thread may read. */
     static final class DiskGauge {
         private static final Logger log = LoggerFactory.getLogger(DiskGauge.class);
 

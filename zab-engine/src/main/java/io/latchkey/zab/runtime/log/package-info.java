@@ -1,10 +1,10 @@
 /**
- * Makes the history durable. The log thread owns the journal: it writes all that gathered while the last sync ran,
- * syncs once, and reports the last ticket to the inbox. Nobody waits for a timer, and batches grow with the load. An
- * event loop that can write borrows the journal for a few transactions, if the log thread does not need it.
+ * Makes the history durable. The log thread owns the journal: it writes everything queued during the previous fsync,
+ * fsyncs once, and reports the last ticket to the inbox. Batches grow with the load, without a timer. An event loop
+ * that supports disk I/O borrows the journal for small batches while the log thread is idle.
  *
- * <p>On the engine's turn, {@link JournalBatch} gathers what one turn asks for and hands it over. A write or a sync
- * that fails stops the server: after it, nobody knows what is on disk.
+ * <p>{@link JournalBatch} collects the writes of one engine turn. A failed write or fsync stops the server, because the
+ * disk content is then unknown.
  */
 @NullMarked
 package io.latchkey.zab.runtime.log;

@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pings the other servers while the engine is busy with one long turn, so that they don't give this server up. To end a
- * session with a million locks takes seconds. If the leader lost its followers over that, the next leader would have to
- * do the same work, and lose them too.
+ * Pings the peers while the engine is busy with a long turn, so that they do not time out this server. Closing a
+ * session with a million locks takes seconds. If the leader lost its followers as a result, the next leader would
+ * repeat the work and lose them too.
  *
- * <p>The ticker's thread sends the pings, so a process that stands still is silent. An engine that hangs falls silent
- * after {@code initLimitTicks}.
+ * <p>The ticker thread sends the pings, so a paused process sends none. A hung engine stops pinging after {@code
+ * initLimitTicks}.
  */
 public final class KeepAlive {
     private static final long AT_REST = 0;
@@ -20,35 +20,35 @@ public final class KeepAlive {
     private final PeerTransport transport;
     private final int everyTicks;
     private final int ticksMax;
-    private final AtomicReferenceArray<@Nullable Bond> bonds = new AtomicReferenceArray<>(256); // by server id
+    private final AtomicReferenceArray<@Nullable Bond> bonds = new AtomicReferenceArray<>(256); // By server id.
     private long turns;
     private volatile long turn = AT_REST;
-    private long seen = AT_REST; // with what follows, ticker's thread
+    private long seen = AT_REST; // This and the following fields are confined to the ticker thread.
     private int ticksSeen;
 
     private record Bond(long link, long number) {}
 
-    /** Speaks as often as a leader pings, and at most for as long as a follower may take to synchronize. */
+    /** Pings at the leader's heartbeat interval, for at most the synchronization timeout. */
     public KeepAlive(PeerTransport transport, ZabConfig config) {
         this.transport = transport;
         everyTicks = Math.max(1, config.syncLimitTicks() / 4);
         ticksMax = config.initLimitTicks();
     }
 
-    /** Whoever has the engine's turn begins it. */
+    /** Marks the start of a turn. Called by the thread that runs it. */
     public void begin() {
         turn = ++turns;
     }
 
-    /** The turn is over. */
+    /** Marks the end of a turn. */
     public void end() {
         turn = AT_REST;
     }
 
     /**
-     * The engine speaks with this peer. Engine's turn.
+     * Records a follower session with a peer. Confined to the engine's turn.
      *
-     * @param number as {@link LinkWriter#settledBond} has it
+     * @param number the value of {@link LinkWriter#settledBond}
      */
     void bonded(int peer, long link, long number) {
         Bond last = bonds.get(peer);
@@ -58,12 +58,12 @@ public final class KeepAlive {
         }
     }
 
-    /** The link to this peer is gone. Engine's turn. */
+    /** Records that the link to a peer is down. Confined to the engine's turn. */
     void lost(int peer) {
         bonds.set(peer, null);
     }
 
-    /** Ticker's thread. */
+    /** Called on the ticker thread. */
     public void onTick() {
         long now = turn;
         ticksSeen = now == seen && now != AT_REST ? ticksSeen + 1 : 0;
@@ -72,7 +72,7 @@ public final class KeepAlive {
             for (int peer = 0; peer < bonds.length(); peer++) {
                 Bond bond = bonds.get(peer);
                 if (bond != null) {
-                    // of round 0, so that it answers no question
+                    // Round 0, so that it confirms nothing.
                     byte[] ping = PeerCodec.numbers(PeerCodec.PING, bond.number, 0);
                     transport.send(peer, bond.link, List.of(ping));
                 }

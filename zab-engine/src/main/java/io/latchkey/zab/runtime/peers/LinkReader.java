@@ -7,15 +7,15 @@ import io.latchkey.zab.core.Proposal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the frames of one link, one after the other, into calls. Engine's turn. */
+/** Decodes the frames of one link, in order, into handler calls. Confined to the engine's turn. */
 public final class LinkReader implements PeerFrame.Receiver {
     private static final long NO_BOND = Long.MIN_VALUE;
 
-    /** Gets everything that the peer has sent, except parts of snapshots. */
+    /** Receives everything from the peer except snapshot transfer frames. */
     public interface Handler {
         void onMessage(int from, Message message);
 
-        /** Its image is a {@link ReceivedSnapshot}, dropped unless it is kept now. */
+        /** Receives a snapshot whose image is a {@link ReceivedSnapshot}, which is discarded unless it is kept now. */
         void onSnapshot(int from, Message.Snap snap);
 
         void onForwarded(int from, PeerFrame.Forwarded forwarded);
@@ -31,11 +31,11 @@ public final class LinkReader implements PeerFrame.Receiver {
         void onIdle(int from, boolean idle);
     }
 
-    /** Handles the frames of snapshots that are under way, in both directions. */
+    /** Handles the frames of inbound and outbound snapshot transfers. */
     interface SnapshotHandler {
         void onStart(int peer, PeerFrame.SnapshotStart start);
 
-        /** @throws FormatException if there is none */
+        /** @throws FormatException if no download is in progress */
         SnapshotDownload current();
 
         ReceivedSnapshot onEnd(long bond);
@@ -59,7 +59,7 @@ public final class LinkReader implements PeerFrame.Receiver {
         this.snapshots = snapshots;
     }
 
-    /** @throws FormatException if the frame is malformed or does not belong here: the link is of no more use */
+    /** @throws FormatException if the frame is malformed or unexpected, which makes the link unusable */
     void read(byte[] frame) {
         PeerCodec.decode(frame).deliverTo(this);
     }
@@ -109,7 +109,7 @@ public final class LinkReader implements PeerFrame.Receiver {
         return snapshot;
     }
 
-    /** Counts as a ping: a snapshot may take longer than leader and follower wait for each other. */
+    /** Treats a snapshot frame as a heartbeat, because a transfer may take longer than the peer timeout. */
     private void countAsPing(PeerFrame.SnapshotStart start) {
         handler.onMessage(peer, new Message.Ping(start.bond(), 0));
     }
@@ -159,7 +159,7 @@ public final class LinkReader implements PeerFrame.Receiver {
 
     @Override
     public void onProposalsAnswered(PeerFrame.ProposalsAnswered answered) {
-        throw new FormatException("unsolicited proposals"); // it did so on earlier links only
+        throw new FormatException("unsolicited proposals"); // This server requests proposals only on earlier links.
     }
 
     @Override

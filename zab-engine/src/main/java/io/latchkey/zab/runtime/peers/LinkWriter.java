@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the messages for one link into frames. Engine's turn. */
+/** Encodes the messages for one link into frames. Confined to the engine's turn. */
 final class LinkWriter implements Message.Receiver {
     static final long NO_BOND = Long.MIN_VALUE;
 
-    /** Proposals go to all learners alike, and one after the other to each: the last frame serves them all. */
+    /** Caches the last proposal frame, since each proposal is sent to all learners in succession. */
     static final class ProposalFrames {
         private static final byte[] NONE = {};
 
@@ -35,14 +35,14 @@ final class LinkWriter implements Message.Receiver {
     private final ProposalFrames proposals;
     private final List<byte[]> frames = new ArrayList<>();
     /**
-     * The last commit, which is sent last. Proposals go before it, so that the receiver writes them to disk while it
-     * applies what is committed. A commit includes all earlier ones.
+     * The latest commit, which subsumes earlier ones. It is sent after the proposals, so that the receiver writes those
+     * to disk while it applies the commit.
      */
     private Message.@Nullable Commit commit;
 
-    private Message.@Nullable CommitIfDurable ifDurable; // goes with it, unless that says as much
+    private Message.@Nullable CommitIfDurable ifDurable; // Sent with the commit, unless the commit subsumes it.
 
-    private long bond = NO_BOND; // of the last proposal
+    private long bond = NO_BOND; // The session of the last proposal.
     private long settledBond = NO_BOND;
     private long bytes;
 
@@ -79,25 +79,24 @@ final class LinkWriter implements Message.Receiver {
         }
     }
 
-    /** Whether something was said since the last {@link #take} beside what is committed. */
+    /** Returns whether anything other than commits was written since the last {@link #take}. */
     boolean hasFrames() {
         return !frames.isEmpty();
     }
 
     /**
-     * The bond between leader and follower on this link, as soon as the follower has the leader's history;
-     * {@link #NO_BOND} before.
+     * Returns the follower session on this link once the follower has the leader's history, otherwise {@link #NO_BOND}.
      */
     long settledBond() {
         return settledBond;
     }
 
-    /** Of what has been said since the last {@link #take}. */
+    /** Returns the bytes written since the last {@link #take}. */
     long bytes() {
         return bytes;
     }
 
-    /** What has been said since the last call, in order. */
+    /** Removes and returns the frames written since the last call, in order. */
     List<byte[]> take() {
         addCommit();
         if (frames.isEmpty()) {
@@ -112,7 +111,7 @@ final class LinkWriter implements Message.Receiver {
     @Override
     public void onPropose(int from, Message.Propose m) {
         if (m.proposal().config() != null) {
-            addCommit(); // that of the configuration before, perhaps
+            addCommit(); // It may commit the previous configuration.
         }
         if (m.bond() != bond) {
             bond = m.bond();

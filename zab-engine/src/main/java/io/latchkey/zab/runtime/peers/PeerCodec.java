@@ -19,17 +19,16 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Frames between servers, to bytes and back: {@code byte version, byte kind, int crc32c of all the rest, body}. The
- * checksum is there because TCP's lets a damaged frame through now and then, and a damaged proposal would be believed
- * by the journal and its checksum.
+ * Encodes and decodes peer frames: {@code byte version, byte kind, int crc32c of all the rest, body}. TCP's checksum
+ * occasionally misses corruption, and the journal would store a corrupt proposal with a valid checksum.
  */
 public final class PeerCodec {
     static final int VERSION = 2;
 
     private static final int HEAD_BYTES = 6;
-    /** Before the transaction in a frame of one proposal. */
+    /** The header size of a frame with one proposal. */
     public static final int PROPOSED_HEAD_BYTES = HEAD_BYTES + 8;
-    /** Before the submission in a frame that forwards it; no frame has a longer head. */
+    /** The header size of a forwarded submission, which is the largest of any frame. */
     public static final int FORWARDED_HEAD_BYTES = HEAD_BYTES + 24;
 
     static final int NOTIFICATION = 1;
@@ -62,21 +61,21 @@ public final class PeerCodec {
     static final int SNAPSHOT_TAIL = 41;
     static final int SNAPSHOT_TAKEN = 42;
 
-    /** Without an object for each number: nearly each frame is one of numbers. */
+    /** Avoids allocation, since almost all frames consist only of numbers. */
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private PeerCodec() {}
 
-    /** A frame of a body that was written to {@code body}. */
+    /** Builds a frame from {@code body}. */
     static byte[] frame(int kind, BinaryWriter body) {
         byte[] frame = new byte[HEAD_BYTES + body.size()];
         System.arraycopy(body.array(), 0, frame, HEAD_BYTES, body.size());
         return seal(kind, frame);
     }
 
-    /** A frame of numbers only. */
+    /** Builds a frame that contains only numbers. */
     public static byte[] numbers(int kind, long... numbers) {
         byte[] frame = new byte[HEAD_BYTES + 8 * numbers.length];
         for (int i = 0; i < numbers.length; i++) {
@@ -86,8 +85,8 @@ public final class PeerCodec {
     }
 
     /**
-     * These are the proposal's own bytes, if they have room for the head: what was received, or encoded with it. They
-     * may be on their way to somebody already, and get the same head again.
+     * Returns the frame of a proposal, reusing its own array if that has space for the header. The array may already be
+     * in flight to another peer, in which case the same header is rewritten.
      */
     public static byte[] proposed(Proposal proposal) {
         QuorumConfig config = proposal.config();
@@ -177,7 +176,7 @@ public final class PeerCodec {
         return new PeerFrame.SnapshotStart(n[0], n[1], n[2], n[3], n[4]);
     }
 
-    /** Fills the head of the frame, which has the submission behind it. */
+    /** Fills in the header of a frame that already contains the submission. */
     public static byte[] forwarded(PeerFrame.Forwarded f) {
         LONG.set(f.frame(), HEAD_BYTES, f.epoch());
         LONG.set(f.frame(), HEAD_BYTES + 8, f.startId());
@@ -199,7 +198,7 @@ public final class PeerCodec {
         return (int) crc.getValue();
     }
 
-    /** @throws FormatException if the bytes are not a frame */
+    /** @throws FormatException if the bytes are not a valid frame */
     public static PeerFrame decode(byte[] frame) {
         if (frame.length < HEAD_BYTES) {
             throw new FormatException("a frame of " + frame.length + " bytes is too short");
@@ -284,7 +283,7 @@ public final class PeerCodec {
         return new Message.Notification(round, vote, role, disk, acceptedEpoch);
     }
 
-    /** Of a server, or {@link Message.Abdicate#NOBODY}. */
+    /** Validates a server id, which may be {@link Message.Abdicate#NOBODY}. */
     private static int serverId(long number) {
         if (number < Message.Abdicate.NOBODY || number > Member.ID_MAX) {
             throw new FormatException("invalid server ID " + number);
@@ -362,7 +361,7 @@ public final class PeerCodec {
         return numbers(frame);
     }
 
-    /** The first of so many. */
+    /** Returns the first number of a frame that has {@code count} numbers. */
     private static long first(byte[] frame, int count) {
         checkNumbers(frame, count);
         return number(frame, 0);

@@ -4,11 +4,11 @@ import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import java.util.List;
 
-/** The content of one frame between two servers. {@link LinkReader} knows what a sequence of them means. */
+/** The content of one peer frame. {@link LinkReader} interprets sequences of frames. */
 public sealed interface PeerFrame {
     void deliverTo(Receiver receiver);
 
-    /** Any message that is complete in one frame and names its bond. */
+    /** A core message that fits in one frame and carries its own follower session number. */
     record CoreMessage(Message message) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -16,7 +16,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** The bond of the proposals that follow. */
+    /** Sets the follower session of the subsequent proposals. */
     record Bond(long bond) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -24,7 +24,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** A proposal for the present bond: the same frame for every learner. */
+    /** A proposal in the current follower session. The frame is identical for all learners. */
     record Proposed(Proposal proposal) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -33,11 +33,11 @@ public sealed interface PeerFrame {
     }
 
     /**
-     * A snapshot is offered: a tree, and the transactions that lead from it to the one that is meant.
+     * Offers a snapshot: a base tree, and the transactions that lead from it to the target tree.
      *
-     * @param zxid of the tree that is meant
-     * @param base of the tree that comes in chunks
-     * @param tailCount transactions that follow
+     * @param zxid the zxid of the target tree
+     * @param base the zxid of the base tree, which is sent in chunks
+     * @param tailCount the number of transactions that follow
      */
     record SnapshotStart(long bond, long zxid, long base, long baseDigest, long tailCount) implements PeerFrame {
         @Override
@@ -46,7 +46,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** What the receiver of an offer has of it already, from a transfer that broke off: the rest may come. */
+    /** Accepts an offer, stating how many chunks the receiver already has from an interrupted transfer. */
     record SnapshotFrom(long bond, long chunks) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -62,7 +62,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** The receiver has all of it, durably. */
+    /** Acknowledges that the whole snapshot is durable on the receiver. */
     record SnapshotTaken(long bond) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -77,7 +77,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** The sender knows that: what it says from now on is meant for the tree that was sent. */
+    /** Confirms the acknowledgment. Subsequent messages apply to the transferred tree. */
     record SnapshotEnd(long bond) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -85,7 +85,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** The receiver has taken that many chunks of the snapshot: as many more may come. */
+    /** Flow control: the receiver has consumed this many chunks, so as many more may be sent. */
     record SnapshotCredit(int chunks) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -94,13 +94,13 @@ public sealed interface PeerFrame {
     }
 
     /**
-     * A follower hands a client's request to the leader.
+     * A client request that a follower forwards to the leader.
      *
-     * @param epoch the one that the follower serves in
-     * @param startId tells the follower's processes apart
-     * @param number the follower's number of the request; they rise, but after a new start of the bond it begins again
-     *     with the first that waits
-     * @param frame has the submission behind {@link PeerCodec#FORWARDED_HEAD_BYTES}
+     * @param epoch the follower's epoch
+     * @param startId identifies the follower's process
+     * @param number the follower's request number. Numbers increase, but a new follower session restarts at the first
+     *     pending request
+     * @param frame contains the submission after {@link PeerCodec#FORWARDED_HEAD_BYTES}
      */
     record Forwarded(long epoch, long startId, long number, byte[] frame) implements PeerFrame {
         @Override
@@ -110,10 +110,10 @@ public sealed interface PeerFrame {
     }
 
     /**
-     * A follower asks up to where a sync must see.
+     * A follower's request for the zxid that a sync must observe.
      *
-     * @param epoch the one that the follower serves in
-     * @param number by which the follower knows the answer
+     * @param epoch the follower's epoch
+     * @param number the correlation id
      */
     record SyncAsked(long epoch, long number) implements PeerFrame {
         @Override
@@ -122,7 +122,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** The leader's answer: all that was committed when it was asked is at or below {@code zxid}. */
+    /** The leader's response: everything committed at the time of the request is at or below {@code zxid}. */
     record SyncAnswered(long number, long zxid) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -130,7 +130,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** A server whose journal has lost these proposals asks for them, before it takes part in anything. */
+    /** Requests proposals that the sender's journal has lost, before the sender joins the cluster. */
     record ProposalsAsked(long from, long to) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -139,10 +139,10 @@ public sealed interface PeerFrame {
     }
 
     /**
-     * The answer: those of these proposals that the sender has, committed or not.
+     * The requested proposals that the sender has, committed or not.
      *
-     * @param to it has no others up to here; what lies behind may be asked for next
-     * @param serves whether it has a leader, so that nobody waits for the one who asks
+     * @param to the end of the range covered; the remainder can be requested next
+     * @param serves whether the sender has a leader, so that the cluster is not waiting for the requester
      */
     record ProposalsAnswered(long to, boolean serves, List<Proposal> proposals) implements PeerFrame {
         @Override
@@ -151,7 +151,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** These sessions were heard of on a follower. */
+    /** Session heartbeats received by a follower. */
     record Touched(long[] sessionIds) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
@@ -160,7 +160,8 @@ public sealed interface PeerFrame {
     }
 
     /**
-     * Whether a follower is idle: nobody there waits for commits, so they may come later, together with something else.
+     * Reports whether a follower is idle. No client of an idle follower is waiting for commits, so they may be delayed
+     * and piggybacked.
      */
     record Idle(boolean idle) implements PeerFrame {
         @Override
@@ -169,7 +170,7 @@ public sealed interface PeerFrame {
         }
     }
 
-    /** One method for each kind of frame. */
+    /** Handles each frame type. */
     interface Receiver {
         void onCoreMessage(Message message);
 

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The links to the other servers, as the engine knows them, and what is to be sent on each. */
+/** The engine's view of the peer links, with the outbound frames of each. */
 public final class PeerLinks implements LinkReader.SnapshotHandler {
     private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
 
-    /** So that a frame of session ids stays far below the limit. */
+    /** Keeps a frame of session ids well below the size limit. */
     private static final int TOUCHES_PER_FRAME = 1 << 16;
 
     /** A link that is up. */
@@ -35,7 +35,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         boolean idle;
 
         @Nullable
-        SnapshotSender snapshot; // while it is being sent, everything else waits
+        SnapshotSender snapshot; // While a snapshot is being sent, all other frames are held back.
 
         Link(int peer, long number, int version, LinkWriter writer, LinkReader reader) {
             this.peer = peer;
@@ -54,11 +54,11 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     private final SnapshotOffers offers;
     private final SnapshotDownloads downloads;
     private final LinkWriter.ProposalFrames proposals = new LinkWriter.ProposalFrames();
-    private final @Nullable Link[] links = new Link[256]; // by server id
-    private Link[] linked = {}; // the same without the gaps, since each transaction looks at all
+    private final @Nullable Link[] links = new Link[256]; // By server id.
+    private Link[] linked = {}; // The same links without gaps, because every transaction iterates over them.
     private boolean commitsAreDue;
 
-    /** @param heldBytesMax what may wait for a snapshot to be sent before the link is given up */
+    /** @param heldBytesMax the bytes that may be held back behind a snapshot before the link is closed */
     public PeerLinks(
             PeerTransport transport,
             SnapshotOffers offers,
@@ -74,13 +74,13 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         this.heldBytesMax = heldBytesMax;
     }
 
-    /** Number of the peer's link, or {@link PeerFrameQueue#NO_LINK}. */
+    /** Returns the peer's link number, or {@link PeerFrameQueue#NO_LINK}. */
     public long number(int peer) {
         Link link = links[peer];
         return link == null ? PeerFrameQueue.NO_LINK : link.number;
     }
 
-    /** Of the peer protocol that is spoken with this peer; 0 if there is no link. */
+    /** Returns the peer protocol version of the link, or 0 if there is no link. */
     public int version(int peer) {
         Link link = links[peer];
         return link == null ? 0 : link.version;
@@ -106,9 +106,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     /**
-     * What the peer says, each in turn; after something malformed, nothing more.
+     * Processes the peer's frames in order, stopping at the first malformed one.
      *
-     * @param budget when it is spent, the last frame read was not dealt with: it stays, and all behind it
+     * @param budget when it runs out, the last frame read is unprocessed and stays queued with all later ones
      */
     public void read(int peer, Queue<byte[]> frames, TurnBudget budget) {
         Link link = links[peer];
@@ -124,7 +124,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** Gives up the link to the peer; a new one may come. */
+    /** Closes the link to the peer. It may be re-established. */
     public void reset(int peer, String why) {
         Link link = links[peer];
         if (link != null && !link.broken) {
@@ -134,7 +134,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** From now on these are the servers to be linked with. */
+    /** Updates the set of servers to connect to. */
     public void reconfigured(QuorumConfig config) {
         Map<Integer, String> addresses = new TreeMap<>();
         config.outgoing().forEach(m -> addresses.put(m.id(), m.address()));
@@ -150,7 +150,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** Offers the tree, and holds back what is said later until the peer has taken it. */
+    /** Offers the tree, and holds back later messages until the peer acknowledges it. */
     public void sendSnapshot(int peer, long bond, DataTree tree) {
         Link link = links[peer];
         if (link == null) {
@@ -227,7 +227,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         return downloads.end(bond);
     }
 
-    /** After all that came has been dealt with: a snapshot that nobody has kept goes. */
+    /** Discards any received snapshot that was not kept. Called after all input has been processed. */
     public void settle() {
         downloads.settle();
     }
@@ -260,7 +260,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** The same at once, on any thread, if the peer's link still has that number. */
+    /** Sends the response immediately if the peer's link still has that number. Thread-safe. */
     public void answerProposals(int peer, long link, PeerFrame.ProposalsAnswered answer) {
         transport.send(peer, link, List.of(PeerCodec.answered(answer)));
     }
@@ -274,8 +274,8 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     /**
-     * Tells the leader whether this server is idle. A leader that can't read this frame sends every commit at once
-     * anyway.
+     * Reports to the leader whether this server is idle. A leader that does not support this sends every commit
+     * immediately.
      */
     public void tellIdle(int leader, boolean idle) {
         Link link = links[leader];
@@ -284,7 +284,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** Whether this peer may be told of commits together with something else. */
+    /** Sets whether commits to this peer may be delayed and piggybacked. */
     public void setIdle(int peer, boolean idle) {
         Link link = links[peer];
         if (link != null) {
@@ -292,13 +292,13 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** Commits that were held back for idle followers leave with the next flush. */
+    /** Schedules the commits held back for idle followers for the next flush. */
     public void onTick() {
         commitsAreDue = true;
         offers.expire();
     }
 
-    /** Sends what has gathered: the frames for one peer leave as one list. */
+    /** Sends the pending frames, as one list per peer. */
     public void flush() {
         for (Link link : linked) {
             flush(link);
@@ -323,7 +323,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /** Sends nothing more; returns when no thread of a link runs any more. */
+    /** Stops sending and waits for all link threads to exit. */
     public void close() {
         for (int peer = 0; peer < links.length; peer++) {
             Link link = links[peer];

@@ -4,10 +4,10 @@ import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 
-/** A whole snapshot that came from the leader: the tree, and its file, which is durable but not yet in its place. */
+/** A complete snapshot from the leader: the tree, and its file, which is durable but not yet installed. */
 public record ReceivedSnapshot(DataTree tree, SnapshotStore.Draft draft, SnapshotDownload download)
         implements SnapshotHandle {
-    /** What is on disk is the caller's now. */
+    /** Transfers ownership of the file to the caller. */
     public void keep() {
         download.keep();
     }

@@ -24,14 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives one snapshot from the leader. A thread of its own writes the chunks to disk and builds the tree as they
- * come, so neither the engine's turn nor the heap ever holds all of its bytes. If the link breaks, the next link brings
- * the rest.
+ * Receives one snapshot from the leader. A dedicated thread writes chunks to disk and builds the tree as they arrive,
+ * so the serialized snapshot is never held whole by the engine's turn or the heap. If the link fails, the transfer
+ * resumes on the next link.
  */
 final class SnapshotDownload {
     private static final Logger log = LoggerFactory.getLogger(SnapshotDownload.class);
 
-    /** One attempt to bring it here. {@code tail} grows to {@code tailCount}; guarded by the lock. */
+    /** One transfer attempt. {@code tail} grows to {@code tailCount}. Guarded by the lock. */
     private static final class Attempt {
         final int peer;
         final long link;
@@ -49,7 +49,7 @@ final class SnapshotDownload {
         }
     }
 
-    /** The tree that was meant, and where it is on disk. */
+    /** The target tree and its file. */
     private record Result(Attempt attempt, DataTree tree, SnapshotStore.Draft draft) {}
 
     private final SnapshotStore store;
@@ -60,7 +60,7 @@ final class SnapshotDownload {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
     private final ChunkPipe pipe = new ChunkPipe(this::onTaken);
-    private long chunks; // engine's turn
+    private long chunks; // Confined to the engine's turn.
     private @Nullable Attempt attempt;
     private @Nullable Result result;
     private boolean cancelled;
@@ -80,7 +80,7 @@ final class SnapshotDownload {
         thread.start();
     }
 
-    /** Whether that offer goes on with this one. Engine's turn. */
+    /** Returns whether the offer resumes this download. Confined to the engine's turn. */
     boolean isOf(PeerFrame.SnapshotStart start) {
         lock.lock();
         try {
@@ -91,9 +91,9 @@ final class SnapshotDownload {
     }
 
     /**
-     * From now on it comes by this link. Engine's turn.
+     * Continues the download on the given link. Confined to the engine's turn.
      *
-     * @return how many chunks are here already
+     * @return the number of chunks already received
      */
     long attach(int peer, long link, PeerFrame.SnapshotStart start) {
         lock.lock();
@@ -107,9 +107,9 @@ final class SnapshotDownload {
     }
 
     /**
-     * Engine's turn.
+     * Confined to the engine's turn.
      *
-     * @throws FormatException if more chunks come than may be under way
+     * @throws FormatException if the sender exceeds the flow control window
      */
     void chunk(byte[] chunk) {
         if (chunk.length == 0 || chunk.length > SnapshotOffer.CHUNK_BYTES || !pipe.put(chunk)) {
@@ -119,9 +119,9 @@ final class SnapshotDownload {
     }
 
     /**
-     * Transactions that follow the chunks. Engine's turn.
+     * Adds transactions that follow the chunks. Confined to the engine's turn.
      *
-     * @throws FormatException if they are more than was announced
+     * @throws FormatException if there are more than announced
      */
     void tail(List<Proposal> proposals) {
         lock.lock();
@@ -139,10 +139,10 @@ final class SnapshotDownload {
     }
 
     /**
-     * The tree, when the leader says that everything has been sent: it does so after it was told that it is here.
-     * Engine's turn.
+     * Returns the snapshot when the leader ends the transfer, which it does after receiving the acknowledgment.
+     * Confined to the engine's turn.
      *
-     * @throws FormatException if it is not
+     * @throws FormatException if the snapshot is incomplete
      */
     ReceivedSnapshot received(long bond) {
         lock.lock();
@@ -159,12 +159,12 @@ final class SnapshotDownload {
         }
     }
 
-    /** What is on disk is somebody else's now. */
+    /** Gives up ownership of the file. */
     void keep() {
         end(true);
     }
 
-    /** Nobody wants it any more; what is on disk of it goes. */
+    /** Cancels the download and deletes its files. */
     void cancel() {
         end(false);
     }
@@ -216,7 +216,7 @@ final class SnapshotDownload {
         return tree;
     }
 
-    /** Waits until all of an attempt is here, other than that one. */
+    /** Waits until an attempt other than {@code done} is complete. */
     private Attempt awaitWhole(@Nullable Attempt done) throws TransferCancelledException {
         lock.lock();
         try {
@@ -257,7 +257,7 @@ final class SnapshotDownload {
         transport.send(now.peer, now.link, List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_TAKEN, now.start.bond())));
     }
 
-    /** Deletes a second file. It is there if the link broke when the snapshot was complete already. */
+    /** Deletes the second file that exists if the link failed after the snapshot was complete. */
     private void discardExtra(SnapshotStore.Draft baseDraft) throws IOException {
         if (result != null && result.draft() != baseDraft) {
             result.draft().discard();
@@ -279,7 +279,10 @@ final class SnapshotDownload {
         transport.send(to.peer, to.link, List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_CREDIT, 1)));
     }
 
-    /** The link goes too, so that the leader tries again: from the start, since nothing here is to be relied on. */
+    /**
+     * Fails the download and closes the link, so that the leader retries from the start. Nothing received can be
+     * trusted.
+     */
     private void fail(Throwable problem) {
         log.error("cannot receive snapshot {}; retrying", Zxid.toString(base), problem);
         lock.lock();
@@ -308,7 +311,7 @@ final class SnapshotDownload {
         }
     }
 
-    /** Writes what it reads, from a stream that has no end. */
+    /** Copies everything it reads from an endless stream to an output. */
     private static final class TeeInputStream extends InputStream {
         private final InputStream in;
         private final OutputStream out;
@@ -336,26 +339,27 @@ final class SnapshotDownload {
         }
     }
 
-    /** Passes chunks from one thread to another one, which reads them as a stream of bytes. */
+    /** Passes chunks from one thread to another, which reads them as a byte stream. */
     private static final class ChunkPipe extends InputStream {
         private final Runnable onTaken;
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition arrival = lock.newCondition();
         private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
         private boolean cancelled;
-        private byte[] now = {}; // reading thread
+        private byte[] now = {}; // Confined to the reading thread.
         private int at;
 
-        /** @param onTaken called by the reading thread for each chunk, when it has been read whole */
+        /** @param onTaken called on the reading thread after each chunk is fully read */
         ChunkPipe(Runnable onTaken) {
             this.onTaken = onTaken;
         }
 
-        /** False, and it is not taken, if more wait than may be under way. */
+        /** Adds a chunk, or returns false if the flow control window is exceeded. */
         boolean put(byte[] chunk) {
             lock.lock();
             try {
-                if (chunks.size() >= 2 * SnapshotOffer.WINDOW_CHUNKS) { // what a broken link brought may still be here
+                if (chunks.size()
+                        >= 2 * SnapshotOffer.WINDOW_CHUNKS) { // Chunks from a failed link may still be queued.
                     return false;
                 }
                 chunks.add(chunk);
@@ -377,7 +381,7 @@ final class SnapshotDownload {
             }
         }
 
-        /** Whether nothing is left of the chunks that have come. */
+        /** Returns whether all received chunks have been consumed. */
         boolean isEmpty() {
             lock.lock();
             try {
@@ -394,7 +398,7 @@ final class SnapshotDownload {
             return count < 0 ? -1 : one[0] & 0xff;
         }
 
-        /** Waits for a chunk; never at the end. */
+        /** Blocks until a chunk is available. Never signals end of stream. */
         @Override
         public int read(byte[] bytes, int from, int length) throws TransferCancelledException {
             if (length == 0) {

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshot that this server receives at the moment; there is one at most. Engine's turn. */
+/** Manages the inbound snapshot transfer, of which there is at most one. Confined to the engine's turn. */
 public final class SnapshotDownloads {
     private final SnapshotStore store;
     private final PeerTransport transport;
     private @Nullable SnapshotDownload current;
     private @Nullable SnapshotDownload ended;
-    /** Those that have not been found to have ended yet. */
+    /** Downloads whose threads are not yet known to have exited. */
     private final List<SnapshotDownload> running = new ArrayList<>();
 
     public SnapshotDownloads(SnapshotStore store, PeerTransport transport) {
@@ -21,7 +21,7 @@ public final class SnapshotDownloads {
         this.transport = transport;
     }
 
-    /** How many chunks of what is offered are here already. */
+    /** Starts or resumes a download, and returns the number of chunks already received. */
     long start(int peer, long link, PeerFrame.SnapshotStart start) {
         SnapshotDownload download = current;
         if (download == null || !download.isOf(start)) {
@@ -35,7 +35,7 @@ public final class SnapshotDownloads {
         return download.attach(peer, link, start);
     }
 
-    /** @throws FormatException if none was announced */
+    /** @throws FormatException if no snapshot was announced */
     SnapshotDownload current() {
         if (current == null) {
             throw new FormatException("received a chunk of an unannounced snapshot");
@@ -43,7 +43,7 @@ public final class SnapshotDownloads {
         return current;
     }
 
-    /** The whole of it, which {@link #settle} drops unless it has been kept by then. */
+    /** Returns the complete snapshot, which {@link #settle} discards unless it has been kept by then. */
     ReceivedSnapshot end(long bond) {
         ReceivedSnapshot whole = current().received(bond);
         ended = current;
@@ -51,7 +51,7 @@ public final class SnapshotDownloads {
         return whole;
     }
 
-    /** After what came last has been dealt with. */
+    /** Discards an unclaimed snapshot. Called after the latest input has been processed. */
     void settle() {
         if (ended != null) {
             ended.cancel();
@@ -66,7 +66,7 @@ public final class SnapshotDownloads {
         }
     }
 
-    /** Returns when no thread runs any more. */
+    /** Waits for all download threads to exit. */
     void close() {
         settle();
         drop();

@@ -5,17 +5,17 @@ import io.latchkey.zab.tree.DataTree;
 import java.util.List;
 
 /**
- * What a leader sends to a follower that gets a snapshot: a tree, and the transactions that lead from it to the one
- * that is meant. Mostly there are none; but a transfer that broke off goes on with the tree that it began with.
+ * A snapshot for a follower: a base tree, and the transactions that lead from it to the target tree. There are usually
+ * none, but a resumed transfer keeps its original base.
  *
- * @param bond between leader and follower
- * @param zxid of the tree that is meant
+ * @param bond the follower session
+ * @param zxid the zxid of the target tree
  */
 public record SnapshotOffer(long bond, long zxid, DataTree base, List<Proposal> tail) {
-    /** What a chunk may weigh; the last one of an offer, and one with a large transaction, may be of another size. */
+    /** The chunk size. The last chunk, and one with a large transaction, may differ. */
     static final int CHUNK_BYTES = 1 << 18;
 
-    /** Chunks that may be under way. */
+    /** The maximum number of chunks in flight. */
     public static final int WINDOW_CHUNKS = 8;
 
     byte[] startFrame() {

@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes offers of snapshots. When a link breaks, it remembers the tree that was on its way, so that the next transfer
- * can go on with it. Engine's turn.
+ * Creates snapshot offers. When a link fails, it retains the tree that was in transit so that the next transfer can
+ * resume. Confined to the engine's turn.
  */
 public final class SnapshotOffers {
     private final History history;
@@ -19,9 +19,9 @@ public final class SnapshotOffers {
     private final PeerTransport transport;
     private final long bytesPerSecond;
     private final LongSupplier nanoClock;
-    private final @Nullable DataTree[] broken = new DataTree[256]; // by server id
+    private final @Nullable DataTree[] broken = new DataTree[256]; // By server id.
 
-    /** @param bytesPerSecond to each peer */
+    /** @param bytesPerSecond the rate limit per peer */
     public SnapshotOffers(
             History history, Inbox inbox, PeerTransport transport, long bytesPerSecond, LongSupplier nanoClock) {
         this.history = history;
@@ -31,7 +31,7 @@ public final class SnapshotOffers {
         this.nanoClock = nanoClock;
     }
 
-    /** @param tree the committed one, which the peer is to get */
+    /** @param tree the committed tree that the peer is to receive */
     SnapshotOffer offer(int peer, long bond, DataTree tree) {
         expire();
         DataTree base = broken[peer];
@@ -45,7 +45,7 @@ public final class SnapshotOffers {
                 history.between(base.zxid(), tree.zxid()).toList());
     }
 
-    /** Who sends an offer by that link, once it is started. */
+    /** Creates an unstarted sender for the offer on the given link. */
     SnapshotSender sender(int peer, long link, SnapshotOffer offer) {
         return new SnapshotSender(transport, inbox, peer, link, offer, new RateLimit(bytesPerSecond, nanoClock));
     }
@@ -58,7 +58,7 @@ public final class SnapshotOffers {
         broken[peer] = null;
     }
 
-    /** Forgets trees from which the history does not lead on: they would hold memory, and be of no use. */
+    /** Releases retained trees that the history no longer connects to, since they cannot be resumed. */
     void expire() {
         for (int peer = 0; peer < broken.length; peer++) {
             DataTree base = broken[peer];

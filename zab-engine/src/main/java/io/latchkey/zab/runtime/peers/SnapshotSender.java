@@ -15,9 +15,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sends one offer to one peer, chunk by chunk, on a thread that ends with it. A few chunks are under way at a time, and
- * the peer says when it has taken them, so that no queue on either side grows with the tree. When the peer has the
- * whole of it, durably, what was said to it in the meantime may follow.
+ * Sends one offer to one peer in chunks, on a dedicated thread. Credit-based flow control keeps only a few chunks in
+ * flight, so no queue grows with the tree. Messages held back during the transfer are released once the snapshot is
+ * durable on the peer.
  */
 final class SnapshotSender {
     private final PeerTransport transport;
@@ -33,8 +33,8 @@ final class SnapshotSender {
     private int credit = SnapshotOffer.WINDOW_CHUNKS;
     private boolean taken;
     private boolean cancelled;
-    private long first; // set before the thread starts
-    private long index; // this thread
+    private long first; // Set before the thread starts.
+    private long index; // Confined to the sender thread.
 
     SnapshotSender(PeerTransport transport, Inbox inbox, int peer, long link, SnapshotOffer offer, RateLimit pace) {
         this.transport = transport;
@@ -48,9 +48,9 @@ final class SnapshotSender {
     }
 
     /**
-     * Called once; engine's turn.
+     * Starts the transfer. Called once, in the engine's turn.
      *
-     * @param firstChunk the peer has those before it from a transfer that broke off
+     * @param firstChunk the number of chunks that the peer has from an interrupted transfer
      */
     void start(long firstChunk) {
         first = firstChunk;
@@ -58,12 +58,12 @@ final class SnapshotSender {
         thread.start();
     }
 
-    /** Engine's turn. */
+    /** Confined to the engine's turn. */
     boolean isStarted() {
         return started;
     }
 
-    /** The peer has taken that many chunks, or says so: more than were sent are not believed. */
+    /** Adds credit for chunks that the peer has consumed, capped at the number sent. */
     void credit(int chunks) {
         lock.lock();
         try {
@@ -74,7 +74,7 @@ final class SnapshotSender {
         }
     }
 
-    /** The peer has the whole of it. */
+    /** Records that the peer has the whole snapshot. */
     void taken() {
         lock.lock();
         try {
@@ -85,7 +85,7 @@ final class SnapshotSender {
         }
     }
 
-    /** The link is gone. */
+    /** Cancels the transfer because the link is down. */
     void cancel() {
         lock.lock();
         try {
@@ -108,7 +108,7 @@ final class SnapshotSender {
                 TreeFormat.write(offer.base(), chunks);
             }
             if (index < first) {
-                transport.reset(peer, link); // it claims to have more than there is
+                transport.reset(peer, link); // The peer claims to have more chunks than exist.
                 return;
             }
             sendTail();
@@ -124,8 +124,8 @@ final class SnapshotSender {
     }
 
     /**
-     * Sends a chunk, unless the peer has it already. Equal trees give equal bytes, so the chunks from before a break
-     * are made again, not kept.
+     * Sends a chunk unless the peer already has it. Serialization is deterministic, so earlier chunks are regenerated
+     * instead of retained.
      */
     private void sendChunk(byte[] chunk) throws TransferCancelledException {
         if (index++ >= first) {
@@ -187,9 +187,9 @@ final class SnapshotSender {
         }
     }
 
-    /** Cuts a stream of bytes into the chunks in which a snapshot travels. */
+    /** Splits a byte stream into snapshot chunks. */
     private static final class ChunkStream extends OutputStream {
-        /** Where chunks go. */
+        /** Receives the chunks. */
         interface Sink {
             void accept(byte[] chunk) throws IOException;
         }
@@ -220,7 +220,7 @@ final class SnapshotSender {
             }
         }
 
-        /** At least 1. */
+        /** Returns the remaining capacity, at least 1. */
         private int room() throws IOException {
             if (size == SnapshotOffer.CHUNK_BYTES) {
                 sink.accept(chunk);
@@ -232,7 +232,7 @@ final class SnapshotSender {
             return chunk.length - size;
         }
 
-        /** The last chunk goes too. */
+        /** Flushes the last chunk. */
         @Override
         public void close() throws IOException {
             if (size > 0) {

@@ -2,7 +2,7 @@ package io.latchkey.zab.runtime.peers;
 
 import java.io.IOException;
 
-/** A snapshot on its way is wanted no more. */
+/** Signals that a snapshot transfer was cancelled. */
 final class TransferCancelledException extends IOException {
     private static final long serialVersionUID = 1;
 }

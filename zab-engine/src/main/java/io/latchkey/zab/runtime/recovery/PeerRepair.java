@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets proposals that this server's journal has lost from the other servers, before there is an engine, and gives them
- * what they have lost. Afterwards the engine gets the links, each as a new one, because everything else that was said
- * on them has been ignored. The package's documentation tells the whole repair.
+ * Fetches lost journal proposals from peers before the engine starts, and serves the peers' own repair requests.
+ * Afterwards the engine receives each link as a new one, because all other messages on it were ignored. The package
+ * documentation describes the whole repair.
  */
 public final class PeerRepair implements PeerTransport.Listener {
     private static final Logger log = LoggerFactory.getLogger(PeerRepair.class);
@@ -28,10 +28,10 @@ public final class PeerRepair implements PeerTransport.Listener {
 
     private final int self;
     private final PeerTransport transport;
-    private final String request; // for people
-    private List<Proposal> left; // that this server can give to others
+    private final String request; // A human-readable description.
+    private List<Proposal> left; // The proposals that this server can serve to peers.
     private ProposalFetcher search;
-    private final Map<Integer, Long> links = new TreeMap<>(); // by peer
+    private final Map<Integer, Long> links = new TreeMap<>(); // By peer id.
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
     private List<Integer> serversWithout = List.of();
@@ -50,7 +50,7 @@ public final class PeerRepair implements PeerTransport.Listener {
         search = new ProposalFetcher(lost.zxids(), bytesMax);
     }
 
-    /** Waits as long as it takes; {@link ProposalFetcher.Outcome#OPEN} if it was closed before there was an outcome. */
+    /** Blocks until the repair has an outcome. Returns {@link ProposalFetcher.Outcome#OPEN} if closed first. */
     public ProposalFetcher.Outcome await() {
         lock.lock();
         try {
@@ -67,13 +67,16 @@ public final class PeerRepair implements PeerTransport.Listener {
             }
             return closed ? ProposalFetcher.Outcome.OPEN : search.outcome();
         } catch (InterruptedException e) {
-            return ProposalFetcher.Outcome.OPEN; // only who wants the process to end interrupts this thread
+            return ProposalFetcher.Outcome.OPEN; // This thread is interrupted only at process shutdown.
         } finally {
             lock.unlock();
         }
     }
 
-    /** Logs which servers can't help, each time that changes, so that people know what this server waits for. */
+    /**
+     * Logs the servers that lack the proposals whenever that set changes, so that operators can see what this server is
+     * waiting for.
+     */
     private void logServersWithout() {
         List<Integer> now = search.withoutIt();
         if (!now.equals(serversWithout) && !now.isEmpty()) {
@@ -89,7 +92,7 @@ public final class PeerRepair implements PeerTransport.Listener {
         waitsFor = what;
     }
 
-    /** A sentence for people. Any thread. */
+    /** Returns a human-readable description of the wait. Thread-safe. */
     public String waitsFor() {
         return waitsFor;
     }
@@ -110,7 +113,7 @@ public final class PeerRepair implements PeerTransport.Listener {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public void close() {
         lock.lock();
         try {
@@ -121,14 +124,14 @@ public final class PeerRepair implements PeerTransport.Listener {
         }
     }
 
-    /** From now on {@code next} gets everything from the peers, each on a new link. */
+    /** Redirects all peer traffic to {@code next}, each peer on a new link. */
     public void handOver(PeerTransport.Listener next) {
         lock.lock();
         try {
             nextListener = next;
             links.forEach(transport::reset);
             links.clear();
-            left = List.of(); // the engine has them too
+            left = List.of(); // The engine has them too.
             search = new ProposalFetcher(List.of());
         } finally {
             lock.unlock();
@@ -187,7 +190,7 @@ public final class PeerRepair implements PeerTransport.Listener {
         event.tell(next);
     }
 
-    /** Ignores frames that are meant for an engine: the peers send them again on the next link. */
+    /** Handles a frame. Frames meant for the engine are ignored, since peers resend them on the next link. */
     private void read(int peer, long link, PeerFrame frame) {
         if (frame instanceof PeerFrame.ProposalsAsked asked) {
             transport.send(peer, link, List.of(PeerCodec.answered(ProposalFetchHandler.answer(asked, left, false))));

@@ -7,25 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers another server that asks for proposals which its journal has lost. Committed or not makes no difference: a
- * zxid belongs to one proposal for ever.
+ * Serves a peer's request for proposals that its journal has lost. Whether they are committed is irrelevant, because a
+ * zxid always identifies the same proposal.
  */
 public final class ProposalFetchHandler {
-    /** Of one answer, unless a single proposal is longer. */
+    /** The size limit of a response, unless a single proposal is larger. */
     static final int ANSWER_BYTES_MAX = 512 << 10;
 
     private static final int OVERHEAD_BYTES = 32;
 
     private ProposalFetchHandler() {}
 
-    /** Of a server whose engine runs. */
+    /** Builds the response from the history of a running engine. */
     public static PeerFrame.ProposalsAnswered answer(PeerFrame.ProposalsAsked asked, History history, boolean serves) {
         long after = Math.max(asked.from() - 1, history.floor());
         return answer(
                 asked, () -> history.between(after, Math.max(after, asked.to())).iterator(), serves);
     }
 
-    /** @param proposals rising; those that were not asked for are left out */
+    /** @param proposals in ascending order; those not requested are skipped */
     public static PeerFrame.ProposalsAnswered answer(
             PeerFrame.ProposalsAsked asked, Iterable<Proposal> proposals, boolean serves) {
         List<Proposal> given = new ArrayList<>();

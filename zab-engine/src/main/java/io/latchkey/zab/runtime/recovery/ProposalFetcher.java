@@ -13,24 +13,26 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which server to ask for which lost proposal, and when to stop. Each server has one open question at a time.
- * When all were asked, the next round asks them again, since a server that repairs its own journal may have more by
- * then. No thread and no time in here.
+ * Decides which lost proposals to request from which server, and when to stop. Each server has at most one outstanding
+ * request. Later rounds query all servers again, since one that is repairing its own journal may have more by then. Has
+ * no threads or clocks.
  */
 public final class ProposalFetcher {
     /** What has come of it. */
     public enum Outcome {
         OPEN,
         FOUND,
-        /** The others do without this server, and can't help it: they are not to wait for it. */
+        /**
+         * The peers are serving without this server and cannot supply the proposals, so there is no point in waiting.
+         */
         NEEDLESS
     }
 
     private static final class Peer {
         final boolean canAnswer;
-        long next; // what lies below has been asked for in this round
+        long next; // Lower zxids have been requested in this round.
         PeerFrame.@Nullable ProposalsAsked asked;
-        boolean done; // in this round
+        boolean done; // In this round.
         boolean serves;
 
         Peer(boolean canAnswer) {
@@ -48,13 +50,13 @@ public final class ProposalFetcher {
         this(zxids, Long.MAX_VALUE);
     }
 
-    /** @param bytesMax if they turn out to have more, a snapshot is less work than to put them back */
+    /** @param bytesMax the total size above which a snapshot is cheaper than a repair */
     ProposalFetcher(Collection<Long> zxids, long bytesMax) {
         missing = new TreeSet<>(zxids);
         this.bytesMax = bytesMax;
     }
 
-    /** @param version of the peer protocol that is spoken with it */
+    /** @param version the peer protocol version of the link */
     void linkUp(int peer, int version) {
         peers.put(peer, new Peer(version >= PeerTransport.REPAIR_VERSION));
     }
@@ -63,7 +65,7 @@ public final class ProposalFetcher {
         peers.remove(peer);
     }
 
-    /** What to ask that peer now; null if there is nothing to ask it, or it has yet to answer. */
+    /** Returns the next request for the peer, or null if there is none or a response is outstanding. */
     PeerFrame.@Nullable ProposalsAsked ask(int id) {
         Peer peer = peers.get(id);
         if (peer == null || !peer.canAnswer || peer.asked != null || peer.done) {
@@ -82,7 +84,7 @@ public final class ProposalFetcher {
         return peer.asked;
     }
 
-    /** @throws FormatException if it is no answer to what this peer was asked */
+    /** @throws FormatException if the response does not match the outstanding request */
     void answered(int id, PeerFrame.ProposalsAnswered answer) {
         Peer peer = peers.get(id);
         PeerFrame.ProposalsAsked asked = peer == null ? null : peer.asked;
@@ -103,7 +105,7 @@ public final class ProposalFetcher {
         peer.asked = null;
     }
 
-    /** A new round: what a peer had not, it may have now. */
+    /** Starts a new round, since a peer may now have what it lacked. */
     void askAgain() {
         for (Peer peer : peers.values()) {
             peer.done = false;
@@ -116,13 +118,13 @@ public final class ProposalFetcher {
             return Outcome.FOUND;
         }
         boolean allAsked = peers.values().stream().allMatch(peer -> peer.done || !peer.canAnswer);
-        // A server that is too old to be asked can't say either whether it serves. It is taken for one that does, as in
-        // its own release.
+        // A server too old to support the request cannot report whether it is serving. Assume that it is, as its own
+        // release does.
         boolean othersServe = peers.values().stream().anyMatch(peer -> peer.serves || !peer.canAnswer);
         return (allAsked || foundBytes > bytesMax) && othersServe ? Outcome.NEEDLESS : Outcome.OPEN;
     }
 
-    /** The servers that have none of what is still missing, as they said last. */
+    /** Returns the servers that last reported having none of the missing proposals. */
     List<Integer> withoutIt() {
         return peers.entrySet().stream()
                 .filter(peer -> peer.getValue().done)
@@ -130,7 +132,7 @@ public final class ProposalFetcher {
                 .toList();
     }
 
-    /** Still missing, rising. */
+    /** Returns the missing zxids in ascending order. */
     List<Long> missing() {
         return List.copyOf(missing);
     }

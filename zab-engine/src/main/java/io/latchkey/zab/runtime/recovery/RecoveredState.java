@@ -21,11 +21,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The state that a server starts from: the history on its disk, and the tree of a snapshot that belongs to it. */
+/** The state that a server starts from: the stored history, and the tree of a matching snapshot. */
 public record RecoveredState(DurableState disk, DataTree tree) {
     /**
-     * @param alone there is no other copy: nothing is set aside
-     * @throws MissingProposalsException if others may have what the disk has lost
+     * @param alone whether this is the only copy, in which case nothing is quarantined
+     * @throws MissingProposalsException if peers may have the lost data
      */
     public static RecoveredState from(Storage storage, boolean alone) throws IOException {
         DurableState disk = storage.recover();
@@ -59,7 +59,9 @@ public record RecoveredState(DurableState disk, DataTree tree) {
         }
     }
 
-    /** The journal mostly still has the transaction that led to the snapshot, and that names the digest. */
+    /**
+     * Verifies the snapshot's digest against the transaction that produced it, which is usually still in the journal.
+     */
     private static void checkAgainstLog(DataTree tree, List<Proposal> log) throws CorruptDataException {
         for (int i = log.size() - 1; i >= 0 && log.get(i).zxid() >= tree.zxid(); i--) {
             if (log.get(i).zxid() == tree.zxid()) {
@@ -74,8 +76,8 @@ public record RecoveredState(DurableState disk, DataTree tree) {
     }
 
     /**
-     * Reads a tree with two threads, for a server that starts and can't serve before: one takes
-     * chunks from the disk, checks and decompresses them, and the caller makes a tree of them.
+     * Reads a tree with two threads to shorten startup. A helper reads, verifies and decompresses chunks while the
+     * caller assembles the tree.
      */
     private static final class ParallelTreeReader {
         private static final int CHUNKS_MAX = 4;
@@ -93,9 +95,9 @@ public record RecoveredState(DurableState disk, DataTree tree) {
         }
 
         /**
-         * As {@link io.latchkey.zab.codec.TreeFormat#read}.
+         * Equivalent to {@link io.latchkey.zab.codec.TreeFormat#read}.
          *
-         * @throws FormatException if the bytes are not a tree
+         * @throws FormatException if the bytes are not a valid tree
          * @throws IOException if {@code in} fails or ends early
          */
         static DataTree read(InputStream in) throws IOException {
@@ -107,7 +109,7 @@ public record RecoveredState(DurableState disk, DataTree tree) {
                 return intake.putTogether();
             } finally {
                 intake.abandon();
-                EngineThreads.join(helper); // the stream is the caller's again
+                EngineThreads.join(helper); // Return ownership of the stream to the caller.
             }
         }
 
@@ -177,7 +179,7 @@ public record RecoveredState(DurableState disk, DataTree tree) {
             }
         }
 
-        /** False if nobody wants it any more. */
+        /** Returns false if the read was abandoned. */
         private boolean offer(byte[] chunk) {
             lock.lock();
             try {

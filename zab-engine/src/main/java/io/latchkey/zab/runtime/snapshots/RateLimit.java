@@ -4,8 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how many bytes a second a background thread reads, writes or sends, so that it leaves disk, link and processor
- * to the traffic. A thread that fell behind because the machine was busy may catch up a little. One thread.
+ * Limits the throughput of a background thread to preserve disk, network and CPU capacity for client traffic. A thread
+ * that fell behind on a busy machine may catch up with a short burst. Not thread-safe.
  */
 public final class RateLimit {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -21,12 +21,12 @@ public final class RateLimit {
         this.nanoClock = nanoClock;
     }
 
-    /** Waits until it is time to go on, when so many bytes have just been done. */
+    /** Accounts for {@code bytes} just processed and blocks until the rate allows more. */
     public void after(int bytes) {
         LockSupport.parkNanos(pauseNanos(bytes));
     }
 
-    /** How long that is; not positive for no time. */
+    /** Returns the required pause, which is zero or negative if none is needed. */
     long pauseNanos(int bytes) {
         long now = nanoClock.getAsLong();
         long from = due == Long.MIN_VALUE ? now : Math.max(due, now - CATCH_UP_NANOS);

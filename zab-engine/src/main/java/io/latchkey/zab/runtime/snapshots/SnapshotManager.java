@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides when a snapshot is written, and what may be deleted once it is durable. Engine's turn. */
+/** Decides when to write a snapshot, and what to delete once it is durable. Confined to the engine's turn. */
 public final class SnapshotManager {
     private static final Logger log = LoggerFactory.getLogger(SnapshotManager.class);
 
-    /** What the journal takes of it. */
+    /** The journal space used by an install record. */
     private static final long INSTALL_BYTES = 64;
 
     private final Zab zab;
@@ -30,7 +30,7 @@ public final class SnapshotManager {
     private final int kept;
     private long lastZxid;
     private @Nullable String trouble;
-    private long covering; // a durable one, as long as what it covers is still there
+    private long covering; // A durable snapshot whose covered data has not been purged yet.
 
     public SnapshotManager(
             EngineConfig config, Zab zab, LogWriter logWriter, SnapshotWriter writer, SnapshotStore store) {
@@ -40,16 +40,16 @@ public final class SnapshotManager {
         this.store = store;
         policy = new SnapshotPolicy(config);
         kept = config.snapshotsKept();
-        lastZxid = zab.history().committed(); // as long as nothing new is
-        covering = lastZxid; // the journal may reach back further than the history needs to
+        lastZxid = zab.history().committed(); // Until something new is committed.
+        covering = lastZxid; // The journal may extend further back than the history needs.
     }
 
-    /** The newest durable one, {@link Zxid#NONE} if there is none. */
+    /** Returns the zxid of the newest durable snapshot, or {@link Zxid#NONE}. */
     public long lastZxid() {
         return lastZxid;
     }
 
-    /** Why the last one failed, for people; null if it didn't. */
+    /** Returns a human-readable reason why the last snapshot failed, or null if it succeeded. */
     public @Nullable String trouble() {
         return trouble;
     }
@@ -66,9 +66,9 @@ public final class SnapshotManager {
     }
 
     /**
-     * Takes a snapshot if one is due, and deletes what the last one covers. A snapshot is written only after the
-     * journal up to its zxid is durable. Otherwise a crash could leave a history that begins with the snapshot, and no
-     * copy of the proposals before it, which others may need.
+     * Takes a snapshot if one is due, and purges what the last one covers. A snapshot is written only after the journal
+     * is durable up to its zxid. Otherwise a crash could leave a history that starts at the snapshot, with no copy of
+     * earlier proposals that peers may need.
      */
     public void keepUp(DataTree tree) {
         if (tree.zxid() > lastZxid && policy.begin()) {
@@ -81,8 +81,8 @@ public final class SnapshotManager {
     }
 
     /**
-     * Only while this server serves. Before there is a quorum, other servers may need its proposals to repair their
-     * journals ({@code ProposalFetchHandler}), and a snapshot doesn't help them.
+     * Purges old data, but only while this server is serving. Until there is a quorum, peers may need its proposals to
+     * repair their journals ({@code ProposalFetchHandler}), and a snapshot is of no use for that.
      */
     private void purge(long snapshotZxid) {
         zab.onSnapshotTaken(snapshotZxid);
@@ -110,7 +110,7 @@ public final class SnapshotManager {
         covering = outcome.zxid();
     }
 
-    /** By a snapshot, and by another one should it turn out to be damaged. */
+    /** Returns the zxid covered by a snapshot, and by a second one in case the first is corrupt. */
     private static long covered(List<Long> snapshots) {
         return snapshots.get(Math.max(0, snapshots.size() - 2));
     }
@@ -120,7 +120,8 @@ public final class SnapshotManager {
     }
 
     /**
-     * Puts the file in its place first: a journal that starts after a snapshot that is not there can't be recovered.
+     * Publishes the file before journaling the install, because a journal that starts after a missing snapshot is
+     * unrecoverable.
      */
     public void install(JournalBatch journal, long ticket, long zxid, SnapshotStore.Draft draft) {
         lastZxid = zxid;
@@ -134,9 +135,9 @@ public final class SnapshotManager {
                 INSTALL_BYTES);
     }
 
-    /** Counts transactions and bytes, and says when a snapshot is due. Engine's turn. */
+    /** Counts transactions and bytes to determine when a snapshot is due. Confined to the engine's turn. */
     private static final class SnapshotPolicy {
-        /** After a snapshot that failed, so many ticks pass before the next try. */
+        /** The ticks to wait before retrying a failed snapshot. */
         private static final int RETRY_TICKS = 500;
 
         private final int txnsMax;
@@ -148,8 +149,8 @@ public final class SnapshotManager {
         private int pauseTicks;
 
         /**
-         * Each server starts to count at another number, so that they don't all write at the same time. A quorum of
-         * undisturbed disks is enough for everybody.
+         * Staggers the initial count per server so that they do not all snapshot at the same time. A quorum of
+         * undisturbed disks keeps commits fast.
          */
         SnapshotPolicy(EngineConfig config) {
             txnsMax = config.snapshotTxns();
@@ -170,7 +171,7 @@ public final class SnapshotManager {
             pauseTicks = Math.max(0, pauseTicks - 1);
         }
 
-        /** True if one is due; then it counts as begun. */
+        /** Returns true if a snapshot is due, and marks it as started. */
         boolean begin() {
             if (running || pauseTicks > 0 || (txns < txnsMax && bytes < bytesMax)) {
                 return false;
@@ -182,8 +183,8 @@ public final class SnapshotManager {
         }
 
         /**
-         * Whether the one that is written should end soon: so much has been written since it began. What that has
-         * replaced stays in memory until then.
+         * Returns whether so much has been written since the current snapshot started that it should finish soon.
+         * Replaced data stays in memory until then.
          */
         boolean isUrgent() {
             return running && bytes > oldBytesMax;
@@ -193,7 +194,7 @@ public final class SnapshotManager {
             running = false;
         }
 
-        /** As if the last one had never begun, but not at once again. */
+        /** Reverts the start of the failed snapshot and schedules a delayed retry. */
         void onFailed() {
             running = false;
             txns = txnsMax;

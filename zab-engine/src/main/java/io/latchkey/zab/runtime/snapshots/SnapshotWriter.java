@@ -12,7 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Writes snapshots beside the running traffic, one at a time, on a thread of its own. */
+/** Writes snapshots in the background, one at a time, on a dedicated thread. */
 public final class SnapshotWriter {
     private final SnapshotStore store;
     private final Inbox inbox;
@@ -36,7 +36,7 @@ public final class SnapshotWriter {
         thread.start();
     }
 
-    /** The inbox hears how it ended. One at a time: the next only then. */
+    /** Starts writing a snapshot and reports the outcome to the inbox. Must not be called again until then. */
     void write(DataTree tree) {
         lock.lock();
         try {
@@ -50,7 +50,7 @@ public final class SnapshotWriter {
         }
     }
 
-    /** The one that is being written gets all that the disk can do. */
+    /** Lifts the rate limit for the current snapshot. */
     void hurry() {
         hurried = true;
     }
@@ -85,7 +85,7 @@ public final class SnapshotWriter {
         }
     }
 
-    /** What went wrong, or null. */
+    /** Returns the failure, or null on success. */
     private @Nullable Throwable tryWrite(DataTree tree) {
         try {
             store.write(tree.zxid(), out -> TreeFormat.write(tree, new UntilClosed(out)));
@@ -95,7 +95,7 @@ public final class SnapshotWriter {
         }
     }
 
-    /** Gives up what is being written, then ends the thread; returns when it has ended. May be called again. */
+    /** Aborts the current snapshot and waits for the thread to exit. Idempotent. */
     public void close() {
         lock.lock();
         try {
@@ -107,7 +107,7 @@ public final class SnapshotWriter {
         EngineThreads.join(thread);
     }
 
-    /** A snapshot may take long, and nobody needs it any more once the server is closed. */
+    /** Aborts a long-running snapshot once the server is closed. */
     private final class UntilClosed extends FilterOutputStream {
         UntilClosed(OutputStream out) {
             super(out);

@@ -1,9 +1,9 @@
 /**
- * Writes the committed tree to disk from time to time, so that the journal needs to keep only what came later.
+ * Periodically writes the committed tree to disk, so that the journal needs to retain only later transactions.
  *
- * <p>{@link SnapshotManager} decides on the engine's turn when one is due. The snapshot thread writes it
- * ({@link SnapshotWriter}) while the engine goes on, for a tree never changes. Once the snapshot is durable, the log
- * thread deletes segments of the journal and older snapshots that nobody needs.
+ * <p>{@link SnapshotManager} decides in the engine's turn when a snapshot is due. Trees are immutable, so the snapshot
+ * thread ({@link SnapshotWriter}) writes it while the engine continues. Once it is durable, the log thread deletes
+ * obsolete journal segments and snapshots.
  */
 @NullMarked
 package io.latchkey.zab.runtime.snapshots;
