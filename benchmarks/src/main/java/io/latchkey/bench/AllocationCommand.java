@@ -40,9 +40,9 @@ final class AllocationCommand extends ServersCommand {
     private double seconds;
 
     /** The measurements of one server. */
-    private record Count(String mode, long bytes, long collectingMillis) {
-        static Count of(ServerProcess server, JavaMemory memory) throws IOException {
-            return new Count(server.mode(), memory.allocatedBytes(), memory.collectingMillis());
+    private record AllocationSample(String mode, long bytes, long collectingMillis) {
+        static AllocationSample of(ServerProcess server, JvmMemoryProbe memory) throws IOException {
+            return new AllocationSample(server.mode(), memory.allocatedBytes(), memory.collectingMillis());
         }
     }
 
@@ -54,7 +54,7 @@ final class AllocationCommand extends ServersCommand {
     }
 
     @Override
-    String head() {
+    String tableHeader() {
         return "| servers | workload | bytes a write: leader | each follower | collecting, us a write |\n"
                 + "| --- | --- | ---: | ---: | ---: |";
     }
@@ -79,15 +79,15 @@ final class AllocationCommand extends ServersCommand {
     }
 
     private void measure(String kind, BenchEnsemble servers, Supplier<Workload> workload) throws IOException {
-        List<JavaMemory> memories = new ArrayList<>();
+        List<JvmMemoryProbe> memories = new ArrayList<>();
         try (LoadGenerator load = servers.open(workload.get())) {
             for (ServerProcess server : servers.processes()) {
-                memories.add(JavaMemory.of(server));
+                memories.add(JvmMemoryProbe.of(server));
             }
             load.run(0, seconds, servers::cpuSeconds);
-            List<Count> before = count(servers, memories);
+            List<AllocationSample> before = count(servers, memories);
             long writes = load.run(0, seconds, servers::cpuSeconds).operations();
-            List<Count> after = count(servers, memories);
+            List<AllocationSample> after = count(servers, memories);
             double leader = 0;
             double followers = 0;
             double collecting = 0;
@@ -110,36 +110,37 @@ final class AllocationCommand extends ServersCommand {
                     followers / writes,
                     collecting * MICROS_IN_MILLI / writes);
         } finally {
-            for (JavaMemory memory : memories) {
+            for (JvmMemoryProbe memory : memories) {
                 memory.close();
             }
         }
     }
 
-    private static List<Count> count(BenchEnsemble servers, List<JavaMemory> memories) throws IOException {
-        List<Count> counts = new ArrayList<>();
+    private static List<AllocationSample> count(BenchEnsemble servers, List<JvmMemoryProbe> memories)
+            throws IOException {
+        List<AllocationSample> counts = new ArrayList<>();
         for (int i = 0; i < memories.size(); i++) {
-            counts.add(Count.of(servers.processes().get(i), memories.get(i)));
+            counts.add(AllocationSample.of(servers.processes().get(i), memories.get(i)));
         }
         return counts;
     }
 
     /** Reads the memory counters of a started server's JVM. */
-    private static final class JavaMemory implements AutoCloseable {
+    private static final class JvmMemoryProbe implements AutoCloseable {
         private final JMXConnector connector;
         private final ThreadMXBean threads;
 
-        private JavaMemory(JMXConnector connector) throws IOException {
+        private JvmMemoryProbe(JMXConnector connector) throws IOException {
             this.connector = connector;
             threads = ManagementFactory.getPlatformMXBean(connector.getMBeanServerConnection(), ThreadMXBean.class);
         }
 
         @SuppressWarnings("BanJNDI") // Connects only to a local process that this tool started.
-        static JavaMemory of(ServerProcess server) throws IOException {
+        static JvmMemoryProbe of(ServerProcess server) throws IOException {
             try {
                 VirtualMachine machine = VirtualMachine.attach(Long.toString(server.pid()));
                 try {
-                    return new JavaMemory(
+                    return new JvmMemoryProbe(
                             JMXConnectorFactory.connect(new JMXServiceURL(machine.startLocalManagementAgent())));
                 } finally {
                     machine.detach();

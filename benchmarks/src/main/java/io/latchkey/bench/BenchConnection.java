@@ -31,7 +31,7 @@ final class BenchConnection {
     record Request(int xid, int tag, long sentNanos) {}
 
     /** The size of a connect response: version, timeout, session, password and read-only flag. */
-    private static final int ANSWER_BYTES = 37;
+    private static final int CONNECT_RESPONSE_BYTES = 37;
 
     private static final int SESSION_TIMEOUT_MS = 30_000;
     private static final int FRAME_BYTES_MAX = 64 << 20;
@@ -46,7 +46,7 @@ final class BenchConnection {
     private @Nullable SelectionKey key;
     private boolean ending;
     private boolean ended;
-    private boolean pushedTo;
+    private boolean pushSupported;
     private int lastXid;
 
     /** Connects and requests a session. Must be followed by {@link #awaitSession}. */
@@ -77,10 +77,10 @@ final class BenchConnection {
         if (in.getInt() <= 0) {
             throw new IOException(server + " gave no session");
         }
-        in.position(ANSWER_BYTES);
-        pushedTo = in.remaining() >= 2 * Integer.BYTES
+        in.position(CONNECT_RESPONSE_BYTES);
+        pushSupported = in.remaining() >= 2 * Integer.BYTES
                 && in.getInt() == ProtocolExtension.MAGIC
-                && in.getInt() >= ProtocolExtension.PUSHED;
+                && in.getInt() >= ProtocolExtension.PUSH_VERSION;
         in.clear();
         channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
@@ -95,8 +95,8 @@ final class BenchConnection {
     }
 
     /** Returns whether the server pushes keys to subscribers. */
-    boolean isPushedTo() {
-        return pushedTo;
+    boolean supportsPush() {
+        return pushSupported;
     }
 
     int outstanding() {
@@ -113,7 +113,7 @@ final class BenchConnection {
     }
 
     /** Requests that the session be closed. {@link #ended} becomes true once it is. */
-    void end() throws IOException {
+    void closeSession() throws IOException {
         ending = true;
         send(-1, ZkRequestFrames.of(OpCode.CLOSE_SESSION));
         flush();
@@ -125,7 +125,7 @@ final class BenchConnection {
 
     private void queue(Request request, byte[] frame) {
         pending.add(request);
-        ByteBuffer.wrap(frame).putInt(ZkRequestFrames.XID_AT, request.xid());
+        ByteBuffer.wrap(frame).putInt(ZkRequestFrames.XID_OFFSET, request.xid());
         if (out.remaining() < frame.length) {
             ByteBuffer bigger = ByteBuffer.allocate(Math.max(out.capacity() * 2, out.position() + frame.length));
             bigger.put(out.flip());

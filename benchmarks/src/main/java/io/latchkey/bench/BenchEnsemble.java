@@ -34,9 +34,9 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
      */
     record Timing(int tickTimeMs, int initLimit, int syncLimit) {
         /** The values of ZooKeeper's sample configuration, with a peer timeout of ten seconds. */
-        static final Timing USUAL = new Timing(2_000, 10, 5);
+        static final Timing ZOOKEEPER_DEFAULT = new Timing(2_000, 10, 5);
         /** A peer timeout of 1.5 seconds, which is Latchkey's default. */
-        static final Timing ALERT = new Timing(500, 20, 3);
+        static final Timing LATCHKEY_DEFAULT = new Timing(500, 20, 3);
     }
 
     /** Returns the name and server count. */
@@ -47,7 +47,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
     }
 
     /** Returns one target per server, for clients that must connect to a specific one. */
-    List<BenchEnsemble> apart() {
+    List<BenchEnsemble> perServer() {
         return servers.stream()
                 .map(server -> new BenchEnsemble(name, kind, List.of(server), List.of()))
                 .toList();
@@ -79,7 +79,8 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
             }
             servers.add(new InetSocketAddress(m.group(1), Integer.parseInt(m.group(2))));
         }
-        return new BenchEnsemble(addresses, new ZooServers(List.of(), Timing.USUAL), List.copyOf(servers), List.of());
+        return new BenchEnsemble(
+                addresses, new ZooServers(List.of(), Timing.ZOOKEEPER_DEFAULT), List.copyOf(servers), List.of());
     }
 
     /**
@@ -144,7 +145,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
 
     @Override
     public void close() {
-        processes.forEach(ServerProcess::end);
+        processes.forEach(ServerProcess::stop);
     }
 
     /** Starts and connects to one kind of server. */

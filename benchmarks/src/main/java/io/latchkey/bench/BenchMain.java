@@ -170,12 +170,12 @@ public final class BenchMain implements Callable<Integer> {
                     return line.getCommandSpec().exitCodeOnInvalidInput();
                 })
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
-                    line.getErr().println("latchkey-bench: " + sayWhy(failure));
+                    line.getErr().println("latchkey-bench: " + printFailure(failure));
                     return line.getCommandSpec().exitCodeOnExecutionException();
                 });
     }
 
-    private static String sayWhy(Exception failure) throws Exception {
+    private static String printFailure(Exception failure) throws Exception {
         if (failure instanceof IOException || failure instanceof UncheckedIOException) {
             return String.valueOf(failure.getMessage());
         }
@@ -206,7 +206,7 @@ public final class BenchMain implements Callable<Integer> {
         }
         if (ServerProcessLauncher.starts(first) || (second != null && ServerProcessLauncher.starts(second))) {
             for (int n : nodes) {
-                measureBelow(null, launcher -> measureStarted(launcher, first, second, n, workloads));
+                measureIn(null, launcher -> measureStarted(launcher, first, second, n, workloads));
             }
         } else {
             measure(ensemble(first), second == null ? null : ensemble(second), workloads, warmUp(WARM_UP_SECONDS));
@@ -267,8 +267,8 @@ public final class BenchMain implements Callable<Integer> {
             int n,
             List<Supplier<Workload>> workloads)
             throws IOException, InterruptedException {
-        String first = other == null ? one : ServerProcessLauncher.besides(other, one);
-        String second = other == null ? null : ServerProcessLauncher.besides(one, other);
+        String first = other == null ? one : ServerProcessLauncher.counterpartOf(other, one);
+        String second = other == null ? null : ServerProcessLauncher.counterpartOf(one, other);
         System.err.println("starting servers below " + launcher.dir() + " ...");
         try (BenchEnsemble a = ServerProcessLauncher.starts(first) ? launcher.start(first, "A", n) : ensemble(first);
                 BenchEnsemble b = second == null
@@ -288,7 +288,7 @@ public final class BenchMain implements Callable<Integer> {
      *
      * @param where the parent directory, or null to use the option's value
      */
-    void measureBelow(@Nullable Path where, Measurement measurement) throws Exception {
+    void measureIn(@Nullable Path where, Measurement measurement) throws Exception {
         Path usual = dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir;
         Path folder = where == null ? usual : where;
         check(Files.isDirectory(folder), "--dir " + folder + " is not a directory");
@@ -360,7 +360,7 @@ public final class BenchMain implements Callable<Integer> {
                             BLOCK_BYTES,
                             syncs.getValueAtPercentile(50) / 1e3,
                             syncs.getValueAtPercentile(99) / 1e3,
-                            String.join(" ", ServerProcessLauncher.SAME_FOR_BOTH));
+                            String.join(" ", ServerProcessLauncher.COMMON_JVM_OPTIONS));
         }
 
         private static Histogram syncNanos(Path dir) throws IOException {

@@ -19,14 +19,14 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
     private static final double WARM_UP_PART = 5;
 
     /** One of the alternating runs. */
-    interface Turn {
+    interface SliceRunner {
         Slice of(double warmUp, double measured) throws IOException, InterruptedException;
     }
 
     /** The slices of both targets. Those with the same index were adjacent. */
     record Rounds(List<Slice> a, List<Slice> b) {
         /** Runs the rounds, alternating which target goes first. */
-        static Rounds of(int count, double warmUp, double measured, Turn first, @Nullable Turn second)
+        static Rounds of(int count, double warmUp, double measured, SliceRunner first, @Nullable SliceRunner second)
                 throws IOException, InterruptedException {
             Rounds all = new Rounds(new ArrayList<>(), new ArrayList<>());
             for (int i = 0; i < count; i++) {
@@ -76,8 +76,8 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
                 new MeasurementSeries(all.a().subList(warmUp, all.a().size()));
         out.println(
                 second == null
-                        ? alone(name, a)
-                        : compared(
+                        ? singleResult(name, a)
+                        : comparisonResult(
                                 name,
                                 a,
                                 new MeasurementSeries(
@@ -101,12 +101,12 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         }
     }
 
-    private static String alone(String name, MeasurementSeries a) {
+    private static String singleResult(String name, MeasurementSeries a) {
         return "| %s | %,.0f | %,.0f | %,.0f | %s |"
                 .formatted(name, a.perSecond(), a.micros(50), a.micros(99), cpu(a.cpuPerThousand()));
     }
 
-    private static String compared(String name, MeasurementSeries a, MeasurementSeries b) {
+    private static String comparisonResult(String name, MeasurementSeries a, MeasurementSeries b) {
         double cpuRatio = a.cpuPerThousand() / b.cpuPerThousand();
         return "| %s | %,.0f | %,.0f | %s | %,.0f | %,.0f | %,.0f | %,.0f | %s | %s | %s |"
                 .formatted(

@@ -18,9 +18,9 @@ final class DeliveryWorkload extends FanOutWorkload {
     private boolean pushed;
     private byte round;
 
-    DeliveryWorkload(int followers, FanOut.Until until) {
+    DeliveryWorkload(int followers, FanOut.CompletionMode until) {
         super(new FanOut(followers, until));
-        name = (until == FanOut.Until.EACH_HAS_IT ? "publish 1 KB to %,d" : "publish 1 KB to the last of %,d")
+        name = (until == FanOut.CompletionMode.EACH_HAS_IT ? "publish 1 KB to %,d" : "publish 1 KB to the last of %,d")
                 .formatted(followers);
     }
 
@@ -42,9 +42,9 @@ final class DeliveryWorkload extends FanOutWorkload {
     }
 
     @Override
-    String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
-        pushed = writer.isPushedTo();
-        loop.callAnyhow(writer, ZkRequestFrames.create("/config", new byte[0]));
+    String createNode(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
+        pushed = writer.supportsPush();
+        loop.callIgnoringErrors(writer, ZkRequestFrames.create("/config", new byte[0]));
         folder = "/config" + ZkRequestFrames.newPath("delivery");
         String znode = folder + "/pool.max";
         loop.call(writer, ZkRequestFrames.create(folder, null));
@@ -53,8 +53,8 @@ final class DeliveryWorkload extends FanOutWorkload {
     }
 
     @Override
-    byte[] listen(BenchConnection client, String znode) {
-        return pushed ? ZkRequestFrames.follow(folder, client.id) : ZkRequestFrames.addPersistentWatch(znode);
+    byte[] subscribeRequest(BenchConnection client, String znode) {
+        return pushed ? ZkRequestFrames.subscribe(folder, client.id) : ZkRequestFrames.addPersistentWatch(znode);
     }
 
     @Override

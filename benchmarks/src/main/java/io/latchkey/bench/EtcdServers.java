@@ -2,7 +2,7 @@ package io.latchkey.bench;
 
 import io.latchkey.bench.BenchEnsemble.ServerKind;
 import io.latchkey.bench.FanOutWorkload.FanOut;
-import io.latchkey.bench.NettyLoad.WaitingWrites;
+import io.latchkey.bench.NettyLoad.ClosedLoopWrites;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -108,7 +108,7 @@ record EtcdServers(String program) implements ServerKind {
     }
 
     /** The writes of a {@link DataWorkload}, against etcd. */
-    private static final class EtcdWrites extends WaitingWrites implements EtcdConnection.Listener {
+    private static final class EtcdWrites extends ClosedLoopWrites implements EtcdConnection.Listener {
         private final String key = ZkRequestFrames.newPath("data");
         private final byte[] data;
         private final List<EtcdConnection> clients = new ArrayList<>();
@@ -142,7 +142,7 @@ record EtcdServers(String program) implements ServerKind {
         @Override
         public void onEnd(EtcdConnection connection, String status) {
             if (status.equals("0")) {
-                answered(clients.indexOf(connection));
+                onResponse(clients.indexOf(connection));
             } else {
                 fail("etcd ended a call with status " + status);
             }
@@ -173,7 +173,7 @@ record EtcdServers(String program) implements ServerKind {
                 for (EtcdConnection watcher : load.clients.subList(1, load.clients.size())) {
                     watcher.watch(load.key);
                 }
-                load.turnUntil(() -> load.watching == plan.fanOut.receivers, "the beginning of all watches");
+                load.pollUntil(() -> load.watching == plan.fanOut.receivers, "the beginning of all watches");
                 return load;
             } catch (IOException e) {
                 load.close();

@@ -79,7 +79,7 @@ final class FailoverCommand extends MeasuringCommand {
         System.out.println("| servers | leader | times | median ms | least | most | connections lost | writes lost |");
         System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (String kind : kinds) {
-            try (BenchEnsemble ensemble = launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.ALERT)) {
+            try (BenchEnsemble ensemble = launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT)) {
                 Failover failover = new Failover(ensemble);
                 print(kind, "killed", kills == 0 ? null : failover.run(Failover.Fault.KILLED, kills));
                 print(kind, "frozen", freezes == 0 ? null : failover.run(Failover.Fault.FROZEN, freezes));
@@ -138,9 +138,9 @@ final class FailoverCommand extends MeasuringCommand {
     /** Repeatedly kills or freezes the leader of a loaded cluster, and measures the write downtime. */
     static final class Failover {
         private static final int WRITERS_PER_SERVER = 2;
-        private static final long CALM_MS = 500;
-        private static final int LOOKS_MAX = 100;
-        private static final long ANSWER_WITHIN_SECONDS = 60;
+        private static final long SETTLE_MS = 500;
+        private static final int POLLS_MAX = 100;
+        private static final long RESPONSE_TIMEOUT_SECONDS = 60;
 
         /** The fault injected into the leader. */
         enum Fault {
@@ -187,16 +187,16 @@ final class FailoverCommand extends MeasuringCommand {
                     }
                 }
                 for (SteadyWriter writer : writers) {
-                    await(writer.answeredAfter(System.nanoTime()));
+                    await(writer.acknowledgedAfter(System.nanoTime()));
                 }
-                TimeUnit.MILLISECONDS.sleep(CALM_MS);
+                TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
                 apply(leader, fault);
                 long struck =
                         System.nanoTime(); // Taken after the fault, so the leader responds to nothing sent from now on.
-                CompletableFuture<?>[] answers =
-                        writers.stream().map(w -> w.answeredAfter(struck)).toArray(CompletableFuture[]::new);
-                long answered = (Long) await(CompletableFuture.anyOf(answers));
-                for (CompletableFuture<?> each : answers) {
+                CompletableFuture<?>[] responses =
+                        writers.stream().map(w -> w.acknowledgedAfter(struck)).toArray(CompletableFuture[]::new);
+                long answered = (Long) await(CompletableFuture.anyOf(responses));
+                for (CompletableFuture<?> each : responses) {
                     await(each); // Ensures that any connection loss has happened by now.
                 }
                 return new Outage(
@@ -215,7 +215,7 @@ final class FailoverCommand extends MeasuringCommand {
          */
         private ServerProcess leader() throws IOException, InterruptedException {
             ServerProcess before = null;
-            for (int i = 0; i < LOOKS_MAX; i++) {
+            for (int i = 0; i < POLLS_MAX; i++) {
                 List<ServerProcess> leaders = ensemble.processes().stream()
                         .filter(server -> server.mode().equals("leader"))
                         .toList();
@@ -224,7 +224,7 @@ final class FailoverCommand extends MeasuringCommand {
                     return now;
                 }
                 before = now;
-                TimeUnit.MILLISECONDS.sleep(CALM_MS);
+                TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
             }
             throw new IOException(ensemble.describe() + " has no leader");
         }
@@ -239,8 +239,8 @@ final class FailoverCommand extends MeasuringCommand {
         private static void undo(ServerProcess leader, Fault fault) throws IOException, InterruptedException {
             switch (fault) {
                 case KILLED -> {
-                    leader.awaitEnd();
-                    leader.startAgain();
+                    leader.awaitExit();
+                    leader.restart();
                 }
                 case FROZEN -> leader.thaw();
             }
@@ -248,9 +248,9 @@ final class FailoverCommand extends MeasuringCommand {
 
         private static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {
             try {
-                return future.get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
+                return future.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (TimeoutException e) {
-                throw new IOException("no write was answered for " + ANSWER_WITHIN_SECONDS + " s", e);
+                throw new IOException("no write was answered for " + RESPONSE_TIMEOUT_SECONDS + " s", e);
             } catch (ExecutionException e) {
                 throw new IllegalStateException(e);
             }
@@ -268,7 +268,7 @@ final class FailoverCommand extends MeasuringCommand {
             private static final int WRITE = 1;
 
             /** A point in time, and when the first write sent after it was acknowledged. */
-            private record Mark(long sinceNanos, CompletableFuture<Long> answeredAtNanos) {}
+            private record Mark(long sinceNanos, CompletableFuture<Long> acknowledgedAtNanos) {}
 
             private final InetSocketAddress server;
             private final String path;
@@ -288,10 +288,10 @@ final class FailoverCommand extends MeasuringCommand {
             }
 
             /** Returns the time at which a write sent after the given moment is first acknowledged. */
-            CompletableFuture<Long> answeredAfter(long momentNanos) {
+            CompletableFuture<Long> acknowledgedAfter(long momentNanos) {
                 Mark now = new Mark(momentNanos, new CompletableFuture<>());
                 mark = now;
-                return now.answeredAtNanos();
+                return now.acknowledgedAtNanos();
             }
 
             /** Returns how often the server closed the connection. */
@@ -359,7 +359,7 @@ final class FailoverCommand extends MeasuringCommand {
                 }
                 Mark now = mark;
                 if (request.sentNanos() - now.sinceNanos() > 0) {
-                    now.answeredAtNanos().complete(System.nanoTime());
+                    now.acknowledgedAtNanos().complete(System.nanoTime());
                 }
             }
 

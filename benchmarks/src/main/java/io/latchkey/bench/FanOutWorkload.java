@@ -14,10 +14,10 @@ abstract class FanOutWorkload implements Workload {
     }
 
     /** Creates the znode and returns its path. */
-    abstract String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException;
+    abstract String createNode(ZkLoadGenerator loop, BenchConnection writer) throws IOException;
 
     /** Returns the request with which a client subscribes to the znode. */
-    abstract byte[] listen(BenchConnection client, String znode);
+    abstract byte[] subscribeRequest(BenchConnection client, String znode);
 
     /** Returns the next value to write. */
     abstract byte[] value();
@@ -34,10 +34,10 @@ abstract class FanOutWorkload implements Workload {
     @Override
     public void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
         all = clients;
-        path = make(loop, clients.get(0));
+        path = createNode(loop, clients.get(0));
         for (BenchConnection c : clients.subList(1, clients.size())) {
             loop.call(c, ZkRequestFrames.sync(path)); // Otherwise it may also be notified of the creation.
-            loop.call(c, listen(c, path));
+            loop.call(c, subscribeRequest(c, path));
         }
     }
 
@@ -51,17 +51,17 @@ abstract class FanOutWorkload implements Workload {
 
     final void acknowledged(ZkLoadGenerator loop) throws IOException {
         fanOut.acknowledge();
-        goOn(loop);
+        continueIfComplete(loop);
     }
 
     final void received(ZkLoadGenerator loop) throws IOException {
         if (fanOut.receive()) {
             loop.record(fanOut.startedNanos());
         }
-        goOn(loop);
+        continueIfComplete(loop);
     }
 
-    private void goOn(ZkLoadGenerator loop) throws IOException {
+    private void continueIfComplete(ZkLoadGenerator loop) throws IOException {
         if (fanOut.isOver()) {
             loop.wake(all.get(0));
         }
@@ -83,7 +83,7 @@ abstract class FanOutWorkload implements Workload {
      */
     static final class FanOut {
         /** The definition of an operation. */
-        enum Until {
+        enum CompletionMode {
             /** From the write until a receiver has it, with one operation per receiver. */
             EACH_HAS_IT,
             /** From the write until the last receiver has it. */
@@ -91,12 +91,12 @@ abstract class FanOutWorkload implements Workload {
         }
 
         final int receivers;
-        private final Until until;
+        private final CompletionMode until;
         private long startedNanos;
         private int waiting;
         private boolean acknowledged = true;
 
-        FanOut(int receivers, Until until) {
+        FanOut(int receivers, CompletionMode until) {
             this.receivers = receivers;
             this.until = until;
         }
@@ -115,7 +115,7 @@ abstract class FanOutWorkload implements Workload {
         /** Records a receipt and returns whether it completes an operation. */
         boolean receive() {
             waiting--;
-            return until == Until.EACH_HAS_IT || waiting == 0;
+            return until == CompletionMode.EACH_HAS_IT || waiting == 0;
         }
 
         long startedNanos() {

@@ -26,9 +26,9 @@ final class GrowthCommand extends MeasuringCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "WHAT",
-            converter = Named.class,
+            converter = DimensionConverter.class,
             description = "znodes, children, watches, keys or waiters; without it, all of them.")
-    private List<Growing> which = List.of(Growing.values());
+    private List<GrowthDimension> which = List.of(GrowthDimension.values());
 
     @Option(
             names = "--most",
@@ -52,10 +52,10 @@ final class GrowthCommand extends MeasuringCommand {
     private String heap = "";
 
     /** Converts a name, ignoring case. */
-    static final class Named implements ITypeConverter<Growing> {
+    static final class DimensionConverter implements ITypeConverter<GrowthDimension> {
         @Override
-        public Growing convert(String name) {
-            return Growing.valueOf(name.toUpperCase(Locale.ROOT));
+        public GrowthDimension convert(String name) {
+            return GrowthDimension.valueOf(name.toUpperCase(Locale.ROOT));
         }
     }
 
@@ -63,7 +63,7 @@ final class GrowthCommand extends MeasuringCommand {
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         System.out.println("\n| what | how many | writes/s | server CPU us a write | live heap MB |");
         System.out.println("| --- | ---: | ---: | ---: | ---: |");
-        for (Growing growing : which) {
+        for (GrowthDimension growing : which) {
             for (int size : growing.sizes()) {
                 if (size <= most) {
                     measure(launcher, growing, size);
@@ -73,7 +73,7 @@ final class GrowthCommand extends MeasuringCommand {
         }
     }
 
-    private void measure(ServerProcessLauncher launcher, Growing growing, int size)
+    private void measure(ServerProcessLauncher launcher, GrowthDimension growing, int size)
             throws IOException, InterruptedException {
         GrowthWorkload workload = new GrowthWorkload(growing, size);
         System.err.println(workload.name() + " ...");
@@ -97,13 +97,13 @@ final class GrowthCommand extends MeasuringCommand {
         private static final int ADD = 0;
         private static final int WRITE = 1;
 
-        private final Growing growing;
+        private final GrowthDimension growing;
         private final int size;
         private int added;
         private int answered;
         private long written;
 
-        GrowthWorkload(Growing growing, int size) {
+        GrowthWorkload(GrowthDimension growing, int size) {
             this.growing = growing;
             this.size = size;
         }
@@ -153,7 +153,7 @@ final class GrowthCommand extends MeasuringCommand {
     }
 
     /** A dimension that can grow, and a write whose cost should not grow with it. */
-    enum Growing {
+    enum GrowthDimension {
         ZNODES("znodes", 10_000, 10_000_000) {
             @Override
             void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
@@ -214,7 +214,7 @@ final class GrowthCommand extends MeasuringCommand {
         KEYS("keys of a namespace", 100, 100_000) {
             @Override
             void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
-                loop.callAnyhow(client, ZkRequestFrames.create("/config", null));
+                loop.callIgnoringErrors(client, ZkRequestFrames.create("/config", null));
                 loop.call(client, ZkRequestFrames.create(NAMESPACE, null));
             }
 
@@ -264,7 +264,7 @@ final class GrowthCommand extends MeasuringCommand {
         private final int least;
         private final int most;
 
-        Growing(String title, int least, int most) {
+        GrowthDimension(String title, int least, int most) {
             this.title = title;
             this.least = least;
             this.most = most;

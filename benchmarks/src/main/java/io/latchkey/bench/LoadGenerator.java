@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
  * between slices.
  */
 abstract class LoadGenerator implements AutoCloseable {
-    private static final long ANSWER_WITHIN_NANOS = 30_000_000_000L;
+    private static final long RESPONSE_TIMEOUT_NANOS = 30_000_000_000L;
 
     private final String name;
     private Histogram latency = histogram();
@@ -26,7 +26,7 @@ abstract class LoadGenerator implements AutoCloseable {
     abstract void sendAll() throws IOException;
 
     /** Waits up to the given time for input and handles it. */
-    abstract void turn(long waitMs) throws IOException;
+    abstract void poll(long waitMs) throws IOException;
 
     /** Returns whether no request is outstanding. */
     abstract boolean isQuiet();
@@ -49,7 +49,7 @@ abstract class LoadGenerator implements AutoCloseable {
         long start = System.nanoTime();
         pump(start + nanos(seconds));
         // On a busy machine, one operation may take longer than a slice.
-        turnUntil(() -> latency.getTotalCount() > 0, "the end of one operation");
+        pollUntil(() -> latency.getTotalCount() > 0, "the end of one operation");
         Histogram measured = latency;
         double elapsed = (System.nanoTime() - start) / 1e9;
         double cpuUsed = cpu.getAsDouble() - cpuBefore;
@@ -63,14 +63,14 @@ abstract class LoadGenerator implements AutoCloseable {
         running = true;
         sendAll();
         while (!done.getAsBoolean()) {
-            turn(100);
+            poll(100);
         }
         stop();
     }
 
     private void stop() throws IOException {
         running = false;
-        turnUntil(this::isQuiet, "the last replies");
+        pollUntil(this::isQuiet, "the last replies");
     }
 
     /** Records an operation that started at the given time and ends now. */
@@ -79,19 +79,19 @@ abstract class LoadGenerator implements AutoCloseable {
     }
 
     /** @param what the awaited event, for the timeout message */
-    final void turnUntil(BooleanSupplier done, String what) throws IOException {
-        long deadline = System.nanoTime() + ANSWER_WITHIN_NANOS;
+    final void pollUntil(BooleanSupplier done, String what) throws IOException {
+        long deadline = System.nanoTime() + RESPONSE_TIMEOUT_NANOS;
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(name + ": " + what + " did not come within 30 s");
             }
-            turn(10);
+            poll(10);
         }
     }
 
     private void pump(long untilNanos) throws IOException {
         while (System.nanoTime() < untilNanos) {
-            turn(Math.min(100, Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000)));
+            poll(Math.min(100, Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000)));
         }
     }
 

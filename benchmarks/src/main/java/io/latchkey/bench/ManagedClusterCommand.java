@@ -69,13 +69,13 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
     private static void awaitSnapshots(BenchEnsemble ensemble) throws IOException, InterruptedException {
         int quiet = 0;
         while (quiet < 20) {
-            quiet = isWriting(ensemble) ? 0 : quiet + 1;
+            quiet = isWritingSnapshot(ensemble) ? 0 : quiet + 1;
             TimeUnit.MILLISECONDS.sleep(100);
         }
     }
 
     /** Returns whether any server is writing a snapshot, which has a temporary file name until it is complete. */
-    static boolean isWriting(BenchEnsemble ensemble) throws IOException {
+    static boolean isWritingSnapshot(BenchEnsemble ensemble) throws IOException {
         for (ServerProcess server : ensemble.processes()) {
             try (DirectoryStream<Path> files =
                     Files.newDirectoryStream(server.data().resolve("snapshots"), "*.writing")) {

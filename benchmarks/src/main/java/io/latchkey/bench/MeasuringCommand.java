@@ -41,7 +41,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         checkOptions();
-        tool().measureBelow(dir(), this::measure);
+        tool().measureIn(dir(), this::measure);
         return 0;
     }
 
@@ -56,13 +56,13 @@ abstract class MeasuringCommand implements Callable<Integer> {
         private List<String> kinds = List.of();
 
         /** Returns the first two lines of the table. */
-        abstract String head();
+        abstract String tableHeader();
 
         /** Returns the number of servers of each kind. */
         abstract int nodes();
 
         /** Customizes the launcher. */
-        ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
+        ServerProcessLauncher configureLauncher(ServerProcessLauncher usual) throws IOException {
             return usual;
         }
 
@@ -78,8 +78,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
         @Override
         final void measure(ServerProcessLauncher usual) throws IOException, InterruptedException {
-            System.out.println("\n" + head());
-            ServerProcessLauncher launcher = prepared(usual);
+            System.out.println("\n" + tableHeader());
+            ServerProcessLauncher launcher = configureLauncher(usual);
             for (String kind : kinds) {
                 System.err.println(kind + " ...");
                 try (BenchEnsemble servers = launcher.start(kind, kind, nodes())) {

@@ -24,17 +24,17 @@ abstract class NettyLoad extends LoadGenerator {
     /** Waits for a connection. The run fails if the server closes it. */
     final void await(ChannelFuture connected) throws IOException {
         connected.channel().closeFuture().addListener(closed -> fail("a server closed a connection"));
-        turnUntil(connected::isDone, "a connection");
+        pollUntil(connected::isDone, "a connection");
     }
 
-    final void fail(String why) {
+    final void fail(String reason) {
         if (!closing && failure == null) {
-            failure = why;
+            failure = reason;
         }
     }
 
     @Override
-    final void turn(long waitMs) throws IOException {
+    final void poll(long waitMs) throws IOException {
         loop.run(TimeUnit.MILLISECONDS.toNanos(waitMs));
         if (failure != null) {
             throw new IOException(failure);
@@ -52,13 +52,13 @@ abstract class NettyLoad extends LoadGenerator {
     }
 
     /** Each client writes a dedicated key in a closed loop. */
-    abstract static class WaitingWrites extends NettyLoad {
+    abstract static class ClosedLoopWrites extends NettyLoad {
         private static final long NOT_SENT = 0;
 
         private final long[] sentNanos; // By client.
         private int outstanding;
 
-        WaitingWrites(DataWorkload plan) {
+        ClosedLoopWrites(DataWorkload plan) {
             super(plan.name());
             if (plan.depth() != 1 || !plan.isOnlyWrites()) {
                 throw new IllegalArgumentException("these clients can't do this: " + plan.name());
@@ -69,7 +69,7 @@ abstract class NettyLoad extends LoadGenerator {
         /** Sends one write. */
         abstract void write(int client);
 
-        final void answered(int client) {
+        final void onResponse(int client) {
             record(sentNanos[client]);
             sentNanos[client] = NOT_SENT;
             outstanding--;

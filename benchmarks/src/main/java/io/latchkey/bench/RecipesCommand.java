@@ -50,11 +50,11 @@ final class RecipesCommand extends MeasuringCommand {
     private static final int FEW_WAITERS = 10;
     private static final int MANY_WAITERS = 10_000;
     private static final int REFUSALS = 200;
-    private static final LockUser.Kind LATCHKEY = LatchkeyUser::new;
-    private static final LockUser.Kind CURATOR = CuratorUser::new;
+    private static final LockUser.Factory LATCHKEY = LatchkeyUser::new;
+    private static final LockUser.Factory CURATOR = CuratorUser::new;
 
     /** The scenarios to measure. */
-    enum Line {
+    enum Scenario {
         CYCLES,
         HANDOVERS,
         WAITERS,
@@ -65,7 +65,7 @@ final class RecipesCommand extends MeasuringCommand {
             arity = "0..*",
             paramLabel = "LINE",
             description = "Any of cycles, handovers, waiters, refused. Default: all.")
-    private List<Line> lines = List.of();
+    private List<Scenario> lines = List.of();
 
     @Option(
             names = "--rounds",
@@ -131,17 +131,17 @@ final class RecipesCommand extends MeasuringCommand {
             System.out.println("| | A per s | B per s | **ratio** | A p50 us | B p50 us | **p50 ratio** | A CPU s/1,000"
                     + " | B CPU s/1,000 | **CPU ratio** |");
             System.out.println("| --- | ---: | ---: | :---: | ---: | ---: | :---: | ---: | ---: | :---: |");
-            if (isWanted(Line.CYCLES)) {
+            if (isWanted(Scenario.CYCLES)) {
                 users("cycles, 1 client", a, b, 1, false);
                 users("cycles, 16 clients", a, b, 16, false);
             }
-            if (isWanted(Line.HANDOVERS)) {
+            if (isWanted(Scenario.HANDOVERS)) {
                 users("hand-overs, 32 clients", a, b, CONTENDERS, true);
             }
-            if (isWanted(Line.WAITERS)) {
+            if (isWanted(Scenario.WAITERS)) {
                 waiters(a);
             }
-            if (isWanted(Line.REFUSED)) {
+            if (isWanted(Scenario.REFUSED)) {
                 System.out.println();
                 refused("A", LATCHKEY, a);
                 refused("B", others(), b);
@@ -155,16 +155,16 @@ final class RecipesCommand extends MeasuringCommand {
                 : launcher.with(otherJar).start("latchkey", "B", SERVERS);
     }
 
-    private LockUser.Kind others() {
+    private LockUser.Factory others() {
         return otherJar == null ? CURATOR : LATCHKEY;
     }
 
-    private boolean isWanted(Line line) {
+    private boolean isWanted(Scenario line) {
         return lines.isEmpty() || lines.contains(line);
     }
 
     private void users(String name, BenchEnsemble a, BenchEnsemble b, int clients, boolean contended) throws Exception {
-        List<BenchEnsemble> placesOfB = otherJar == null && clients == 1 ? b.apart() : List.of(b);
+        List<BenchEnsemble> placesOfB = otherJar == null && clients == 1 ? b.perServer() : List.of(b);
         try (LockRun ours = new LockRun(LATCHKEY, List.of(a), clients, contended);
                 LockRun theirs = new LockRun(others(), placesOfB, clients, contended)) {
             compare(
@@ -184,7 +184,7 @@ final class RecipesCommand extends MeasuringCommand {
         }
     }
 
-    private void compare(String name, Comparison.Turn first, Comparison.Turn second)
+    private void compare(String name, Comparison.SliceRunner first, Comparison.SliceRunner second)
             throws IOException, InterruptedException {
         // The warm-up alternates too, because the first pause and the first drained queue trigger extensive JIT
         // recompilation.
@@ -208,19 +208,19 @@ final class RecipesCommand extends MeasuringCommand {
                 a.cpuPerThousand() / b.cpuPerThousand());
     }
 
-    private static void refused(String name, LockUser.Kind kind, BenchEnsemble servers) throws Exception {
+    private static void refused(String name, LockUser.Factory kind, BenchEnsemble servers) throws Exception {
         try (LockUser holder = kind.open(servers, "bench-held");
                 LockUser other = kind.open(servers, "bench-held")) {
-            holder.take();
+            holder.acquire();
             ServerProcess server = servers.processes().get(0);
             long before = server.zxid();
             for (int i = 0; i < REFUSALS; i++) {
-                if (other.takeIfFree()) {
+                if (other.tryAcquire()) {
                     throw new IOException("a held lock was given away");
                 }
             }
             System.out.printf("%s: %d refused tries made %d transactions%n", name, REFUSALS, server.zxid() - before);
-            holder.giveBack();
+            holder.release();
         }
     }
 
@@ -236,18 +236,18 @@ final class RecipesCommand extends MeasuringCommand {
         }
 
         @Override
-        public void take() throws InterruptedException {
+        public void acquire() throws InterruptedException {
             lease = lock.acquire();
         }
 
         @Override
-        public boolean takeIfFree() throws InterruptedException {
+        public boolean tryAcquire() throws InterruptedException {
             lease = lock.tryAcquire().orElse(null);
             return lease != null;
         }
 
         @Override
-        public void giveBack() {
+        public void release() {
             if (lease != null) {
                 lease.close();
                 lease = null;
@@ -277,17 +277,17 @@ final class RecipesCommand extends MeasuringCommand {
         }
 
         @Override
-        public void take() throws Exception {
+        public void acquire() throws Exception {
             mutex.acquire();
         }
 
         @Override
-        public boolean takeIfFree() throws Exception {
+        public boolean tryAcquire() throws Exception {
             return mutex.acquire(0, TimeUnit.MILLISECONDS);
         }
 
         @Override
-        public void giveBack() throws Exception {
+        public void release() throws Exception {
             mutex.release();
         }
 
@@ -307,7 +307,7 @@ final class RecipesCommand extends MeasuringCommand {
         private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         private @Nullable LockLease kept;
         private Histogram nanos = new Histogram(3);
-        private long givenBackAt;
+        private long releasedAt;
         private boolean paused;
         private boolean measured;
 
@@ -340,7 +340,7 @@ final class RecipesCommand extends MeasuringCommand {
         private synchronized void onGranted(LockLease lease) {
             long now = System.nanoTime();
             if (measured) {
-                nanos.recordValue(now - givenBackAt);
+                nanos.recordValue(now - releasedAt);
             }
             if (paused) {
                 kept = lease;
@@ -351,7 +351,7 @@ final class RecipesCommand extends MeasuringCommand {
 
         private synchronized void pass(LockLease lease) {
             ask();
-            givenBackAt = System.nanoTime();
+            releasedAt = System.nanoTime();
             lease.close();
         }
 
@@ -404,18 +404,18 @@ final class RecipesCommand extends MeasuringCommand {
         private static final String PREFIX = "bench-";
 
         /** The number of operations in one session before switching to the next. */
-        private static final int IN_A_ROW = 50;
+        private static final int OPS_PER_SESSION = 50;
 
         /** The sessions of each client. */
         private final List<List<LockUser>> clients = new ArrayList<>();
 
         private final boolean contended;
-        private volatile long givenBackAt;
+        private volatile long releasedAt;
         private volatile long measuredFrom;
         private volatile boolean over;
 
         /** @param places the targets of each client's sessions, used in rotation */
-        LockRun(LockUser.Kind kind, List<BenchEnsemble> places, int count, boolean contended) throws Exception {
+        LockRun(LockUser.Factory kind, List<BenchEnsemble> places, int count, boolean contended) throws Exception {
             this.contended = contended;
             for (int i = 0; i < count; i++) {
                 List<LockUser> sessions = new ArrayList<>();
@@ -460,13 +460,13 @@ final class RecipesCommand extends MeasuringCommand {
         private Histogram use(List<LockUser> sessions) throws Exception {
             Histogram nanos = new Histogram(3);
             for (long i = 0; !over; i++) {
-                LockUser user = sessions.get((int) (i / IN_A_ROW % sessions.size()));
+                LockUser user = sessions.get((int) (i / OPS_PER_SESSION % sessions.size()));
                 long start = System.nanoTime();
-                user.take();
+                user.acquire();
                 long taken = System.nanoTime();
-                long before = givenBackAt;
-                givenBackAt = System.nanoTime();
-                user.giveBack();
+                long before = releasedAt;
+                releasedAt = System.nanoTime();
+                user.release();
                 long since = contended ? before : start;
                 if (since >= measuredFrom && !over) {
                     nanos.recordValue((contended ? taken : System.nanoTime()) - since);
@@ -487,19 +487,19 @@ final class RecipesCommand extends MeasuringCommand {
         /** A client with a dedicated session that acquires one lock. Not thread-safe, except for {@link #close}. */
         interface LockUser extends AutoCloseable {
             /** Creates clients of one kind. */
-            interface Kind {
+            interface Factory {
                 /** Opens a client for the named lock. */
                 LockUser open(BenchEnsemble servers, String lock) throws Exception;
             }
 
             /** Blocks until the lock is acquired. */
-            void take() throws Exception;
+            void acquire() throws Exception;
 
             /** Acquires the lock if it is free. */
-            boolean takeIfFree() throws Exception;
+            boolean tryAcquire() throws Exception;
 
             /** Releases the acquired lock. */
-            void giveBack() throws Exception;
+            void release() throws Exception;
 
             @Override
             void close();

@@ -45,11 +45,11 @@ final class RecoveryCommand extends ManagedClusterCommand {
         for (int i = 0; i < rounds; i++) {
             which.forEach(ServerProcess::kill);
             for (ServerProcess server : which) {
-                server.awaitEnd();
+                server.awaitExit();
             }
             long begin = System.nanoTime();
             for (ServerProcess server : which) {
-                server.startAgain();
+                server.restart();
             }
             ensemble.awaitServing();
             seconds.add((System.nanoTime() - begin) / 1e9);

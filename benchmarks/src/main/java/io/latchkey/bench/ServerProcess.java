@@ -18,7 +18,7 @@ final class ServerProcess {
     private static final int WORD_WITHIN_MS = 2_000;
     private static final String MODE = "Mode: ";
     private static final String ZXID = "Zxid: ";
-    private static final long LOOK_NANOS = 100_000;
+    private static final long POLL_NANOS = 100_000;
 
     private final List<String> command;
     private final Path home;
@@ -56,13 +56,13 @@ final class ServerProcess {
     }
 
     /** Restarts the process after it has exited. */
-    void startAgain() throws IOException {
+    void restart() throws IOException {
         process = run();
     }
 
     /** Returns the reported role (leader, follower or standalone), or an empty string if the server is not serving. */
     String mode() {
-        return figure(MODE);
+        return statusValue(MODE);
     }
 
     /**
@@ -71,7 +71,7 @@ final class ServerProcess {
      * @throws IOException if the server is not serving
      */
     long zxid() throws IOException {
-        String text = figure(ZXID);
+        String text = statusValue(ZXID);
         if (text.isEmpty()) {
             throw new IOException("the server at " + address + " does not serve");
         }
@@ -79,7 +79,7 @@ final class ServerProcess {
     }
 
     /** Returns a value from the server's status report, or an empty string if it is not serving. */
-    String figure(String line) {
+    String statusValue(String line) {
         try (Socket s = new Socket(address.getAddress(), address.getPort())) {
             s.setSoTimeout(WORD_WITHIN_MS);
             s.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
@@ -108,7 +108,7 @@ final class ServerProcess {
         Path stat =
                 Path.of("/proc/" + pid() + "/stat"); // The parenthesized process name may itself contain parentheses.
         while (!Files.readString(stat).matches("(?s).*\\) T[^)]*")) {
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
@@ -123,10 +123,10 @@ final class ServerProcess {
     /** Returns the live heap after a garbage collection, as reported by jcmd. */
     double liveHeapBytes(Path javaHome) throws IOException {
         String jcmd = javaHome.resolve("bin").resolve("jcmd").toString();
-        Process asked = new ProcessBuilder(jcmd, Long.toString(pid()), "GC.class_histogram")
+        Process requested = new ProcessBuilder(jcmd, Long.toString(pid()), "GC.class_histogram")
                 .redirectErrorStream(true)
                 .start();
-        try (BufferedReader out = asked.inputReader()) {
+        try (BufferedReader out = requested.inputReader()) {
             String last = out.lines()
                     .filter(line -> line.startsWith("Total"))
                     .findFirst()
@@ -149,12 +149,12 @@ final class ServerProcess {
         }
     }
 
-    void awaitEnd() throws InterruptedException {
+    void awaitExit() throws InterruptedException {
         process.waitFor();
     }
 
     /** Stops the process gracefully, or forcibly if that fails. */
-    void end() {
+    void stop() {
         process.destroy();
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS)) {

@@ -2,7 +2,7 @@ package io.latchkey.bench;
 
 import io.latchkey.bench.BenchEnsemble.ServerKind;
 import io.latchkey.bench.BenchEnsemble.ZooServers;
-import io.latchkey.bench.NettyLoad.WaitingWrites;
+import io.latchkey.bench.NettyLoad.ClosedLoopWrites;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
  */
 record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
     /** The heap and garbage collector of every server, overriding the options file. */
-    static final List<String> SAME_FOR_BOTH = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
+    static final List<String> COMMON_JVM_OPTIONS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
 
     private static final String LATCHKEY = "latchkey";
     /** Latchkey with its HTTP port, which is required to create users. */
@@ -78,7 +78,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     }
 
     /** Returns the kind to start for comparison with the other, so that they differ only in having users. */
-    static String besides(String other, String target) {
+    static String counterpartOf(String other, String target) {
         return target.equals(LATCHKEY) && other.equals(WITH_USERS) ? WITH_HTTP : target;
     }
 
@@ -87,7 +87,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
      * @param side distinguishes two clusters of the same kind
      */
     BenchEnsemble start(String kind, String side, int nodes) throws IOException, InterruptedException {
-        return start(kind, side, nodes, BenchEnsemble.Timing.USUAL);
+        return start(kind, side, nodes, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);
     }
 
     /** Starts a cluster with custom timeouts. */
@@ -109,7 +109,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             return servers;
         }
         try {
-            FirstUser.make(home.resolve(kind + "-1").resolve("zoo.cfg"));
+            FirstUser.create(home.resolve(kind + "-1").resolve("zoo.cfg"));
             return servers;
         } catch (IOException | InterruptedException e) {
             servers.close();
@@ -131,14 +131,14 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             throws IOException, InterruptedException {
         Path archive = dir.resolve("classes.jsa");
         if (Files.notExists(archive)) {
-            makeArchive(archive);
+            createArchive(archive);
         }
         List<String> line = java("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
         line.addAll(javaOptions);
         line.addAll(server(flags));
         return BenchEnsemble.start(
                 LATCHKEY,
-                new ZooServers(line, BenchEnsemble.Timing.USUAL),
+                new ZooServers(line, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT),
                 nodes,
                 Files.createDirectories(dir.resolve("ready")));
     }
@@ -146,7 +146,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     /**
      * Creates the archive with a server that exits as soon as it is serving, because its parent process does not exist.
      */
-    private void makeArchive(Path archive) throws IOException, InterruptedException {
+    private void createArchive(Path archive) throws IOException, InterruptedException {
         List<String> line =
                 java("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
         line.addAll(List.of("--data-dir", dir.resolve("archive-data").toString(), "--rehearse"));
@@ -184,7 +184,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         if (Files.isReadable(jvmOptions)) {
             line.add("@" + jvmOptions.toAbsolutePath()); // Servers have their own working directories.
         }
-        line.addAll(SAME_FOR_BOTH);
+        line.addAll(COMMON_JVM_OPTIONS);
         line.addAll(List.of(more));
         return line;
     }
@@ -248,7 +248,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         private FirstUser() {}
 
         /** @param zooCfg the configuration of one of the servers */
-        static void make(Path zooCfg) throws IOException, InterruptedException {
+        static void create(Path zooCfg) throws IOException, InterruptedException {
             Properties settings = new Properties();
             try (InputStream in = Files.newInputStream(zooCfg)) {
                 settings.load(in);
@@ -266,19 +266,19 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
                     .build();
             HttpClient client = HttpClient.newHttpClient();
             long deadline = System.nanoTime() + READY_WITHIN_NANOS;
-            HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-            while (answer.statusCode() == CONFLICT && System.nanoTime() < deadline) {
+            HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+            while (response.statusCode() == CONFLICT && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
-                answer = client.send(request, BodyHandlers.ofString());
+                response = client.send(request, BodyHandlers.ofString());
             }
-            if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("no user could be made: " + answer.body());
+            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("no user could be made: " + response.body());
             }
         }
     }
 
     /** The writes of a {@link DataWorkload}, against Redis. */
-    private static final class RedisWrites extends WaitingWrites {
+    private static final class RedisWrites extends ClosedLoopWrites {
         private static final int LINE_BYTES_MAX = 1 << 10;
         private static final String OK = "+OK";
 
@@ -330,11 +330,11 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
 
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf line) {
-                String answer = line.toString(StandardCharsets.US_ASCII);
-                if (answer.equals(OK)) {
-                    answered(client);
+                String response = line.toString(StandardCharsets.US_ASCII);
+                if (response.equals(OK)) {
+                    onResponse(client);
                 } else {
-                    fail("Redis answered " + answer);
+                    fail("Redis answered " + response);
                 }
             }
         }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 final class SessionsCommand extends ServersCommand {
     private static final int NODES = 3;
     /** The number of warm-up sessions per server, enough to JIT-compile its code and fill its in-memory history. */
-    private static final int BEFORE = 80_000;
+    private static final int WARM_UP_SESSIONS = 80_000;
 
     /** Lets the JIT finish compiling the code that opened the sessions. */
     private static final int SECONDS_BEFORE_IDLE = 30;
@@ -56,7 +56,7 @@ final class SessionsCommand extends ServersCommand {
     }
 
     @Override
-    String head() {
+    String tableHeader() {
         return "| 3 servers | sessions | opened/s | server CPU us to open | heap KB of each | cores while idle |\n"
                 + "| --- | ---: | ---: | ---: | ---: | ---: |";
     }
@@ -72,7 +72,7 @@ final class SessionsCommand extends ServersCommand {
         List<HolderProcess> holders = new ArrayList<>();
         try {
             for (ServerProcess server : servers.processes()) {
-                holders.add(HolderProcess.start(launcher, server.address.getPort(), BEFORE, count / NODES));
+                holders.add(HolderProcess.start(launcher, server.address.getPort(), WARM_UP_SESSIONS, count / NODES));
             }
             for (HolderProcess holder : holders) {
                 holder.awaitReady();
@@ -185,7 +185,7 @@ final class SessionsCommand extends ServersCommand {
             static final String OPEN = "open";
 
             /** The number of concurrent session requests, which keeps the servers busy. */
-            private static final int AT_ONCE = 500;
+            private static final int CONCURRENT_CONNECTS = 500;
 
             /** A third of the session timeout, as in ZooKeeper's client. */
             private static final int PING_EVERY_MS = 10_000;
@@ -210,7 +210,7 @@ final class SessionsCommand extends ServersCommand {
                 BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
                 try (Selector selector = Selector.open()) {
                     SessionHolder holder = new SessionHolder(server, selector);
-                    for (int i = 0; i < Integer.parseInt(args[1]); i += AT_ONCE) {
+                    for (int i = 0; i < Integer.parseInt(args[1]); i += CONCURRENT_CONNECTS) {
                         holder.comeAndGo();
                     }
                     System.out.println(READY);
@@ -221,9 +221,9 @@ final class SessionsCommand extends ServersCommand {
             }
 
             private void comeAndGo() throws IOException {
-                openSome(AT_ONCE);
+                openSome(CONCURRENT_CONNECTS);
                 for (BenchConnection each : sessions) {
-                    each.end();
+                    each.closeSession();
                 }
                 while (!sessions.stream().allMatch(BenchConnection::ended)) {
                     BenchConnection.readAll(selector, STEP_MS);
@@ -251,7 +251,7 @@ final class SessionsCommand extends ServersCommand {
                 int end = open + more;
                 long pingedAt = System.nanoTime();
                 while (open < end) {
-                    while (sessions.size() < Math.min(end, open + AT_ONCE)) {
+                    while (sessions.size() < Math.min(end, open + CONCURRENT_CONNECTS)) {
                         sessions.add(new BenchConnection(sessions.size(), server, false, this));
                     }
                     sessions.get(open++).awaitSession(selector);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         description =
                 "Measures how long writes take while a server writes a snapshot, and while none does, in one run.")
 final class SnapshotCommand extends ManagedClusterCommand {
-    private static final long LOOK_EVERY_NANOS = 5_000_000;
+    private static final long POLL_INTERVAL_NANOS = 5_000_000;
     private static final double SLICE_SECONDS = 1;
 
     @Option(
@@ -45,10 +45,10 @@ final class SnapshotCommand extends ManagedClusterCommand {
 
     @Override
     void measure(BenchEnsemble ensemble) throws IOException {
-        Watched writes = new Watched(ensemble);
+        SnapshotAwareWorkload writes = new SnapshotAwareWorkload(ensemble);
         try (ZkLoadGenerator loop = ZkLoadGenerator.open(ensemble.servers(), writes)) {
             loop.run(10, SLICE_SECONDS, ensemble::cpuSeconds);
-            writes.forget();
+            writes.reset();
             for (int i = 0; i < seconds; i++) {
                 loop.run(0, SLICE_SECONDS, ensemble::cpuSeconds);
             }
@@ -77,27 +77,27 @@ final class SnapshotCommand extends ManagedClusterCommand {
     }
 
     /** Records write latencies separately for periods with and without a snapshot in progress. */
-    private final class Watched extends DataWorkload {
+    private final class SnapshotAwareWorkload extends DataWorkload {
         private final BenchEnsemble ensemble;
         private final Histogram with = new Histogram(1_000, 60_000_000_000L, 3);
         private final Histogram without = new Histogram(1_000, 60_000_000_000L, 3);
         private int snapshots;
         private boolean writing;
-        private long lookedAt;
+        private long polledAt;
 
-        Watched(BenchEnsemble ensemble) {
+        SnapshotAwareWorkload(BenchEnsemble ensemble) {
             super("writes", clients, 1, 100, 0);
             this.ensemble = ensemble;
         }
 
-        void forget() {
+        void reset() {
             with.reset();
             without.reset();
             snapshots = 0;
         }
 
-        private void look() throws IOException {
-            boolean found = isWriting(ensemble);
+        private void pollSnapshotState() throws IOException {
+            boolean found = isWritingSnapshot(ensemble);
             if (found && !writing) {
                 snapshots++;
             }
@@ -108,9 +108,9 @@ final class SnapshotCommand extends ManagedClusterCommand {
         public void onReply(ZkLoadGenerator loop, BenchConnection c, BenchConnection.Request request, ByteBuffer body)
                 throws IOException {
             long now = System.nanoTime();
-            if (now - lookedAt > LOOK_EVERY_NANOS) {
-                lookedAt = now;
-                look();
+            if (now - polledAt > POLL_INTERVAL_NANOS) {
+                polledAt = now;
+                pollSnapshotState();
             }
             (writing ? with : without).recordValue(now - request.sentNanos());
             loop.record(request.sentNanos());

@@ -33,8 +33,8 @@ final class Suite {
             case "watches" -> List.of(() -> new WatchWorkload(1_000), () -> new WatchWorkload(5_000));
             case DELIVERY ->
                 List.of(
-                        () -> new DeliveryWorkload(1_000, FanOut.Until.EACH_HAS_IT),
-                        () -> new DeliveryWorkload(1_000, FanOut.Until.LAST_HAS_IT));
+                        () -> new DeliveryWorkload(1_000, FanOut.CompletionMode.EACH_HAS_IT),
+                        () -> new DeliveryWorkload(1_000, FanOut.CompletionMode.LAST_HAS_IT));
             case "locks" -> List.of(() -> new LockWorkload(1), () -> new LockWorkload(16));
             case "all" -> all();
             default ->
@@ -149,7 +149,7 @@ final class Suite {
         private final byte[] data = new byte[100];
 
         WatchWorkload(int watchers) {
-            super(new FanOut(watchers, FanOut.Until.LAST_HAS_IT));
+            super(new FanOut(watchers, FanOut.CompletionMode.LAST_HAS_IT));
         }
 
         @Override
@@ -158,14 +158,14 @@ final class Suite {
         }
 
         @Override
-        String make(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
+        String createNode(ZkLoadGenerator loop, BenchConnection writer) throws IOException {
             String znode = ZkRequestFrames.newPath("watch");
             loop.call(writer, ZkRequestFrames.create(znode, data));
             return znode;
         }
 
         @Override
-        byte[] listen(BenchConnection client, String znode) {
+        byte[] subscribeRequest(BenchConnection client, String znode) {
             return ZkRequestFrames.addPersistentWatch(znode);
         }
 

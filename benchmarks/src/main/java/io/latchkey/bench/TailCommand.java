@@ -45,12 +45,12 @@ final class TailCommand extends ServersCommand {
 
     /** An interval on the system-wide monotonic clock. */
     private record Span(long begin, long end) {
-        boolean meets(Span other) {
+        boolean overlaps(Span other) {
             return begin < other.end && end > other.begin;
         }
 
-        boolean meetsAny(List<Span> others) {
-            return others.stream().anyMatch(this::meets);
+        boolean overlapsAny(List<Span> others) {
+            return others.stream().anyMatch(this::overlaps);
         }
 
         long micros() {
@@ -59,10 +59,10 @@ final class TailCommand extends ServersCommand {
     }
 
     /** Records the start and end of each write. */
-    private static final class Noted extends DataWorkload {
+    private static final class RecordingWorkload extends DataWorkload {
         private final List<Span> spans = new ArrayList<>();
 
-        Noted() {
+        RecordingWorkload() {
             super("writes", CLIENTS, 1, BYTES, 0);
         }
 
@@ -78,7 +78,7 @@ final class TailCommand extends ServersCommand {
     /**
      * Detects CPU starvation with a thread that wakes every half millisecond and records delays of two milliseconds.
      */
-    private static final class Lateness implements AutoCloseable {
+    private static final class StarvationMonitor implements AutoCloseable {
         private static final long EVERY_NANOS = 500_000;
         private static final long LATE_NANOS = 2_000_000;
 
@@ -86,7 +86,7 @@ final class TailCommand extends ServersCommand {
         private final Thread thread = new Thread(this::watch, "lateness");
         private volatile boolean closed;
 
-        Lateness() {
+        StarvationMonitor() {
             thread.setDaemon(true);
             thread.start();
         }
@@ -116,7 +116,7 @@ final class TailCommand extends ServersCommand {
     }
 
     @Override
-    String head() {
+    String tableHeader() {
         return "| servers | p50 us | p99 us | p99.9 us | slowest: in a pause | no processor free | both | neither |\n"
                 + "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |";
     }
@@ -128,7 +128,7 @@ final class TailCommand extends ServersCommand {
 
     /** Enables pause logging on the servers. */
     @Override
-    ServerProcessLauncher prepared(ServerProcessLauncher usual) throws IOException {
+    ServerProcessLauncher configureLauncher(ServerProcessLauncher usual) throws IOException {
         Path options = usual.dir().resolve("jvm.options");
         String log = "-Xlog:safepoint:file=" + usual.dir() + "/%p.pauses:timenanos\n";
         Files.writeString(options, Files.readString(usual.jvmOptions()) + "\n" + log);
@@ -138,8 +138,8 @@ final class TailCommand extends ServersCommand {
 
     @Override
     void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher) throws IOException {
-        Noted writes = new Noted();
-        try (Lateness lateness = new Lateness();
+        RecordingWorkload writes = new RecordingWorkload();
+        try (StarvationMonitor lateness = new StarvationMonitor();
                 LoadGenerator load = servers.open(writes)) {
             load.run(0, 6 * seconds, servers::cpuSeconds);
             writes.spans.clear();
@@ -171,7 +171,7 @@ final class TailCommand extends ServersCommand {
         List<Span> slow = writes.subList(count - Math.max(1, count * SLOW_PERCENT / 100), count);
         int[] causes = new int[4];
         for (Span write : slow) {
-            causes[(write.meetsAny(lasting) ? 1 : 0) + (write.meetsAny(late) ? 2 : 0)]++;
+            causes[(write.overlapsAny(lasting) ? 1 : 0) + (write.overlapsAny(late) ? 2 : 0)]++;
         }
         System.out.printf(
                 Locale.ROOT,

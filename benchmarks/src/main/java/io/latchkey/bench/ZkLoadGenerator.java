@@ -24,7 +24,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
     private boolean failed;
     private long pingedAt = System.nanoTime();
     private boolean mayFail;
-    private @Nullable ByteBuffer answer;
+    private @Nullable ByteBuffer response;
 
     private ZkLoadGenerator(Workload workload) throws IOException {
         super(workload.name());
@@ -72,7 +72,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
     }
 
     @Override
-    void turn(long waitMs) throws IOException {
+    void poll(long waitMs) throws IOException {
         selector.select(waitMs);
         for (SelectionKey key : selector.selectedKeys()) {
             BenchConnection c = (BenchConnection) key.attachment();
@@ -112,16 +112,16 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
     ByteBuffer call(BenchConnection client, byte[] frame) throws IOException {
         client.send(CALL, frame);
         client.flush();
-        answer = null;
-        turnUntil(() -> answer != null, "an answer");
-        if (answer == null) {
+        response = null;
+        pollUntil(() -> response != null, "an answer");
+        if (response == null) {
             throw new IllegalStateException("waited for an answer and has none");
         }
-        return answer;
+        return response;
     }
 
     /** Sends a setup request that may fail because another client has already performed it. */
-    void callAnyhow(BenchConnection client, byte[] frame) throws IOException {
+    void callIgnoringErrors(BenchConnection client, byte[] frame) throws IOException {
         mayFail = true;
         try {
             call(client, frame);
@@ -138,7 +138,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
                     workload.name() + ": the server answered " + error + " " + KeeperException.Code.get(error));
         }
         if (request.tag() == CALL) {
-            answer = ByteBuffer.allocate(body.remaining()).put(body).flip();
+            response = ByteBuffer.allocate(body.remaining()).put(body).flip();
         } else {
             workload.onReply(this, connection, request, body);
         }
@@ -156,9 +156,9 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
             if (!failed) {
                 workload.cleanUp(this, clients);
                 for (BenchConnection c : clients) {
-                    c.end();
+                    c.closeSession();
                 }
-                turnUntil(() -> clients.stream().allMatch(BenchConnection::ended), "the end of the sessions");
+                pollUntil(() -> clients.stream().allMatch(BenchConnection::ended), "the end of the sessions");
             }
         } finally {
             for (BenchConnection c : clients) {

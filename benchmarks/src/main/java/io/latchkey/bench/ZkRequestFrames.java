@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZkRequestFrames {
     /** The offset of the xid in a frame. */
-    static final int XID_AT = 4;
+    static final int XID_OFFSET = 4;
 
     private ZkRequestFrames() {}
 
@@ -76,14 +76,14 @@ final class ZkRequestFrames {
             new ConnectRequest(0, 0, timeoutMs, 0, new byte[16], false).serialize(out, "connect");
             if (extended) {
                 out.writeInt(ProtocolExtension.MAGIC, "magic");
-                out.writeInt(ProtocolExtension.PUSHED, "version");
+                out.writeInt(ProtocolExtension.PUSH_VERSION, "version");
                 out.writeInt(0, "more");
             }
         });
     }
 
     /** Subscribes to the configuration under a path. */
-    static byte[] follow(String path, long client) {
+    static byte[] subscribe(String path, long client) {
         return frame(out -> {
             new RequestHeader(0, OpCode.FOLLOW.type()).serialize(out, "header");
             out.writeInt(1, "paths");

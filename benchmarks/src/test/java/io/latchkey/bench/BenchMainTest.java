@@ -64,11 +64,11 @@ class BenchMainTest {
     /** The first user is made by HTTP. */
     @Test
     void a_server_beside_one_with_users_serves_http_too() {
-        assertThat(ServerProcessLauncher.besides("latchkey-with-users", "latchkey"))
+        assertThat(ServerProcessLauncher.counterpartOf("latchkey-with-users", "latchkey"))
                 .isEqualTo("latchkey-with-http");
-        assertThat(ServerProcessLauncher.besides("latchkey", "latchkey-with-users"))
+        assertThat(ServerProcessLauncher.counterpartOf("latchkey", "latchkey-with-users"))
                 .isEqualTo("latchkey-with-users");
-        assertThat(ServerProcessLauncher.besides("zookeeper", "latchkey")).isEqualTo("latchkey");
+        assertThat(ServerProcessLauncher.counterpartOf("zookeeper", "latchkey")).isEqualTo("latchkey");
     }
 
     @Test

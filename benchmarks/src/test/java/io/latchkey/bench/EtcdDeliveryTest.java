@@ -63,7 +63,7 @@ class EtcdDeliveryTest {
         return Buffer.buffer().appendByte((byte) 0).appendInt(bytes).appendBytes(new byte[bytes]);
     }
 
-    private LoadGenerator open(FanOut.Until until) throws IOException {
+    private LoadGenerator open(FanOut.CompletionMode until) throws IOException {
         return new EtcdServers("etcd")
                 .open(
                         List.of(new InetSocketAddress("127.0.0.1", server.actualPort())),
@@ -72,7 +72,7 @@ class EtcdDeliveryTest {
 
     @Test
     void every_put_reaches_every_watcher() throws IOException {
-        try (LoadGenerator load = open(FanOut.Until.LAST_HAS_IT)) {
+        try (LoadGenerator load = open(FanOut.CompletionMode.LAST_HAS_IT)) {
             Slice slice = load.run(0, 0.1, () -> 0);
             assertThat(slice.operations()).isPositive().isLessThanOrEqualTo(puts.size());
         }
@@ -89,7 +89,7 @@ class EtcdDeliveryTest {
     @Test
     void a_refused_put_ends_the_run() throws IOException {
         statusOfPuts = "14";
-        try (LoadGenerator load = open(FanOut.Until.EACH_HAS_IT)) {
+        try (LoadGenerator load = open(FanOut.CompletionMode.EACH_HAS_IT)) {
             assertThatThrownBy(() -> load.run(0, 0.1, () -> 0))
                     .isInstanceOf(IOException.class)
                     .hasMessage("etcd ended a call with status 14");

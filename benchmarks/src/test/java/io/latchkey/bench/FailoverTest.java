@@ -25,7 +25,7 @@ class FailoverTest {
                 options,
                 "etcd",
                 dir);
-        try (BenchEnsemble ensemble = launcher.start("zookeeper", "A", 3, BenchEnsemble.Timing.ALERT)) {
+        try (BenchEnsemble ensemble = launcher.start("zookeeper", "A", 3, BenchEnsemble.Timing.LATCHKEY_DEFAULT)) {
             FailoverCommand.Failover failover = new FailoverCommand.Failover(ensemble);
             List<FailoverCommand.Failover.Outage> killed = failover.run(FailoverCommand.Failover.Fault.KILLED, 1);
             List<FailoverCommand.Failover.Outage> frozen = failover.run(FailoverCommand.Failover.Fault.FROZEN, 1);

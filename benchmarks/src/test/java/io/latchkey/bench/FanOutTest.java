@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 class FanOutTest {
     @Test
     void each_receiver_ends_an_operation_or_only_the_last() {
-        FanOut each = new FanOut(2, FanOut.Until.EACH_HAS_IT);
+        FanOut each = new FanOut(2, FanOut.CompletionMode.EACH_HAS_IT);
         each.begin();
         assertThat(each.receive()).isTrue();
         assertThat(each.receive()).isTrue();
 
-        FanOut last = new FanOut(2, FanOut.Until.LAST_HAS_IT);
+        FanOut last = new FanOut(2, FanOut.CompletionMode.LAST_HAS_IT);
         last.begin();
         assertThat(last.receive()).isFalse();
         assertThat(last.receive()).isTrue();
@@ -21,7 +21,7 @@ class FanOutTest {
 
     @Test
     void a_write_is_over_when_all_have_it_and_it_is_acknowledged() {
-        FanOut fanOut = new FanOut(1, FanOut.Until.EACH_HAS_IT);
+        FanOut fanOut = new FanOut(1, FanOut.CompletionMode.EACH_HAS_IT);
         assertThat(fanOut.isOver()).isTrue();
         fanOut.begin();
         fanOut.receive();

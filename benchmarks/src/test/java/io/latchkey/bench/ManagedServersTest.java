@@ -56,7 +56,7 @@ class ManagedServersTest {
             holder.awaitReady();
             holder.open();
             holder.awaitOpen();
-            assertThat(Integer.parseInt(server.figure("Connections: "))).isGreaterThanOrEqualTo(120);
+            assertThat(Integer.parseInt(server.statusValue("Connections: "))).isGreaterThanOrEqualTo(120);
         }
     }
 
@@ -101,7 +101,7 @@ class ManagedServersTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_grows_has_its_size_and_keeps_it(GrowthCommand.Growing growing) throws Exception {
+    void what_grows_has_its_size_and_keeps_it(GrowthCommand.GrowthDimension growing) throws Exception {
         GrowthCommand.GrowthWorkload workload = new GrowthCommand.GrowthWorkload(growing, 30);
         try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
             int before = client.getAllChildrenNumber("/");
@@ -113,7 +113,8 @@ class ManagedServersTest {
                 // one write may have been the first of two
                 assertThat(client.getAllChildrenNumber("/")).isBetween(grown - 1, grown + 1);
             }
-            assertThat(grown - before).isGreaterThanOrEqualTo(growing == GrowthCommand.Growing.WATCHES ? 1 : 30);
+            assertThat(grown - before)
+                    .isGreaterThanOrEqualTo(growing == GrowthCommand.GrowthDimension.WATCHES ? 1 : 30);
             for (String made : List.of("/growing", "/config")) {
                 if (client.exists(made, false) != null) {
                     ZKUtil.deleteRecursive(client, made);

@@ -212,7 +212,7 @@ class InspectTest {
     void what_was_set_aside_can_be_looked_at() throws Exception {
         try (Storage storage = DiskStorage.open(config(data))) {
             storage.recover();
-            storage.setAside("a test says so");
+            storage.quarantine("a test says so");
         }
         CliRun run = run("inspect", "verify", data.resolve("damaged-1").toString());
         assertThat(run.exitCode()).as(run.out()).isZero();

@@ -70,7 +70,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
     private record Ring(IoEventLoop loop, IoRegistration registration, DiskRing disk) {}
 
     @Override
-    public boolean isHere() {
+    public boolean isCurrentThread() {
         return rings.containsKey(Thread.currentThread());
     }
 
@@ -80,12 +80,12 @@ public final class IoUringDiskIo implements AsyncDiskIo {
     }
 
     @Override
-    public File open(Path path) throws IOException {
+    public AsyncFile open(Path path) throws IOException {
         return new RingFile(FileOpener.of(path));
     }
 
     /** A file that any of the event loops may write to. */
-    private final class RingFile implements File {
+    private final class RingFile implements AsyncFile {
         private final FileDescriptor file;
 
         RingFile(FileDescriptor file) {
@@ -246,7 +246,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         private @Nullable IntConsumer waiting;
 
-        /** See {@link AsyncDiskIo.File#write}. */
+        /** See {@link AsyncDiskIo.AsyncFile#write}. */
         void write(
                 IoRegistration ring,
                 FileDescriptor file,

@@ -174,7 +174,7 @@ public final class NodeVerticle extends VerticleBase {
         Storage storage = machine.open(components.disk());
         String why = run.past().lastDivergence();
         if (run.fromPeers() && why != null) {
-            storage.setAside(why);
+            storage.quarantine(why);
         }
         if (config.peers() != null && Files.isDirectory(config.dataDir())) {
             Executor writer = save -> WorkerPool.MONITORING.run(vertx, () -> {
@@ -243,8 +243,8 @@ public final class NodeVerticle extends VerticleBase {
         ReplicatedServer made = ReplicatedServer.create(
                 engineConfig,
                 machine.engineEnvironment(engineConfig, storage, peers)
-                        .with(run.past())
-                        .with(disk)
+                        .withDiskIo(run.past())
+                        .withDiskIo(disk)
                         .withDataBytesMax(capacity::bytesMax),
                 components.writeRules(capacity, features),
                 onFatal);

@@ -97,7 +97,8 @@ class LockCleanupTest {
                 node.figure("zk_watch_count"),
                 watch.stats().inUse(),
                 extended.core.session().watchCount() + stock.core.session().watchCount(),
-                extended.core.session().followedCount() + stock.core.session().followedCount());
+                extended.core.session().subscribedEntryCount()
+                        + stock.core.session().subscribedEntryCount());
     }
 
     @Test

@@ -43,7 +43,7 @@ class NativeLockProtocolTest {
     private static void assertUses(LockClient client, int watches, int places) throws Exception {
         get(client.lock("elsewhere").inspectAsync());
         assertThat(client.core.session().watchCount()).as("watches").isEqualTo(watches);
-        assertThat(client.core.session().followedCount()).as("places").isEqualTo(places);
+        assertThat(client.core.session().subscribedEntryCount()).as("places").isEqualTo(places);
     }
 
     // ---- what it costs
@@ -188,7 +188,7 @@ class NativeLockProtocolTest {
         LockLease holder = client.lock("door").acquire();
         List<CompletableFuture<LockLease>> waiting = List.of(queueUp(client), queueUp(client), queueUp(client));
         // whoever has no answer yet asks again by a transaction
-        until("four places are known", () -> client.core.session().followedCount() == 4);
+        until("four places are known", () -> client.core.session().subscribedEntryCount() == 4);
         long zxid = node.zxid();
         bench.proxy.cut();
         get(holder.verify());
@@ -277,7 +277,7 @@ class NativeLockProtocolTest {
         }
         // The queue can be empty while the client's last request is still in flight, so wait for the client first.
         get(client.lock("elsewhere").inspectAsync());
-        until("the client has no entry", () -> client.core.session().followedCount() == 0);
+        until("the client has no entry", () -> client.core.session().subscribedEntryCount() == 0);
         other.lock("door").acquire().close();
         until("nobody in the queue", () -> bench.queued("door") == 0);
         assertUses(client, 0, 0);
@@ -289,7 +289,7 @@ class NativeLockProtocolTest {
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting = queueUp(client);
         // whoever has no answer yet would ask again, and get a new entry
-        until("two places are known", () -> client.core.session().followedCount() == 2);
+        until("two places are known", () -> client.core.session().subscribedEntryCount() == 2);
         bench.proxy.refuse();
         bench.proxy.cut();
         for (String entry : bench.server.children("/locks/door")) {
@@ -366,7 +366,7 @@ class NativeLockProtocolTest {
         get(listening); // else it might hear of the connection before
         bench.proxy.heal();
         assertThat(get(get(waiting).releaseAsync())).isTrue();
-        assertThat(client.core.session().mayBeExtended()).isFalse();
+        assertThat(client.core.session().maySupportExtension()).isFalse();
         assertThat(states).as("it sent nothing for which it was shut out").containsExactly(ConnectionState.CONNECTED);
     }
 }

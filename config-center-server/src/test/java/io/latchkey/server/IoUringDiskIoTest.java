@@ -70,10 +70,10 @@ class IoUringDiskIoTest {
         return await(result.future());
     }
 
-    private Future<Void> write(AsyncDiskIo.File file, ByteBuffer blocks, long position) {
+    private Future<Void> write(AsyncDiskIo.AsyncFile file, ByteBuffer blocks, long position) {
         Promise<Void> written = Promise.promise();
         file.write(blocks, position, problem -> {
-            if (problem == null && rings.isHere()) {
+            if (problem == null && rings.isCurrentThread()) {
                 written.complete();
             } else {
                 written.fail(problem == null ? new IOException("told on another thread") : problem);
@@ -92,7 +92,7 @@ class IoUringDiskIoTest {
                 .alignedSlice(BLOCK_BYTES)
                 .limit(expected.length)
                 .put(0, expected);
-        AsyncDiskIo.File file = rings.open(path);
+        AsyncDiskIo.AsyncFile file = rings.open(path);
         for (int i = 0; i < BLOCKS; i++) {
             int at = i * BLOCK_BYTES;
             ByteBuffer one = blocks.duplicate().position(at).limit(at + BLOCK_BYTES);
@@ -100,7 +100,7 @@ class IoUringDiskIoTest {
         }
         file.close();
         assertThat(Arrays.mismatch(Files.readAllBytes(path), expected)).isEqualTo(-1);
-        assertThat(rings.isHere()).as("on another thread").isFalse();
+        assertThat(rings.isCurrentThread()).as("on another thread").isFalse();
     }
 
     @Test
@@ -109,7 +109,7 @@ class IoUringDiskIoTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("No such file");
         Path path = Files.write(dir.resolve("file"), new byte[BLOCK_BYTES]);
-        AsyncDiskIo.File file = rings.open(path);
+        AsyncDiskIo.AsyncFile file = rings.open(path);
         ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
         block.put(0, (byte) 7).limit(BLOCK_BYTES);
         assertThatThrownBy(() -> await(onLoop(() -> write(file, block.duplicate(), 1))))

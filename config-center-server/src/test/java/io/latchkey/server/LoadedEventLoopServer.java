@@ -37,7 +37,7 @@ final class LoadedEventLoopServer extends LoadedServer {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .join();
-        return EngineEnvironment.of(config, storage, PeerTransport.none()).with(rings);
+        return EngineEnvironment.of(config, storage, PeerTransport.none()).withDiskIo(rings);
     }
 
     @Override

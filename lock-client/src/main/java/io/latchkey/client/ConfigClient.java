@@ -70,7 +70,7 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     private static boolean hasSnapshots(ClientOptions options) {
-        return options.snapshotDir() != null && ConfigSnapshotFile.isIn(options.snapshotDir());
+        return options.snapshotDir() != null && ConfigSnapshotFile.existsIn(options.snapshotDir());
     }
 
     /**

@@ -76,9 +76,9 @@ public final class JdbcFence {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("fencing requires a transaction; call setAutoCommit(false) first");
         }
-        if (!advance(connection, token) && !begin(connection, token) && !advance(connection, token)) {
+        if (!advance(connection, token) && !insertFirst(connection, token) && !advance(connection, token)) {
             throw new StaleTokenException(
-                    token, "this resource has already seen fencing token " + known(connection, token));
+                    token, "this resource has already seen fencing token " + highestToken(connection, token));
         }
     }
 
@@ -93,7 +93,7 @@ public final class JdbcFence {
     }
 
     /** Inserts the row for the first holder of a lock. Returns false if it exists, possibly inserted concurrently. */
-    private boolean begin(Connection connection, FencingToken token) throws SQLException {
+    private boolean insertFirst(Connection connection, FencingToken token) throws SQLException {
         Savepoint before = connection.setSavepoint(); // Some databases abort the transaction after a failed insert.
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO " + table + " (lock_name, token) VALUES (?, ?)")) {
@@ -119,7 +119,7 @@ public final class JdbcFence {
         return e instanceof SQLIntegrityConstraintViolationException || (state != null && state.startsWith("23"));
     }
 
-    private String known(Connection connection, FencingToken token) throws SQLException {
+    private String highestToken(Connection connection, FencingToken token) throws SQLException {
         try (PreparedStatement select =
                 connection.prepareStatement("SELECT token FROM " + table + " WHERE lock_name = ?")) {
             select.setString(1, token.lock());

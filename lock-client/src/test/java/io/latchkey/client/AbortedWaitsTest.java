@@ -102,7 +102,7 @@ class AbortedWaitsTest extends ClientTestBase {
             until("nothing of it is left", () -> goal.entries(bench, name) == before);
             get(client.lock("elsewhere").inspectAsync()); // behind all that it may have sent
             until("no watch is left", () -> client.core.session().watchCount() == 0);
-            assertThat(client.core.session().followedCount()).isZero();
+            assertThat(client.core.session().subscribedEntryCount()).isZero();
         }
     }
 

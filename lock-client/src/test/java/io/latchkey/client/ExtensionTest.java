@@ -56,10 +56,10 @@ class ExtensionTest extends ClientTestBase {
     @Test
     void the_client_knows_that_and_uses_locks_as_zookeeper_has_them() throws Exception {
         LockClient client = bench.direct();
-        assertThat(client.core.session().mayBeExtended()).isFalse();
+        assertThat(client.core.session().maySupportExtension()).isFalse();
         LockLease lease = client.lock("door").acquire();
         get(lease.verify());
-        assertThat(client.core.session().followedCount()).isZero();
+        assertThat(client.core.session().subscribedEntryCount()).isZero();
         assertThat(client.core.session().watchCount()).as("its own entry").isEqualTo(1);
         assertThat(client.lock("door").tryAcquire()).isEmpty();
     }

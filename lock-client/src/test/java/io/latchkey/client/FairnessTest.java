@@ -154,7 +154,7 @@ class FairnessTest extends ClientTestBase {
         get(CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new)));
         until("the queue is empty", () -> bench.queued("crowd") == 0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
-        until("no entry is followed", () -> client.core.session().followedCount() == 0);
+        until("no entry is followed", () -> client.core.session().subscribedEntryCount() == 0);
     }
 
     /** Lets so many wait in all, behind the holder. */

@@ -77,7 +77,7 @@ class RenewalTest extends ClientTestBase {
         assertThat(bench.proxy.pings()).isGreaterThan(pings);
         assertThat(bench.proxy.requests()).isEqualTo(requests);
         assertThat(client.core.session().watchCount()).isZero();
-        assertThat(client.core.session().followedCount()).isZero();
+        assertThat(client.core.session().subscribedEntryCount()).isZero();
         for (String name : List.of("gate", "door")) {
             assertThat(bench.queued(name)).isZero();
             bench.direct().lock(name).acquire();

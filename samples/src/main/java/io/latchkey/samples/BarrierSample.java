@@ -43,7 +43,7 @@ final class BarrierSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "30",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to work, excluding pauses. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 

@@ -31,7 +31,7 @@ final class CounterSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to run, excluding outages. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 

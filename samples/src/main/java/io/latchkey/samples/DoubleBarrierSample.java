@@ -40,7 +40,7 @@ final class DoubleBarrierSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "5",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to work. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
@@ -48,7 +48,7 @@ final class DoubleBarrierSample extends SampleCommand {
             names = "--wait",
             paramLabel = "N",
             defaultValue = "60",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to wait for the other members when entering and leaving. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;

@@ -43,7 +43,7 @@ final class FenceSample extends SampleCommand {
             new JdbcFence().createTable(connection);
             statement.execute("CREATE TABLE account (id INT PRIMARY KEY, balance INT, written_by VARCHAR(10))");
             statement.execute("INSERT INTO account VALUES (1, 100, 'initial')");
-            play(List.of(url, servers, String.valueOf(session.toSeconds()), name));
+            runScenario(List.of(url, servers, String.valueOf(session.toSeconds()), name));
             try (ResultSet row = statement.executeQuery("SELECT balance, written_by FROM account")) {
                 row.next();
                 System.out.println("the balance is " + row.getInt(1) + ", last written by " + row.getString(2));
@@ -54,25 +54,25 @@ final class FenceSample extends SampleCommand {
         return DONE;
     }
 
-    private static void play(List<String> arguments) throws IOException, InterruptedException {
+    private static void runScenario(List<String> arguments) throws IOException, InterruptedException {
         try (Worker paused = Worker.start("worker-1", arguments)) {
             paused.await("has checked");
             paused.signal("STOP");
             System.out.println("-- worker-1 is paused between its check and its write; its session will expire");
             try (Worker successor = Worker.start("worker-2", arguments)) {
                 successor.await("has checked");
-                successor.goOn();
+                successor.proceed();
                 successor.await("has written");
                 paused.signal("CONT");
                 System.out.println("-- worker-1 resumes and attempts its write");
-                paused.goOn();
+                paused.proceed();
                 paused.await("was rejected");
             }
         }
     }
 
     /** A process that acquires the lock and writes on command. */
-    private record Worker(Process process, BufferedReader said) implements AutoCloseable {
+    private record Worker(Process process, BufferedReader output) implements AutoCloseable {
         static Worker start(String name, List<String> arguments) throws IOException {
             Path java = Path.of(System.getProperty("java.home"), "bin", "java");
             ProcessBuilder builder = new ProcessBuilder(
@@ -84,10 +84,10 @@ final class FenceSample extends SampleCommand {
 
         /** Prints the process's output up to the given line. */
         void await(String words) throws IOException {
-            String line = said.readLine();
+            String line = output.readLine();
             while (line != null && !line.contains(words)) {
                 System.out.println("   " + line);
-                line = said.readLine();
+                line = output.readLine();
             }
             if (line == null) {
                 throw new IOException("a worker exited before printing '" + words + "'");
@@ -95,7 +95,7 @@ final class FenceSample extends SampleCommand {
             System.out.println("   " + line);
         }
 
-        void goOn() throws IOException {
+        void proceed() throws IOException {
             process.outputWriter().write("\n");
             process.outputWriter().flush();
         }

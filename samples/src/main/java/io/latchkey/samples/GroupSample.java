@@ -43,7 +43,7 @@ final class GroupSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "86400",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to stay in the group. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 

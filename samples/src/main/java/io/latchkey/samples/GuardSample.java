@@ -39,7 +39,7 @@ final class GuardSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Maximum number of seconds to hold the lock. Default: ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;
 

@@ -44,7 +44,7 @@ final class LatchSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "60",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to wait. Default: ${DEFAULT-VALUE}.")
     private Duration longest = Duration.ZERO;
 

@@ -25,7 +25,7 @@ final class LeaderLatchSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "86400",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to run. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 

@@ -32,7 +32,7 @@ final class LeaderSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "86400",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to stay in the election. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 

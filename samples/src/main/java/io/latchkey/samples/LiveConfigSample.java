@@ -29,7 +29,7 @@ final class LiveConfigSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "86400",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to watch. Default: until Ctrl-C.")
     private Duration time = Duration.ZERO;
 

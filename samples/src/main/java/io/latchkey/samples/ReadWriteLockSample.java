@@ -42,7 +42,7 @@ final class ReadWriteLockSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to hold each of the read and write locks. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 
@@ -71,11 +71,12 @@ final class ReadWriteLockSample extends SampleCommand {
         try (LockLease writer = lock.writeLock().acquire()) {
             System.out.println("WRITING with an exclusive lock. Fencing token: " + writer.token());
             int outcome = work(writer.lost(), time);
-            return outcome == DONE && role == Role.downgrade ? goOnReading(lock, writer) : outcome;
+            return outcome == DONE && role == Role.downgrade ? downgradeAndRead(lock, writer) : outcome;
         }
     }
 
-    private int goOnReading(DReadWriteLock lock, LockLease writer) throws InterruptedException, ExecutionException {
+    private int downgradeAndRead(DReadWriteLock lock, LockLease writer)
+            throws InterruptedException, ExecutionException {
         try (LockLease reader = lock.downgrade(writer)) { // Keeps the queue position, so no other writer can intervene.
             System.out.println("READING after the downgrade; other readers can proceed, writers cannot.");
             return work(reader.lost(), time);

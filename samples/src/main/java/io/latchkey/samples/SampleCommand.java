@@ -34,7 +34,7 @@ abstract class SampleCommand implements Callable<Integer> {
             order = 101,
             paramLabel = "N",
             defaultValue = "10",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Session timeout in seconds. Default: ${DEFAULT-VALUE}.")
     Duration session = Duration.ZERO;
 
@@ -67,7 +67,7 @@ abstract class SampleCommand implements Callable<Integer> {
     }
 
     /** Parses a number of seconds, up to one day. */
-    static final class Seconds implements ITypeConverter<Duration> {
+    static final class SecondsConverter implements ITypeConverter<Duration> {
         private static final Pattern TEXT = Pattern.compile("\\d{1,5}");
         private static final Duration LONGEST = Duration.ofDays(1);
 

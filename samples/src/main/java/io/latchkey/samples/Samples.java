@@ -38,8 +38,8 @@ import picocli.CommandLine.Command;
 public final class Samples {
     private static final int DONE = 0;
     private static final int FAILED = 1;
-    private static final int MISUSED = 2;
-    private static final long FAREWELL_SECONDS = 5;
+    private static final int USAGE_ERROR = 2;
+    private static final long SHUTDOWN_SECONDS = 5;
 
     @CommandLine.Option(
             names = {"-h", "--help"},
@@ -66,7 +66,7 @@ public final class Samples {
     private static void interrupt(Thread sample, CountDownLatch ended) {
         sample.interrupt();
         try {
-            if (!ended.await(FAREWELL_SECONDS, TimeUnit.SECONDS)) {
+            if (!ended.await(SHUTDOWN_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println("exiting without closing the session; it will expire");
             }
         } catch (InterruptedException e) {
@@ -79,18 +79,18 @@ public final class Samples {
         return new CommandLine(new Samples())
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(110)
-                .setExecutionExceptionHandler((failure, command, parsed) -> tell(failure, command));
+                .setExecutionExceptionHandler((failure, command, parsed) -> reportFailure(failure, command));
     }
 
     /** Prints only the message, without a stack trace, if it is self-explanatory. */
-    private static int tell(Exception failure, CommandLine command) throws Exception {
+    private static int reportFailure(Exception failure, CommandLine command) throws Exception {
         if (failure instanceof InterruptedException) {
             command.getErr().println("interrupted; the session is closed."); // So no lock is still held.
             return DONE;
         } else if (failure instanceof IllegalArgumentException) {
             command.getErr().println(failure.getMessage());
             command.getErr().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for details.");
-            return MISUSED;
+            return USAGE_ERROR;
         } else if (failure instanceof LeaseLostException) {
             command.getErr().println("LOST: " + failure.getMessage());
             return FAILED;

@@ -27,7 +27,7 @@ final class SemaphoreSample extends SampleCommand {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            converter = Seconds.class,
+            converter = SecondsConverter.class,
             description = "Number of seconds to hold the permit. Default: ${DEFAULT-VALUE}.")
     private Duration time = Duration.ZERO;
 

@@ -35,7 +35,7 @@ public class ConfigBenchmark extends MicroBenchmark {
             @ConfigDefault("2s") Duration timeout) {}
 
     /** The resources of one run. */
-    private record Parts(
+    private record Fixture(
             Path dir,
             ServerCnxnFactory server,
             ConfigClient client,
@@ -44,7 +44,7 @@ public class ConfigBenchmark extends MicroBenchmark {
             ConfigValue<Pool> pool) {}
 
     @SuppressWarnings("NullAway.Init") // Initialized by JMH.
-    private Parts parts;
+    private Fixture parts;
 
     /** Starts an in-process server and publishes the keys. */
     @Setup
@@ -60,7 +60,7 @@ public class ConfigBenchmark extends MicroBenchmark {
                     .join();
         }
         ConfigView view = client.view("bench").ready(Duration.ofMinutes(1));
-        parts = new Parts(
+        parts = new Fixture(
                 dir,
                 server,
                 client,

@@ -29,7 +29,7 @@ public class JudgementBenchmark extends MicroBenchmark {
     private static final long TIME_MS = 1_000;
 
     /** The writer's identity. */
-    public enum Who {
+    public enum WriterIdentity {
         /** No users exist. */
         ANYBODY,
         /** Users exist, and this client is unauthenticated. */
@@ -38,7 +38,7 @@ public class JudgementBenchmark extends MicroBenchmark {
     }
 
     @Param
-    public Who who = Who.ANYBODY;
+    public WriterIdentity who = WriterIdentity.ANYBODY;
 
     private final Preparer preparer = new Preparer(List.of(
             new ClientPortAuthorizer(),
@@ -54,21 +54,21 @@ public class JudgementBenchmark extends MicroBenchmark {
     public void createTree() {
         create("/bench", "");
         String rules = "{\"rules\": [\"read config:\", \"read path:/\", \"write path:/bench\"]}";
-        if (who != Who.ANYBODY) {
+        if (who != WriterIdentity.ANYBODY) {
             create(AccessStore.ROOT, "");
             for (String kind : List.of("users", "roles")) {
                 create(AccessStore.ROOT + "/" + kind, "");
             }
             create(AccessStore.ROOT + "/roles/writer", rules);
-            create(AccessStore.ROOT + "/roles/anonymous", who == Who.USER ? "{\"rules\": []}" : rules);
+            create(AccessStore.ROOT + "/roles/anonymous", who == WriterIdentity.USER ? "{\"rules\": []}" : rules);
         }
         for (int i = 0; i < CLIENTS; i++) {
             create("/bench/" + i, "");
             Caller caller = new Caller(List.of(new Id("ip", "127.0.0.1")), false);
-            if (who != Who.ANYBODY) {
+            if (who != WriterIdentity.ANYBODY) {
                 create(AccessStore.ROOT + "/users/user-" + i, "{\"password\": \"hash\", \"roles\": [\"writer\"]}");
             }
-            if (who == Who.USER) {
+            if (who == WriterIdentity.USER) {
                 caller = ClientPortAuthorizer.withIdentity(caller, Identity.user("user-" + i));
             }
             writes[i] = new Submission(0, 0, caller, null, new Request.SetData("/bench/" + i, new byte[100], -1));

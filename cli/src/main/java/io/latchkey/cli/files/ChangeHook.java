@@ -68,7 +68,7 @@ final class ChangeHook {
     private CompletableFuture<Integer> run(String line, int seen) {
         setMarker(true);
         try {
-            ProcessBuilder shell = new ProcessBuilder(Platform.present().typed(line)).inheritIO();
+            ProcessBuilder shell = new ProcessBuilder(Platform.current().shellCommand(line)).inheritIO();
             shell.environment().put("LATCHKEY_DIR", folder.toString());
             Process process = shell.start();
             enforceTimeout(process);

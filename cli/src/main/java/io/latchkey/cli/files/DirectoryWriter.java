@@ -60,7 +60,7 @@ final class DirectoryWriter {
         for (String path : List.copyOf(files.keySet())) {
             String other = byLetters.putIfAbsent(foldCase(path), path);
             boolean twin = other != null && !other.equals(path) && !isCaseSensitive();
-            if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::canName)) {
+            if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::isValidFileName)) {
                 files.remove(path);
                 odd.add("'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
             }

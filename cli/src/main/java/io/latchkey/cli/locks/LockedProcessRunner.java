@@ -207,7 +207,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             String message = String.valueOf(failure.getMessage());
             if (message.matches("(?s).*error[=:] ?2\\b.*")) {
                 return "program not found; check its name, "
-                        + (Platform.present().hasShell()
+                        + (Platform.current().hasShell()
                                 ? "$PATH, and the #! line if it is a script"
                                 : "including the extension of a script, as in npm.cmd; shell built-ins require 'cmd /c'");
             }
@@ -246,7 +246,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             String seconds = Long.toString(Math.max(1, killAfter.toSeconds()));
             try {
                 return new Watchdog(
-                        new ProcessBuilder(Platform.present().hasShell() ? shellCommand(seconds) : javaCommand(seconds))
+                        new ProcessBuilder(Platform.current().hasShell() ? shellCommand(seconds) : javaCommand(seconds))
                                 .redirectOutput(Redirect.DISCARD)
                                 .redirectError(Redirect.DISCARD)
                                 .start());

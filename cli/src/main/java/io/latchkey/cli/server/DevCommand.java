@@ -146,7 +146,7 @@ public final class DevCommand extends ClientCommand {
         out.println("  " + program + " put app/greeting hello" + (httpPort == 8080 ? "" : option) + "   then open "
                 + plan.nodes().get(0).http());
         out.println("  " + program + " lock nightly-job" + server + " -- "
-                + (Platform.present().hasShell() ? "sleep" : "timeout") + " 10   run it twice concurrently");
+                + (Platform.current().hasShell() ? "sleep" : "timeout") + " 10   run it twice concurrently");
         out.println();
         out.println("Ctrl-C stops " + (nodes == 1 ? "the server." : "all servers."));
         out.flush();

@@ -225,7 +225,7 @@ public final class ApiClient {
 
     /** Describes a failed TLS handshake. */
     static String untrusted(URI node, SSLHandshakeException failure) {
-        String reason = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.why(failure) + ")";
+        String reason = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.describe(failure) + ")";
         return reason.contains(REFUSED)
                 ? reason + clientCertificateAdvice("http.tlsAuthority")
                 : reason + trustAdvice(reason);
@@ -233,7 +233,7 @@ public final class ApiClient {
 
     /** Returns advice for when the CLI rejects the server's certificate. */
     public static String trustAdvice(String reason) {
-        return reason.contains(TlsHandshakeDiagnostics.SHOWN_EXPIRED)
+        return reason.contains(TlsHandshakeDiagnostics.PEER_CERTIFICATE_EXPIRED)
                 ? "; replace the certificate file on the server, which reloads it automatically"
                 : "; pass the CA certificate with --ca FILE, and use a host name listed in the server's certificate";
     }

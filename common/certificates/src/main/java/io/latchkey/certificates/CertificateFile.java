@@ -40,7 +40,7 @@ public record CertificateFile(String name, byte[] content) {
      * @param password the keystore password, or null
      * @throws IOException if there is no certificate or the file is unreadable
      */
-    public KeyStore authorities(@Nullable String password) throws IOException {
+    public KeyStore trustStore(@Nullable String password) throws IOException {
         String type = storeType();
         return type == null ? store(certificates(parts()), null, null) : store(type, password);
     }
@@ -57,26 +57,26 @@ public record CertificateFile(String name, byte[] content) {
         if (type != null) {
             return store(type, password);
         }
-        List<FilePart> parts = parts();
+        List<PemBlock> parts = parts();
         List<X509Certificate> certificates = certificates(parts);
         CertificateFile withKey = keyFile == null ? this : keyFile;
         return store(certificates, withKey.key(password), password);
     }
 
-    private boolean begins(byte[] with) {
+    private boolean startsWith(byte[] with) {
         return content.length > with.length && Arrays.equals(content, 0, with.length, with, 0, with.length);
     }
 
     private @Nullable String storeType() {
-        if (begins(JKS)) {
+        if (startsWith(JKS)) {
             return "JKS";
         }
-        if (begins(JCEKS)) {
+        if (startsWith(JCEKS)) {
             return "JCEKS";
         }
         try {
             Der first =
-                    FilePart.isPem(content) ? null : Der.sequence(content, 1).get(0);
+                    PemBlock.isPem(content) ? null : Der.sequence(content, 1).get(0);
             return first != null && first.tag() == Der.INTEGER && first.number() == PKCS12_VERSION ? "PKCS12" : null;
         } catch (IOException e) {
             // Java also accepts PKCS#12 in a non-DER encoding, which has no leading length.
@@ -98,11 +98,11 @@ public record CertificateFile(String name, byte[] content) {
                 | IOException
                 | RuntimeException e) { // Java throws any of these for a corrupt keystore.
             if (e.getCause() instanceof UnrecoverableKeyException) {
-                String why = password == null ? "a password is required" : "wrong password";
-                throw new IOException("cannot read " + name + ": " + why, e);
+                String reason = password == null ? "a password is required" : "wrong password";
+                throw new IOException("cannot read " + name + ": " + reason, e);
             }
-            String why = e.getMessage() == null ? "the file is corrupt" : e.getMessage();
-            throw why.startsWith(name) ? new IOException(why, e) : unreadable(why, e);
+            String reason = e.getMessage() == null ? "the file is corrupt" : e.getMessage();
+            throw reason.startsWith(name) ? new IOException(reason, e) : unreadable(reason, e);
         }
     }
 
@@ -110,37 +110,37 @@ public record CertificateFile(String name, byte[] content) {
         return password == null ? new char[0] : password.toCharArray();
     }
 
-    private IOException unreadable(String why, Exception cause) {
-        return new IOException("cannot read certificates or a key from " + name + ": " + why, cause);
+    private IOException unreadable(String reason, Exception cause) {
+        return new IOException("cannot read certificates or a key from " + name + ": " + reason, cause);
     }
 
-    private List<FilePart> parts() throws IOException {
+    private List<PemBlock> parts() throws IOException {
         try {
-            return FilePart.of(content);
+            return PemBlock.of(content);
         } catch (IOException e) {
             throw unreadable(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private List<X509Certificate> certificates(List<FilePart> parts) throws IOException {
+    private List<X509Certificate> certificates(List<PemBlock> parts) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (FilePart part : parts) {
+        for (PemBlock part : parts) {
             certificates.addAll(certificates(part));
         }
         if (certificates.isEmpty()) {
-            throw new IOException(name + " must contain a certificate, but contains " + words(parts));
+            throw new IOException(name + " must contain a certificate, but contains " + describe(parts));
         }
         return certificates;
     }
 
-    private List<X509Certificate> certificates(FilePart part) throws IOException {
+    private List<X509Certificate> certificates(PemBlock part) throws IOException {
         List<X509Certificate> found = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             switch (part.label()) {
-                case FilePart.CERTIFICATE, "TRUSTED CERTIFICATE", "X509 CERTIFICATE" ->
+                case PemBlock.CERTIFICATE, "TRUSTED CERTIFICATE", "X509 CERTIFICATE" ->
                     found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(part.bytes())));
-                case FilePart.SEVERAL_CERTIFICATES, "CMS" -> {
+                case PemBlock.SEVERAL_CERTIFICATES, "CMS" -> {
                     for (Certificate each : factory.generateCertificates(new ByteArrayInputStream(part.bytes()))) {
                         found.add((X509Certificate) each);
                     }
@@ -158,8 +158,8 @@ public record CertificateFile(String name, byte[] content) {
     private PrivateKey key(@Nullable String password) throws IOException {
         byte[] curve = null;
         PrivateKey key = null;
-        List<FilePart> parts = parts();
-        for (FilePart part : parts) {
+        List<PemBlock> parts = parts();
+        for (PemBlock part : parts) {
             if (part.label().equals("EC PARAMETERS")) {
                 curve = part.bytes();
             } else if (part.isKey()) {
@@ -171,15 +171,15 @@ public record CertificateFile(String name, byte[] content) {
             }
         }
         if (key == null) {
-            throw new IOException(name + " must contain a private key, but contains " + words(parts));
+            throw new IOException(name + " must contain a private key, but contains " + describe(parts));
         }
         return key;
     }
 
-    private static String words(List<FilePart> parts) {
+    private static String describe(List<PemBlock> parts) {
         return parts.isEmpty()
                 ? "nothing recognizable"
-                : parts.stream().map(FilePart::toString).distinct().collect(Collectors.joining(", "));
+                : parts.stream().map(PemBlock::toString).distinct().collect(Collectors.joining(", "));
     }
 
     private KeyStore store(List<X509Certificate> certificates, @Nullable PrivateKey key, @Nullable String password)
@@ -213,7 +213,7 @@ public record CertificateFile(String name, byte[] content) {
         static List<X509Certificate> of(PrivateKey key, List<X509Certificate> all) throws GeneralSecurityException {
             X509Certificate next = all.get(0);
             for (X509Certificate each : all) {
-                if (KeyPairs.fit(key, each.getPublicKey())) {
+                if (KeyPairs.matches(key, each.getPublicKey())) {
                     next = each;
                     break;
                 }
@@ -274,15 +274,16 @@ public record CertificateFile(String name, byte[] content) {
          * @param curve the curve parameters found elsewhere in the file, or null
          * @throws IOException if the key is unusable; the message is meant to follow the file name
          */
-        static PrivateKey of(FilePart part, @Nullable String password, byte @Nullable [] curve) throws IOException {
+        static PrivateKey of(PemBlock part, @Nullable String password, byte @Nullable [] curve) throws IOException {
             byte[] bytes = part.headers().getOrDefault("Proc-Type", "").contains("ENCRYPTED")
-                    ? PrivateKeyDecryptor.open(part.headers().getOrDefault("DEK-Info", ""), part.bytes(), password)
+                    ? PrivateKeyDecryptor.decryptKey(
+                            part.headers().getOrDefault("DEK-Info", ""), part.bytes(), password)
                     : part.bytes();
             return switch (part.label()) {
-                case FilePart.KEY -> key(bytes);
-                case FilePart.ENCRYPTED_KEY -> key(PrivateKeyDecryptor.open(bytes, password));
-                case FilePart.RSA_KEY -> key(pkcs8(RSA_ID, NO_PARAMETERS, bytes));
-                case FilePart.EC_KEY -> key(pkcs8(EC_ID, curve(bytes, curve), bytes));
+                case PemBlock.KEY -> key(bytes);
+                case PemBlock.ENCRYPTED_KEY -> key(PrivateKeyDecryptor.decryptKey(bytes, password));
+                case PemBlock.RSA_KEY -> key(pkcs8(RSA_ID, NO_PARAMETERS, bytes));
+                case PemBlock.EC_KEY -> key(pkcs8(EC_ID, curve(bytes, curve), bytes));
                 default -> throw new IOException("it contains " + part);
             };
         }
@@ -332,7 +333,7 @@ public record CertificateFile(String name, byte[] content) {
      * @param label the type, as in the PEM BEGIN line
      * @param headers the headers between that line and the data
      */
-    private record FilePart(String label, Map<String, String> headers, byte[] bytes) {
+    private record PemBlock(String label, Map<String, String> headers, byte[] bytes) {
         static final String CERTIFICATE = "CERTIFICATE";
         static final String SEVERAL_CERTIFICATES = "PKCS7";
         static final String KEY = "PRIVATE KEY";
@@ -346,7 +347,7 @@ public record CertificateFile(String name, byte[] content) {
         private static final Pattern HEADER = Pattern.compile("([A-Za-z-]+):\\s*(.*)");
 
         /** File types that are commonly mistaken for a certificate or its key. */
-        private static final Map<String, String> OTHERS = Map.of(
+        private static final Map<String, String> MISTAKEN_TYPES = Map.of(
                 "CERTIFICATE REQUEST", "a certificate signing request (CSR)",
                 "NEW CERTIFICATE REQUEST", "a certificate signing request (CSR)",
                 "PUBLIC KEY", "a public key",
@@ -360,12 +361,12 @@ public record CertificateFile(String name, byte[] content) {
         }
 
         /** @throws IOException if the file is truncated */
-        static List<FilePart> of(byte[] file) throws IOException {
+        static List<PemBlock> of(byte[] file) throws IOException {
             return isPem(file) ? ofPem(new String(file, StandardCharsets.ISO_8859_1)) : List.of(ofDer(file));
         }
 
-        private static List<FilePart> ofPem(String text) throws IOException {
-            List<FilePart> parts = new ArrayList<>();
+        private static List<PemBlock> ofPem(String text) throws IOException {
+            List<PemBlock> parts = new ArrayList<>();
             Matcher found = PART.matcher(text);
             int end = 0;
             while (found.find()) {
@@ -380,7 +381,7 @@ public record CertificateFile(String name, byte[] content) {
             return parts;
         }
 
-        private static FilePart part(String label, String text) throws IOException {
+        private static PemBlock part(String label, String text) throws IOException {
             Map<String, String> headers = new TreeMap<>();
             StringBuilder base64 = new StringBuilder();
             text.lines().map(String::strip).forEach(line -> {
@@ -392,14 +393,14 @@ public record CertificateFile(String name, byte[] content) {
                 }
             });
             try {
-                return new FilePart(label, headers, Base64.getDecoder().decode(base64.toString()));
+                return new PemBlock(label, headers, Base64.getDecoder().decode(base64.toString()));
             } catch (IllegalArgumentException e) {
                 throw new IOException("the block '" + MARK + label + "-----' is corrupt: " + e.getMessage(), e);
             }
         }
 
         /** Detects the type from the first elements. */
-        private static FilePart ofDer(byte[] file) throws IOException {
+        private static PemBlock ofDer(byte[] file) throws IOException {
             List<Der> parts;
             try {
                 parts = Der.sequence(file, 2);
@@ -416,19 +417,19 @@ public record CertificateFile(String name, byte[] content) {
             } else if (second == Der.OCTETS) {
                 label = ENCRYPTED_KEY;
             }
-            return new FilePart(label, Map.of(), file);
+            return new PemBlock(label, Map.of(), file);
         }
 
         boolean isKey() {
-            return label.endsWith(KEY) && !OTHERS.containsKey(label);
+            return label.endsWith(KEY) && !MISTAKEN_TYPES.containsKey(label);
         }
 
         /** Describes the block for a user who expected something else in the file. */
         @Override
         public String toString() {
-            return label.contains(CERTIFICATE) && !OTHERS.containsKey(label)
+            return label.contains(CERTIFICATE) && !MISTAKEN_TYPES.containsKey(label)
                     ? "a certificate"
-                    : isKey() ? "a private key" : OTHERS.getOrDefault(label, "'" + label + "'");
+                    : isKey() ? "a private key" : MISTAKEN_TYPES.getOrDefault(label, "'" + label + "'");
         }
     }
 }

@@ -11,12 +11,12 @@ import java.util.Map;
 public final class KeyPairs {
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "EdDSA", "EdDSA", "Ed25519", "Ed25519", "Ed448", "Ed448");
-    private static final byte[] ANYTHING = {1, 2, 3};
+    private static final byte[] TEST_MESSAGE = {1, 2, 3};
 
     private KeyPairs() {}
 
     /** Compares the modulus of RSA keys. For other types, signs with one key and verifies with the other. */
-    public static boolean fit(PrivateKey key, PublicKey other) throws GeneralSecurityException {
+    public static boolean matches(PrivateKey key, PublicKey other) throws GeneralSecurityException {
         if (key instanceof RSAKey one && other instanceof RSAKey another) {
             return one.getModulus().equals(another.getModulus());
         }
@@ -26,10 +26,10 @@ public final class KeyPairs {
         }
         Signature signing = Signature.getInstance(algorithm);
         signing.initSign(key);
-        signing.update(ANYTHING);
+        signing.update(TEST_MESSAGE);
         Signature checking = Signature.getInstance(algorithm);
         checking.initVerify(other);
-        checking.update(ANYTHING);
+        checking.update(TEST_MESSAGE);
         return checking.verify(signing.sign());
     }
 }

@@ -75,8 +75,8 @@ public record KeyStoreSource(
      *
      * @throws IOException if there are none or the password is wrong
      */
-    public KeyStore authorities(Map<Path, String> contents) throws IOException {
-        return in(contents, file).authorities(password);
+    public KeyStore trustStore(Map<Path, String> contents) throws IOException {
+        return in(contents, file).trustStore(password);
     }
 
     char[] secret() {

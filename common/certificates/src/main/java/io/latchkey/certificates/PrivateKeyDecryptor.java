@@ -39,22 +39,22 @@ final class PrivateKeyDecryptor {
             "1.2.840.113549.2.11",
             "SHA512");
     /** Includes the ciphers that appear only in {@code DEK-Info}. */
-    private static final Map<String, Kind> CIPHERS = Map.of(
-            "2.16.840.1.101.3.4.1.2", Kind.AES_128,
-            "2.16.840.1.101.3.4.1.22", Kind.AES_192,
-            "2.16.840.1.101.3.4.1.42", Kind.AES_256,
-            "1.2.840.113549.3.7", Kind.TRIPLE_DES,
-            "AES-128-CBC", Kind.AES_128,
-            "AES-192-CBC", Kind.AES_192,
-            "AES-256-CBC", Kind.AES_256,
-            "DES-EDE3-CBC", Kind.TRIPLE_DES,
-            "DES-CBC", Kind.DES);
+    private static final Map<String, CipherSpec> CIPHERS = Map.of(
+            "2.16.840.1.101.3.4.1.2", CipherSpec.AES_128,
+            "2.16.840.1.101.3.4.1.22", CipherSpec.AES_192,
+            "2.16.840.1.101.3.4.1.42", CipherSpec.AES_256,
+            "1.2.840.113549.3.7", CipherSpec.TRIPLE_DES,
+            "AES-128-CBC", CipherSpec.AES_128,
+            "AES-192-CBC", CipherSpec.AES_192,
+            "AES-256-CBC", CipherSpec.AES_256,
+            "DES-EDE3-CBC", CipherSpec.TRIPLE_DES,
+            "DES-CBC", CipherSpec.DES);
 
     private static final int SALT_BYTES = 8;
     /** More iterations would take minutes of CPU time. Typical counts range from 2,048 to a few hundred thousand. */
-    private static final int ROUNDS_MAX = 10_000_000;
+    private static final int ITERATIONS_MAX = 10_000_000;
 
-    private enum Kind {
+    private enum CipherSpec {
         AES_128("AES", 16),
         AES_192("AES", 24),
         AES_256("AES", 32),
@@ -64,7 +64,7 @@ final class PrivateKeyDecryptor {
         private final String algorithm;
         private final int keyBytes;
 
-        Kind(String algorithm, int keyBytes) {
+        CipherSpec(String algorithm, int keyBytes) {
             this.algorithm = algorithm;
             this.keyBytes = keyBytes;
         }
@@ -73,14 +73,14 @@ final class PrivateKeyDecryptor {
     private PrivateKeyDecryptor() {}
 
     /** Decrypts an encrypted PKCS#8 key. */
-    static byte[] open(byte[] bytes, @Nullable String password) throws IOException {
+    static byte[] decryptKey(byte[] bytes, @Nullable String password) throws IOException {
         char[] given = given(password).toCharArray();
         List<Der> algorithm = Der.sequence(bytes, 2).get(0).parts(2);
         try {
             if (algorithm.get(0).objectId().equals(PBES2)) {
                 List<Der> scheme = algorithm.get(1).parts(2);
                 List<Der> cipher = scheme.get(1).parts(2);
-                Kind kind = kind(cipher.get(0).objectId());
+                CipherSpec kind = cipherSpec(cipher.get(0).objectId());
                 byte[] key = derive(scheme.get(0).parts(2), given, kind);
                 return decrypt(
                         kind,
@@ -94,25 +94,25 @@ final class PrivateKeyDecryptor {
             cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());
             return cipher.doFinal(info.getEncryptedData());
         } catch (GeneralSecurityException e) {
-            throw trouble(e);
+            throw decryptionError(e);
         } catch (IllegalArgumentException e) {
             throw new IOException("the key is corrupt: " + e.getMessage(), e);
         }
     }
 
     /** Derives a key with PBKDF2 and the file's parameters. */
-    private static byte[] derive(List<Der> function, char[] password, Kind kind)
+    private static byte[] derive(List<Der> function, char[] password, CipherSpec kind)
             throws IOException, GeneralSecurityException {
         String id = function.get(0).objectId();
         if (!id.equals(PBKDF2)) {
-            throw unknown(id);
+            throw unsupported(id);
         }
         List<Der> parameters = function.get(1).parts(2);
         Der last = parameters.get(parameters.size() - 1);
         String digest = last.tag() == Der.SEQUENCE ? last.parts(1).get(0).objectId() : SHA1;
         int rounds = parameters.get(1).number();
-        if (!DIGESTS.containsKey(digest) || rounds < 1 || rounds > ROUNDS_MAX) {
-            throw unknown(digest + ", " + rounds + " rounds");
+        if (!DIGESTS.containsKey(digest) || rounds < 1 || rounds > ITERATIONS_MAX) {
+            throw unsupported(digest + ", " + rounds + " rounds");
         }
         return SecretKeyFactory.getInstance("PBKDF2WithHmac" + DIGESTS.get(digest))
                 .generateSecret(new PBEKeySpec(password, parameters.get(0).content(), rounds, 8 * kind.keyBytes))
@@ -124,10 +124,10 @@ final class PrivateKeyDecryptor {
      *
      * @param info the header with the cipher and its initialization vector
      */
-    static byte[] open(String info, byte[] bytes, @Nullable String password) throws IOException {
+    static byte[] decryptKey(String info, byte[] bytes, @Nullable String password) throws IOException {
         byte[] secret = given(password).getBytes(StandardCharsets.UTF_8);
         String[] parts = info.split(",", 2);
-        Kind kind = kind(parts[0].strip());
+        CipherSpec kind = cipherSpec(parts[0].strip());
         try {
             byte[] first = HexFormat.of().parseHex(parts.length < 2 ? "" : parts[1].strip());
             if (first.length < SALT_BYTES) {
@@ -145,13 +145,13 @@ final class PrivateKeyDecryptor {
             }
             return decrypt(kind, Arrays.copyOf(key.toByteArray(), kind.keyBytes), first, bytes);
         } catch (GeneralSecurityException e) {
-            throw trouble(e);
+            throw decryptionError(e);
         } catch (IllegalArgumentException e) {
             throw new IOException("the key is corrupt: the DEK-Info header is not hexadecimal", e);
         }
     }
 
-    private static byte[] decrypt(Kind kind, byte[] key, byte[] first, byte[] bytes)
+    private static byte[] decrypt(CipherSpec kind, byte[] key, byte[] first, byte[] bytes)
             throws IOException, GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(kind.algorithm + "/CBC/PKCS5Padding");
         cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, kind.algorithm), new IvParameterSpec(first));
@@ -169,21 +169,21 @@ final class PrivateKeyDecryptor {
         return password;
     }
 
-    private static Kind kind(String cipher) throws IOException {
-        Kind kind = CIPHERS.get(cipher);
+    private static CipherSpec cipherSpec(String cipher) throws IOException {
+        CipherSpec kind = CIPHERS.get(cipher);
         if (kind == null) {
-            throw unknown(cipher);
+            throw unsupported(cipher);
         }
         return kind;
     }
 
-    private static IOException trouble(GeneralSecurityException e) {
+    private static IOException decryptionError(GeneralSecurityException e) {
         return e instanceof BadPaddingException || e instanceof InvalidKeyException
                 ? new IOException("wrong password for the key", e)
-                : unknown(String.valueOf(e.getMessage()));
+                : unsupported(String.valueOf(e.getMessage()));
     }
 
-    private static IOException unknown(String way) {
+    private static IOException unsupported(String way) {
         return new IOException("the key uses an encryption scheme that the JVM does not support (" + way
                 + "); convert it with 'openssl pkcs8 -topk8 -v2 aes256'");
     }

@@ -21,42 +21,46 @@ import org.jspecify.annotations.Nullable;
 /** A key manager that serves the most recently loaded certificate from its files to each handshake. Thread-safe. */
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     private final KeyStoreSource files;
-    private volatile Loaded loaded;
+    private volatile LoadedKeys loaded;
 
     /**
      * The files' content at one point in time.
      *
-     * @param mark an alias prefix. A handshake requests an alias first, and then a certificate and key that must match
+     * @param aliasPrefix an alias prefix. A handshake requests an alias first, and then a certificate and key that must match
      * @param before the previous state, for handshakes in progress, or null
      */
-    private record Loaded(
-            String mark,
+    private record LoadedKeys(
+            String aliasPrefix,
             X509ExtendedKeyManager keys,
             Map<Path, String> contents,
             Instant expires,
-            @Nullable Loaded before) {
-        Loaded after(Loaded other) {
-            String next = other.mark.equals("a.") ? "b." : "a.";
-            return new Loaded(
-                    next, keys, contents, expires, new Loaded(other.mark, other.keys, Map.of(), other.expires, null));
+            @Nullable LoadedKeys before) {
+        LoadedKeys after(LoadedKeys other) {
+            String next = other.aliasPrefix.equals("a.") ? "b." : "a.";
+            return new LoadedKeys(
+                    next,
+                    keys,
+                    contents,
+                    expires,
+                    new LoadedKeys(other.aliasPrefix, other.keys, Map.of(), other.expires, null));
         }
 
         @Nullable
-        String marked(@Nullable String alias) {
-            return alias == null ? null : mark + alias;
+        String withPrefix(@Nullable String alias) {
+            return alias == null ? null : aliasPrefix + alias;
         }
 
         /** Returns the state that issued the alias. */
-        Loaded of(String alias) {
-            return before != null && alias.startsWith(before.mark) ? before : this;
+        LoadedKeys of(String alias) {
+            return before != null && alias.startsWith(before.aliasPrefix) ? before : this;
         }
 
-        String unmarked(String alias) {
-            return alias.substring(mark.length());
+        String withoutPrefix(String alias) {
+            return alias.substring(aliasPrefix.length());
         }
     }
 
-    private ReloadingKeyManager(KeyStoreSource files, Loaded loaded) {
+    private ReloadingKeyManager(KeyStoreSource files, LoadedKeys loaded) {
         this.files = files;
         this.loaded = loaded;
     }
@@ -86,17 +90,17 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         return loaded.expires();
     }
 
-    private static Loaded load(KeyStoreSource files, Map<Path, String> contents) throws IOException {
+    private static LoadedKeys load(KeyStoreSource files, Map<Path, String> contents) throws IOException {
         try {
             KeyStore store = files.identity(contents);
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(store, files.secret());
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias)) {
-                    checkFit(files, store, alias);
+                    checkKeyMatches(files, store, alias);
                     for (KeyManager manager : factory.getKeyManagers()) {
                         if (manager instanceof X509ExtendedKeyManager keys) {
-                            return new Loaded("a.", keys, contents, expires(store, alias), null);
+                            return new LoadedKeys("a.", keys, contents, expires(store, alias), null);
                         }
                     }
                 }
@@ -108,11 +112,11 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     /** Verifies that the key matches the certificate, since every handshake would fail otherwise. */
-    private static void checkFit(KeyStoreSource files, KeyStore store, String alias)
+    private static void checkKeyMatches(KeyStoreSource files, KeyStore store, String alias)
             throws GeneralSecurityException, IOException {
         PrivateKey key = (PrivateKey) store.getKey(alias, files.secret());
         X509Certificate certificate = (X509Certificate) store.getCertificate(alias);
-        if (!KeyPairs.fit(key, certificate.getPublicKey())) {
+        if (!KeyPairs.matches(key, certificate.getPublicKey())) {
             throw new IOException(files + ": the private key does not match the first certificate");
         }
     }
@@ -128,58 +132,58 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        Loaded now = loaded;
+        LoadedKeys now = loaded;
         String[] found = now.keys().getClientAliases(keyType, issuers);
         return found == null
                 ? null
-                : Stream.of(found).map(alias -> now.mark() + alias).toArray(String[]::new);
+                : Stream.of(found).map(alias -> now.aliasPrefix() + alias).toArray(String[]::new);
     }
 
     @Override
     public @Nullable String chooseClientAlias(
             String[] keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        Loaded now = loaded;
-        return now.marked(now.keys().chooseClientAlias(keyType, issuers, socket));
+        LoadedKeys now = loaded;
+        return now.withPrefix(now.keys().chooseClientAlias(keyType, issuers, socket));
     }
 
     @Override
     public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        Loaded now = loaded;
+        LoadedKeys now = loaded;
         String[] found = now.keys().getServerAliases(keyType, issuers);
         return found == null
                 ? null
-                : Stream.of(found).map(alias -> now.mark() + alias).toArray(String[]::new);
+                : Stream.of(found).map(alias -> now.aliasPrefix() + alias).toArray(String[]::new);
     }
 
     @Override
     public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        Loaded now = loaded;
-        return now.marked(now.keys().chooseServerAlias(keyType, issuers, socket));
+        LoadedKeys now = loaded;
+        return now.withPrefix(now.keys().chooseServerAlias(keyType, issuers, socket));
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Loaded now = loaded;
-        return now.marked(now.keys().chooseEngineServerAlias(keyType, issuers, engine));
+        LoadedKeys now = loaded;
+        return now.withPrefix(now.keys().chooseEngineServerAlias(keyType, issuers, engine));
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Loaded now = loaded;
-        return now.marked(now.keys().chooseEngineClientAlias(keyType, issuers, engine));
+        LoadedKeys now = loaded;
+        return now.withPrefix(now.keys().chooseEngineClientAlias(keyType, issuers, engine));
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        Loaded then = loaded.of(alias);
-        return then.keys().getCertificateChain(then.unmarked(alias));
+        LoadedKeys then = loaded.of(alias);
+        return then.keys().getCertificateChain(then.withoutPrefix(alias));
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        Loaded then = loaded.of(alias);
-        return then.keys().getPrivateKey(then.unmarked(alias));
+        LoadedKeys then = loaded.of(alias);
+        return then.keys().getPrivateKey(then.withoutPrefix(alias));
     }
 }

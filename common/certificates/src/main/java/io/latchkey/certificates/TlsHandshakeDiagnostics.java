@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** Explains TLS handshake failures, for which Java often reports only that a check failed. */
 public final class TlsHandshakeDiagnostics {
     /** Part of the reason when the peer must replace its certificate. */
-    public static final String SHOWN_EXPIRED = "presented by the peer has expired";
+    public static final String PEER_CERTIFICATE_EXPIRED = "presented by the peer has expired";
 
     /** Part of the reason when the peer rejects the local certificate. */
-    public static final String SHOWN_TO_IT = "the certificate presented to it";
+    public static final String LOCAL_CERTIFICATE_REJECTED = "the certificate presented to it";
 
     private static final String ALERT = "Received fatal alert: ";
 
     private TlsHandshakeDiagnostics() {}
 
     /** Returns a one-line reason, which never echoes data sent by the peer. */
-    public static String why(Throwable failure) {
+    public static String describe(Throwable failure) {
         Throwable last = failure;
         X509Certificate judged = null;
         for (Throwable each = failure; each != null && (each == failure || each != last); each = each.getCause()) {
@@ -29,7 +29,7 @@ public final class TlsHandshakeDiagnostics {
             if (each instanceof CertPathValidatorException invalid) {
                 judged = judged(invalid);
             } else if (each instanceof CertificateExpiredException) {
-                return "the certificate" + of(judged) + " " + SHOWN_EXPIRED + ": "
+                return "the certificate" + of(judged) + " " + PEER_CERTIFICATE_EXPIRED + ": "
                         + (judged == null
                                 ? each.getMessage()
                                 : "it expired at " + judged.getNotAfter().toInstant());
@@ -45,7 +45,7 @@ public final class TlsHandshakeDiagnostics {
         }
         String text = last.getMessage() == null ? last.toString() : last.getMessage();
         if (text.startsWith(ALERT)) {
-            return alert(text.substring(ALERT.length()));
+            return describeAlert(text.substring(ALERT.length()));
         }
         return text.equals("Empty client certificate chain")
                 ? "the peer presented no certificate from a trusted CA"
@@ -68,13 +68,14 @@ public final class TlsHandshakeDiagnostics {
     }
 
     /** Explains an alert received from the peer. */
-    private static String alert(String name) {
+    private static String describeAlert(String name) {
         return switch (name) {
             case "certificate_expired" ->
-                "the peer reports that " + SHOWN_TO_IT + " has expired (" + ALERT + name + ")";
-            case "certificate_revoked" -> "the peer reports that " + SHOWN_TO_IT + " is revoked (" + ALERT + name + ")";
+                "the peer reports that " + LOCAL_CERTIFICATE_REJECTED + " has expired (" + ALERT + name + ")";
+            case "certificate_revoked" ->
+                "the peer reports that " + LOCAL_CERTIFICATE_REJECTED + " is revoked (" + ALERT + name + ")";
             case "unknown_ca", "certificate_unknown", "bad_certificate" ->
-                "the peer does not trust " + SHOWN_TO_IT + " (" + ALERT + name + ")";
+                "the peer does not trust " + LOCAL_CERTIFICATE_REJECTED + " (" + ALERT + name + ")";
             case "certificate_required" -> "the peer requires a client certificate (" + ALERT + name + ")";
             default -> ALERT + name;
         };

@@ -45,7 +45,7 @@ class CertificateFileTest {
             if (store.isKeyEntry(alias)) {
                 Certificate[] chain = store.getCertificateChain(alias);
                 PrivateKey key = (PrivateKey) store.getKey(alias, PASSWORD.toCharArray());
-                assertThat(KeyPairs.fit(key, chain[0].getPublicKey())).isTrue();
+                assertThat(KeyPairs.matches(key, chain[0].getPublicKey())).isTrue();
                 return Stream.of(chain)
                         .map(each -> ((X509Certificate) each)
                                 .getSubjectX500Principal()
@@ -94,7 +94,7 @@ class CertificateFileTest {
         assertThat(shown(file(certificate).identity(file("rsa.key"), PASSWORD)))
                 .first()
                 .isEqualTo("CN=localhost");
-        assertThat(file(certificate).authorities(null).size()).isPositive();
+        assertThat(file(certificate).trustStore(null).size()).isPositive();
     }
 
     @Test
@@ -120,7 +120,7 @@ class CertificateFileTest {
     /** People name the file in which they have all. */
     @Test
     void a_key_beside_authorities_does_not_matter() throws Exception {
-        assertThat(file("rsa-aes256.key", "root.crt").authorities(null).size()).isEqualTo(1);
+        assertThat(file("rsa-aes256.key", "root.crt").trustStore(null).size()).isEqualTo(1);
     }
 
     @Test
@@ -138,15 +138,15 @@ class CertificateFileTest {
         }
         assertThatThrownBy(() -> file("rsa.p12").identity(null, null)).hasMessageContaining("a password is required");
         assertThatThrownBy(() -> file("rsa.p12").identity(null, "wrong")).hasMessageContaining("wrong password");
-        assertThatThrownBy(() -> file("root.p12").authorities(PASSWORD))
+        assertThatThrownBy(() -> file("root.p12").trustStore(PASSWORD))
                 .hasMessageContaining("no trusted certificates", "in PEM");
-        assertThatThrownBy(() -> text("-----BEGIN CERTIFICATE-----\nMIIB").authorities(null))
+        assertThatThrownBy(() -> text("-----BEGIN CERTIFICATE-----\nMIIB").trustStore(null))
                 .hasMessageContaining("some.pem", "truncated");
         assertThatThrownBy(() -> text("-----BEGIN CERTIFICATE-----\nMI$B\n-----END CERTIFICATE-----")
-                        .authorities(null))
+                        .trustStore(null))
                 .hasMessageContaining("corrupt");
-        assertThatThrownBy(() -> text("hello").authorities(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
-        assertThatThrownBy(() -> text("").authorities(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
+        assertThatThrownBy(() -> text("hello").trustStore(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
+        assertThatThrownBy(() -> text("").trustStore(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
     }
 
     private static void assertTrouble(String certificate, String key, String password, String... words)

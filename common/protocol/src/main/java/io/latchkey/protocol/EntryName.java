@@ -21,7 +21,7 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     private static final String PERMIT = "lease-";
     private static final int DIGITS = 10;
     /** Latchkey's entries use UUID version 8, and Curator's use version 4. */
-    private static final Pattern OURS = Pattern.compile(
+    private static final Pattern LATCHKEY_ENTRY = Pattern.compile(
             "_[cd]_[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}-(delay\\d+-)?(victim-)?");
 
     /** Returns null if the name is not an entry name. The suffix alone decides this for almost all names. */
@@ -61,8 +61,8 @@ public record EntryName(String name, EntryKind kind, int sequence) {
      * Returns whether the owner may be watching for release requests. Only Latchkey's entries declare this, so it is
      * true for all others.
      */
-    public boolean mayBeAskedBack() {
-        Matcher ours = OURS.matcher(name);
+    public boolean mayBeRevocable() {
+        Matcher ours = LATCHKEY_ENTRY.matcher(name);
         return !ours.lookingAt() || (name.startsWith(PROTECTED) && name.startsWith(REVOCABLE, ours.end()));
     }
 
@@ -91,7 +91,7 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     public static boolean isPrefix(String prefix) {
         return prefix.startsWith(PROTECTED)
                 && prefix.indexOf('/') < 0
-                && LockDelay.isSound(prefix)
+                && LockDelay.isValidPrefix(prefix)
                 && parse(prefix + "0".repeat(DIGITS)) != null;
     }
 

@@ -10,31 +10,31 @@ import org.jspecify.annotations.Nullable;
 public final class FieldReader {
     private final byte[] bytes;
     private final int end;
-    private int at;
+    private int position;
 
     public FieldReader(byte[] bytes, int from, int length) {
         this.bytes = bytes;
-        this.at = from;
+        this.position = from;
         this.end = from + length;
     }
 
     public int remaining() {
-        return end - at;
+        return end - position;
     }
 
     public int readInt() {
-        need(Integer.BYTES);
-        int value = (bytes[at] & 0xff) << 24
-                | (bytes[at + 1] & 0xff) << 16
-                | (bytes[at + 2] & 0xff) << 8
-                | (bytes[at + 3] & 0xff);
-        at += Integer.BYTES;
+        requireRemaining(Integer.BYTES);
+        int value = (bytes[position] & 0xff) << 24
+                | (bytes[position + 1] & 0xff) << 16
+                | (bytes[position + 2] & 0xff) << 8
+                | (bytes[position + 3] & 0xff);
+        position += Integer.BYTES;
         return value;
     }
 
     public boolean readBool() {
-        need(1);
-        return bytes[at++] != 0;
+        requireRemaining(1);
+        return bytes[position++] != 0;
     }
 
     public long readLong() {
@@ -47,17 +47,17 @@ public final class FieldReader {
         if (length == -1) {
             return null;
         }
-        need(length);
-        byte[] value = Arrays.copyOfRange(bytes, at, at + length);
-        at += length;
+        requireRemaining(length);
+        byte[] value = Arrays.copyOfRange(bytes, position, position + length);
+        position += length;
         return value;
     }
 
     public String readString() {
         int length = Math.max(0, readInt());
-        need(length);
-        String value = new String(bytes, at, length, StandardCharsets.UTF_8);
-        at += length;
+        requireRemaining(length);
+        String value = new String(bytes, position, length, StandardCharsets.UTF_8);
+        position += length;
         return value;
     }
 
@@ -74,7 +74,7 @@ public final class FieldReader {
         return values;
     }
 
-    private void need(int count) {
+    private void requireRemaining(int count) {
         if (count < 0 || count > remaining()) {
             throw new MalformedFrameException("expected " + count + " bytes, but only " + remaining() + " remain");
         }

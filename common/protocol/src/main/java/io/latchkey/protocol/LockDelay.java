@@ -47,7 +47,7 @@ public final class LockDelay {
     }
 
     /** Returns whether the prefix requests no delay or a valid one. */
-    public static boolean isSound(String prefix) {
+    public static boolean isValidPrefix(String prefix) {
         return !prefix.startsWith(MARK, AFTER_ATTEMPT) || ms(prefix) > 0;
     }
 

@@ -10,9 +10,9 @@ public final class ProtocolExtension {
     /** The newest version. */
     public static final int VERSION = 4;
     /** The first version in which writes can carry an author and comment. */
-    public static final int NOTED = 3;
+    public static final int METADATA_VERSION = 3;
     /** The first version in which servers push keys. */
-    public static final int PUSHED = 4;
+    public static final int PUSH_VERSION = 4;
 
     /** The size of {@link #MAGIC} and the version. */
     public static final int BYTES = 2 * Integer.BYTES;

@@ -9,11 +9,11 @@ public final class Sha256 {
     private Sha256() {}
 
     public static byte[] of(String text) {
-        return begin().digest(text.getBytes(StandardCharsets.UTF_8));
+        return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns a new digest for incremental hashing. */
-    public static MessageDigest begin() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

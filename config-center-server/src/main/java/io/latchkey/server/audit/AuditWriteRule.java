@@ -74,7 +74,7 @@ public final class AuditWriteRule implements WriteRule {
     }
 
     @Override
-    public List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+    public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Map<AuditedLocation, String> deeds = actionsByLocation(before, changes);
         if (deeds.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
             return List.of();

@@ -45,7 +45,8 @@ public record OfflineServerData(
     public static OfflineServerData read(Path directory, @Nullable Path logDir, RecordVisitor visitor)
             throws IOException {
         DataFiles files = files(directory, logDir == null ? directory : logDir);
-        return new OfflineServerData(directory, files, files.journal(visitor), files.snapshots(), files.user());
+        return new OfflineServerData(
+                directory, files, files.journal(visitor), files.snapshots(), files.owningProcess());
     }
 
     private static DataFiles files(Path directory, Path logDir) throws IOException {

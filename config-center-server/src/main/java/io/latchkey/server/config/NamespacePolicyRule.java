@@ -39,7 +39,7 @@ public final class NamespacePolicyRule implements WriteRule {
     }
 
     @Override
-    public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+    public @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         String path = path(op);
         ConfigKey key = path == null ? null : ConfigKey.fromPath(path);
         if (key != null) {
@@ -68,7 +68,7 @@ public final class NamespacePolicyRule implements WriteRule {
     }
 
     @Override
-    public @Nullable ErrorCode refusesAll(DataTree before, DataTree after, List<Change> changes) {
+    public @Nullable ErrorCode validateRequest(DataTree before, DataTree after, List<Change> changes) {
         if (!growsNamespace(changes)) {
             return null; // Most writes are for locks.
         }

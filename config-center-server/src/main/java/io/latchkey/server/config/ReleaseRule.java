@@ -33,7 +33,7 @@ public record ReleaseRule(int retained) implements WriteRule {
 
     /** A rollback to an earlier state must be based on the latest release. */
     @Override
-    public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+    public @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         String path = op instanceof Txn.SetAcl ? null : NamespacePolicyRule.path(op);
         ConfigKey key = path == null || context.caller().ids().isEmpty() ? null : ConfigKey.fromPath(path);
         int latest = key == null
@@ -45,7 +45,7 @@ public record ReleaseRule(int retained) implements WriteRule {
     }
 
     @Override
-    public List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+    public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Set<ConfigKey> touched = KeyChange.touched(changes);
         if (touched.isEmpty()) {
             return List.of();

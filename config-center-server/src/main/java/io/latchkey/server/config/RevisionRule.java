@@ -22,7 +22,7 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
     }
 
     @Override
-    public List<Txn> also(DataTree before, Txn op, Context context) {
+    public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
         if (op instanceof Txn.Create create) {
             ConfigKey key = create.data() == null ? null : ConfigKey.fromPath(create.path());
             return key == null ? List.of() : record(before, key, create.data(), create.acl(), 0, context);

@@ -18,7 +18,7 @@ public final class UncheckedValueRule implements WriteRule {
     private final RateLimitedLogger log = new RateLimitedLogger(UncheckedValueRule.class);
 
     @Override
-    public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+    public @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         if (context.caller().trusted()) {
             return null; // The HTTP API validates its own writes.
         }

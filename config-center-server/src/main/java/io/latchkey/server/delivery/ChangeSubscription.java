@@ -133,7 +133,7 @@ public final class ChangeSubscription {
 
     private void replay() {
         live = false;
-        replaced |= RestoreMarker.endsCopy(hub.source.tree(), sentZxid);
+        replaced |= RestoreMarker.invalidatesCache(hub.source.tree(), sentZxid);
         if (sentZxid < 0 || replaced || reader.needsSnapshot(sentZxid, hub.source.tree())) {
             sendSnapshot();
         } else if (replay == null) {

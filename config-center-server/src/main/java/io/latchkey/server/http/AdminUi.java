@@ -199,7 +199,7 @@ final class AdminUi {
         }
 
         private static UiFiles of(SortedMap<String, byte[]> bytes) throws IOException {
-            MessageDigest all = Sha256.begin();
+            MessageDigest all = Sha256.newDigest();
             bytes.forEach((name, content) -> {
                 all.update(name.getBytes(StandardCharsets.UTF_8));
                 all.update(content);
@@ -259,7 +259,7 @@ final class AdminUi {
             try (GZIPOutputStream gzip = new GZIPOutputStream(zipped)) {
                 gzip.write(bytes);
             }
-            String tag = "\"" + HexFormat.of().formatHex(Sha256.begin().digest(bytes), 0, 12) + "\"";
+            String tag = "\"" + HexFormat.of().formatHex(Sha256.newDigest().digest(bytes), 0, 12) + "\"";
             return new UiFile(type, tag, Buffer.buffer(bytes), Buffer.buffer(zipped.toByteArray()));
         }
 

@@ -88,7 +88,8 @@ public record MemberSpec(MemberAddress address, boolean observer, int weight) {
 
     /** Converts to the engine's representation, with the initial disk label. */
     public Member toMember(int id) {
-        return new Member(id, observer ? Member.Kind.OBSERVER : Member.Kind.VOTER, weight, 0, address.toString());
+        return new Member(
+                id, observer ? Member.MemberType.OBSERVER : Member.MemberType.VOTER, weight, 0, address.toString());
     }
 
     /** Converts from the engine's representation. */

@@ -27,7 +27,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
 
     public boolean observing() {
         Member self = members.member(state.serverId());
-        return self != null && self.kind() == Member.Kind.OBSERVER;
+        return self != null && self.kind() == Member.MemberType.OBSERVER;
     }
 
     /** Returns {@code standalone}, {@code leader}, {@code follower}, {@code observer} or {@code read-only}. */
@@ -74,7 +74,7 @@ public record ServerMode(ServerState state, EngineStatus engine, QuorumConfig me
 
     public boolean isObserver(int server) {
         Member member = members.member(server);
-        return member != null && member.kind() == Member.Kind.OBSERVER;
+        return member != null && member.kind() == Member.MemberType.OBSERVER;
     }
 
     private long synced(Predicate<LearnerStatus> which) {

@@ -46,7 +46,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
                 return CLOSED;
             }
         }
-        return TlsHandshakeDiagnostics.why(e);
+        return TlsHandshakeDiagnostics.describe(e);
     }
 
     private static boolean isReset(Throwable e) {

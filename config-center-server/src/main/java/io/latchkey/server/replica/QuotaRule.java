@@ -28,7 +28,7 @@ public final class QuotaRule implements WriteRule {
     }
 
     @Override
-    public @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+    public @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         if (op instanceof Txn.Create create) {
             return refuses(before, create.path(), 1, length(create.data()));
         } else if (op instanceof Txn.SetData set && before.quotaFor(set.path()) != null) { // Rare.

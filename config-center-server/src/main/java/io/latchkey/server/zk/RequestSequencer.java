@@ -179,7 +179,7 @@ final class RequestSequencer {
 
     private boolean isSubmitted(QueuedRequest one, ClientRequest.Ordered r) {
         Request request = r.request();
-        Caller caller = HiddenDefaultNodes.withAnswerInParts(processor.caller(), request);
+        Caller caller = HiddenDefaultNodes.withMultipartResult(processor.caller(), request);
         Submission submission = new Submission(
                 processor.sessionId(),
                 processor.attachment(),

@@ -61,7 +61,8 @@ final class WatchRequestHandler {
             return;
         }
         // A client that saw different data may have missed anything.
-        long seenZxid = RestoreMarker.endsSession(view.tree(), r.relativeZxid()) ? NOTHING_SEEN : r.relativeZxid();
+        long seenZxid =
+                RestoreMarker.invalidatesSession(view.tree(), r.relativeZxid()) ? NOTHING_SEEN : r.relativeZxid();
         for (String path : r.data()) {
             setNodeWatch(path, seenZxid);
         }

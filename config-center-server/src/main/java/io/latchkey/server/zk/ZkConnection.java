@@ -318,7 +318,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             clientIsAhead(h);
             return;
         }
-        if (h.sessionId() != 0 && RestoreMarker.endsSession(loop.view().tree(), h.lastZxidSeen())) {
+        if (h.sessionId() != 0 && RestoreMarker.invalidatesSession(loop.view().tree(), h.lastZxidSeen())) {
             loop.logRejection(
                     "lost",
                     "Expiring the session of " + addressAndPort() + ": it has seen zxid 0x"

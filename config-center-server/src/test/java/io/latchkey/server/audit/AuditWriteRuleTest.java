@@ -137,7 +137,7 @@ class AuditWriteRuleTest {
     /** Of the releases before: it knows one kind of records, and numbers them in the same way. */
     private static final class EarlierRule implements WriteRule {
         @Override
-        public List<Txn> also(DataTree before, Txn op, Context context) {
+        public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
             ZNode trail = before.node(AuditTrail.PATH);
             if (trail == null || !(op instanceof Txn.SetData set) || !set.path().startsWith("/config/")) {
                 return List.of();

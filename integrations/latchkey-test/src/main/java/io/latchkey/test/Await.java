@@ -22,7 +22,7 @@ final class Await {
         } catch (InterruptedException e) {
             throw interrupted(what);
         } catch (TimeoutException e) {
-            throw late(what);
+            throw timedOut(what);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IllegalStateException(what + " failed: " + cause.getMessage(), cause);
@@ -34,7 +34,7 @@ final class Await {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
-                throw late(what);
+                throw timedOut(what);
             }
             if (Thread.interrupted()) {
                 throw interrupted(what);
@@ -44,12 +44,12 @@ final class Await {
     }
 
     /** Sleeps for the given time. */
-    static void pass(Duration time) {
+    static void sleep(Duration time) {
         long start = System.nanoTime();
         until("a pause", () -> System.nanoTime() - start >= time.toNanos());
     }
 
-    private static IllegalStateException late(String what) {
+    private static IllegalStateException timedOut(String what) {
         return new IllegalStateException(what + " timed out after " + LIMIT_SECONDS + " s");
     }
 

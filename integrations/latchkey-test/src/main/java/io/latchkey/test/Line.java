@@ -196,8 +196,8 @@ public final class Line {
         private final IntSupplier serverPort;
         private final HandshakeReader handshake;
         private final Consumer<LineConnection> ended;
-        private @Nullable Way up;
-        private @Nullable Way down;
+        private @Nullable Direction up;
+        private @Nullable Direction down;
         private boolean dialed;
         private boolean frozen;
         private boolean over;
@@ -245,8 +245,8 @@ public final class Line {
         private void join(NetSocket server) {
             server.endHandler(ignored -> cut());
             server.exceptionHandler(ignored -> cut());
-            up = new Way(client, server, bytes -> {});
-            down = new Way(server, client, handshake::read);
+            up = new Direction(client, server, bytes -> {});
+            down = new Direction(server, client, handshake::read);
             applyState();
         }
 
@@ -278,11 +278,11 @@ public final class Line {
         }
 
         /** One direction of the connection. */
-        private final class Way {
+        private final class Direction {
             private final NetSocket from;
             private boolean full;
 
-            Way(NetSocket from, NetSocket to, Consumer<Buffer> passing) {
+            Direction(NetSocket from, NetSocket to, Consumer<Buffer> passing) {
                 this.from = from;
                 from.handler(bytes -> {
                     passing.accept(bytes);

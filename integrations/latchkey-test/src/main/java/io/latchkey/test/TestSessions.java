@@ -50,7 +50,7 @@ record TestSessions(Ensemble ensemble) {
                     "session expiry of client " + client.name(),
                     () -> over(client.state().get()));
             Duration margin = timeout.dividedBy(MARGIN_PARTS);
-            Await.pass(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
+            Await.sleep(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
             expire(session.id());
         } finally {
             client.line().heal();
@@ -73,7 +73,7 @@ record TestSessions(Ensemble ensemble) {
             throw new IllegalStateException(
                     "session 0x" + Long.toHexString(id) + " not found; it has expired or never existed");
         }
-        AnswerListener listener = new AnswerListener();
+        ResultListener listener = new ResultListener();
         engine.subscribe(listener);
         try {
             Submission end = Submission.ofServer(new Request.ExpireSession(id));
@@ -143,7 +143,7 @@ record TestSessions(Ensemble ensemble) {
     }
 
     /** Waits for the result of this class's submission. */
-    private static final class AnswerListener implements Subscriber {
+    private static final class ResultListener implements Subscriber {
         private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 
         @Override

@@ -29,25 +29,25 @@ final class TestUsers {
     }
 
     void addUser(String name, String password, List<String> roles) {
-        begin();
-        ask("PUT", "users/" + name, user(password, roles));
+        ensureAdministrator();
+        send("PUT", "users/" + name, user(password, roles));
     }
 
     String addToken(String name, List<String> roles) {
-        begin();
+        ensureAdministrator();
         JsonObject token = new JsonObject().put("name", name).put("roles", new JsonArray(roles));
-        return ask("POST", "tokens", token).getString("token");
+        return send("POST", "tokens", token).getString("token");
     }
 
     void setRole(String name, List<String> rules) {
-        begin();
-        ask("PUT", "roles/" + name, new JsonObject().put("rules", new JsonArray(rules)));
+        ensureAdministrator();
+        send("PUT", "roles/" + name, new JsonObject().put("rules", new JsonArray(rules)));
     }
 
     /** Creates the administrator, who must be the first user. */
-    private void begin() {
+    private void ensureAdministrator() {
         if (!begun) {
-            ask("PUT", "users/" + ADMINISTRATOR, user(password, List.of("admin")));
+            send("PUT", "users/" + ADMINISTRATOR, user(password, List.of("admin")));
             begun = true;
         }
     }
@@ -56,7 +56,7 @@ final class TestUsers {
         return new JsonObject().put("password", password).put("roles", new JsonArray(roles));
     }
 
-    private JsonObject ask(String method, String path, JsonObject body) {
+    private JsonObject send(String method, String path, JsonObject body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(api + path))
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(body.encode()));

@@ -150,7 +150,7 @@ class LocksUnderFaultsTest {
             assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED); // by her own clock
             CompletableFuture<LockInfo> seen =
                     bob.lock("standstill").inspectAsync().toCompletableFuture();
-            Await.pass(BRIEF); // twice the timeout, with what it took her to notice
+            Await.sleep(BRIEF); // twice the timeout, with what it took her to notice
             assertThat(seen).isNotDone();
             server.thaw();
             assertThat(Waiting.get(seen).size()).isEqualTo(1);

@@ -16,58 +16,58 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BinaryReader {
     private final byte[] bytes;
-    private int at;
-    private byte @Nullable [] known;
+    private int position;
+    private byte @Nullable [] reusable;
 
     public BinaryReader(byte[] bytes) {
         this(bytes, 0);
     }
 
-    /** @param from the start position, as previously returned by {@link #at} */
+    /** @param from the start position, as previously returned by {@link #position} */
     BinaryReader(byte[] bytes, int from) {
         this.bytes = bytes;
-        this.at = from;
+        this.position = from;
     }
 
     /**
      * Registers an array that is already in memory. If the input contains equal bytes, that array is returned instead
      * of a copy.
      */
-    void know(byte @Nullable [] some) {
-        known = some;
+    void reuseIfEqual(byte @Nullable [] some) {
+        reusable = some;
     }
 
     /** Returns the position of the next value. */
-    int at() {
-        return at;
+    int position() {
+        return position;
     }
 
     public boolean hasMore() {
-        return at < bytes.length;
+        return position < bytes.length;
     }
 
     /** Verifies that no bytes remain. */
-    public void end() {
+    public void expectEnd() {
         if (hasMore()) {
-            throw bad(bytes.length - at + " trailing bytes");
+            throw malformed(bytes.length - position + " trailing bytes");
         }
     }
 
-    public FormatException bad(String what) {
-        return new FormatException("at byte " + at + " of " + bytes.length + ": " + what);
+    public FormatException malformed(String what) {
+        return new FormatException("at byte " + position + " of " + bytes.length + ": " + what);
     }
 
     public int u8() {
-        if (at == bytes.length) {
-            throw bad("unexpected end of input");
+        if (position == bytes.length) {
+            throw malformed("unexpected end of input");
         }
-        return bytes[at++] & 0xff;
+        return bytes[position++] & 0xff;
     }
 
     public void version(int expected) {
         int version = u8();
         if (version != expected) {
-            throw bad("unsupported format version " + version + ", expected " + expected);
+            throw malformed("unsupported format version " + version + ", expected " + expected);
         }
     }
 
@@ -88,7 +88,7 @@ public final class BinaryReader {
                 return value;
             }
         }
-        throw bad("varint too long");
+        throw malformed("varint too long");
     }
 
     public long signed() {
@@ -99,7 +99,7 @@ public final class BinaryReader {
     public int signedInt() {
         long value = signed();
         if (value != (int) value) {
-            throw bad(value + " is out of range for an int");
+            throw malformed(value + " is out of range for an int");
         }
         return (int) value;
     }
@@ -107,7 +107,7 @@ public final class BinaryReader {
     public boolean bool() {
         int value = u8();
         if (value > 1) {
-            throw bad("invalid boolean " + value);
+            throw malformed("invalid boolean " + value);
         }
         return value == 1;
     }
@@ -129,14 +129,14 @@ public final class BinaryReader {
             return -1;
         }
         int skipped = length(length - 1);
-        at += skipped;
+        position += skipped;
         return skipped;
     }
 
     public byte[] bytes() {
         byte[] value = nullableBytes();
         if (value == null) {
-            throw bad("unexpected null byte array");
+            throw malformed("unexpected null byte array");
         }
         return value;
     }
@@ -156,16 +156,16 @@ public final class BinaryReader {
     }
 
     private String utf8(int length) {
-        String fast = new String(bytes, at, length, StandardCharsets.UTF_8);
+        String fast = new String(bytes, position, length, StandardCharsets.UTF_8);
         if (fast.indexOf('\ufffd') >= 0) {
             // The replacement character is either genuine or the result of invalid UTF-8.
             try {
-                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, at, length));
+                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, position, length));
             } catch (CharacterCodingException e) {
-                throw bad("invalid UTF-8");
+                throw malformed("invalid UTF-8");
             }
         }
-        at += length;
+        position += length;
         return fast;
     }
 
@@ -181,17 +181,17 @@ public final class BinaryReader {
     }
 
     private byte[] raw(int length) {
-        byte[] same = known;
-        byte[] value = same != null && Arrays.equals(same, 0, same.length, bytes, at, at + length)
+        byte[] same = reusable;
+        byte[] value = same != null && Arrays.equals(same, 0, same.length, bytes, position, position + length)
                 ? same
-                : Arrays.copyOfRange(bytes, at, at + length);
-        at += length;
+                : Arrays.copyOfRange(bytes, position, position + length);
+        position += length;
         return value;
     }
 
     private int length(long length) {
-        if (length < 0 || length > bytes.length - at) {
-            throw bad("length " + length + " exceeds the remaining input");
+        if (length < 0 || length > bytes.length - position) {
+            throw malformed("length " + length + " exceeds the remaining input");
         }
         return (int) length;
     }

@@ -29,19 +29,19 @@ public final class BinaryWriter {
     }
 
     /** Discards the content and reserves {@code room} bytes at the start for a header. */
-    void begin(int room) {
+    void resetWithHeader(int room) {
         clear();
-        room(room);
+        ensureCapacity(room);
         size = room;
     }
 
     public void u8(int value) {
-        room(1);
+        ensureCapacity(1);
         bytes[size++] = (byte) value;
     }
 
     public void fixed64(long value) {
-        room(8);
+        ensureCapacity(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
             bytes[size++] = (byte) (value >>> shift);
         }
@@ -49,7 +49,7 @@ public final class BinaryWriter {
 
     /** Writes seven bits per byte, least significant first. Compact for small non-negative values. */
     public void varint(long value) {
-        room(10);
+        ensureCapacity(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             bytes[size++] = (byte) (rest | 0x80);
@@ -81,14 +81,14 @@ public final class BinaryWriter {
     public void string(String value) {
         if (isAscii(value)) {
             varint((long) value.length() << 1);
-            room(value.length());
+            ensureCapacity(value.length());
             for (int i = 0; i < value.length(); i++) {
                 bytes[size++] = (byte) value.charAt(i);
             }
             return;
         }
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-        if (isWhole(value)) {
+        if (isWellFormed(value)) {
             varint((long) utf8.length << 1);
             raw(utf8);
         } else {
@@ -109,7 +109,7 @@ public final class BinaryWriter {
         return true;
     }
 
-    private static boolean isWhole(String s) {
+    private static boolean isWellFormed(String s) {
         for (int i = 0; i < s.length(); i++) {
             if (Character.isSurrogate(s.charAt(i))) {
                 boolean pair = i + 1 < s.length() && Character.isSurrogatePair(s.charAt(i), s.charAt(i + 1));
@@ -132,12 +132,12 @@ public final class BinaryWriter {
     }
 
     private void raw(byte[] value) {
-        room(value.length);
+        ensureCapacity(value.length);
         System.arraycopy(value, 0, bytes, size, value.length);
         size += value.length;
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, Math.addExact(size, more)));
         }

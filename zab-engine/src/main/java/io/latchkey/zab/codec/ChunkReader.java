@@ -21,7 +21,7 @@ public final class ChunkReader {
     private static final int EXPANSION_MAX = 255;
 
     private static final int PLAIN_BYTES_MAX = 128 << 20;
-    private static final int AT_ONCE_BYTES_MAX = 2 << 20;
+    private static final int PREALLOCATE_BYTES_MAX = 2 << 20;
 
     private final InputStream in;
     private final LZ4SafeDecompressor lz4 = LZ4Factory.safeInstance().safeDecompressor();
@@ -33,10 +33,10 @@ public final class ChunkReader {
      */
     public ChunkReader(InputStream in) throws IOException {
         this.in = in;
-        if (!Arrays.equals(exactly(ChunkWriter.MAGIC.length), ChunkWriter.MAGIC)) {
+        if (!Arrays.equals(readFully(ChunkWriter.MAGIC.length), ChunkWriter.MAGIC)) {
             throw new FormatException("invalid tree header");
         }
-        version = exactly(1)[0];
+        version = readFully(1)[0];
         if (version > ChunkWriter.VERSION) {
             throw new FormatException("was written by a later version of Latchkey: format " + version
                     + ", but this version supports up to " + ChunkWriter.VERSION);
@@ -53,14 +53,14 @@ public final class ChunkReader {
      * @throws IOException if the stream fails or ends early
      */
     public byte @Nullable [] next() throws IOException {
-        int stored = ByteBuffer.wrap(exactly(4)).getInt();
+        int stored = ByteBuffer.wrap(readFully(4)).getInt();
         if (stored < 0) {
             throw new FormatException("invalid chunk length " + stored);
         }
         if (version == 1) {
             return stored == 0 ? null : uncompressed(stored);
         }
-        ByteBuffer head = ByteBuffer.wrap(exactly(ChunkWriter.HEAD_BYTES - 4));
+        ByteBuffer head = ByteBuffer.wrap(readFully(ChunkWriter.HEADER_BYTES - 4));
         int plain = head.getInt();
         int expected = head.getInt();
         if (stored == 0) {
@@ -69,7 +69,7 @@ public final class ChunkReader {
             }
             return null;
         }
-        byte[] bytes = exactly(stored);
+        byte[] bytes = readFully(stored);
         if (ChunkWriter.checksum(plain, bytes, stored) != expected) {
             throw wrongChecksum(stored);
         }
@@ -77,8 +77,8 @@ public final class ChunkReader {
     }
 
     private byte[] uncompressed(int length) throws IOException {
-        int expected = ByteBuffer.wrap(exactly(4)).getInt();
-        byte[] bytes = exactly(length);
+        int expected = ByteBuffer.wrap(readFully(4)).getInt();
+        byte[] bytes = readFully(length);
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         if ((int) crc.getValue() != expected) {
@@ -111,10 +111,10 @@ public final class ChunkReader {
      * Reads exactly {@code length} bytes. Large buffers grow as data arrives, so that a corrupt length cannot cause a
      * large allocation.
      */
-    private byte[] exactly(int length) throws IOException {
+    private byte[] readFully(int length) throws IOException {
         byte[] bytes;
         int got;
-        if (length <= AT_ONCE_BYTES_MAX) {
+        if (length <= PREALLOCATE_BYTES_MAX) {
             bytes = new byte[length];
             got = in.readNBytes(bytes, 0, length);
         } else {

@@ -24,7 +24,7 @@ import net.jpountz.lz4.LZ4Factory;
 final class ChunkWriter {
     static final byte[] MAGIC = "LKTREE".getBytes(StandardCharsets.US_ASCII);
     static final int VERSION = 2;
-    static final int HEAD_BYTES = 12;
+    static final int HEADER_BYTES = 12;
 
     /**
      * A chunk ends with the item that reaches this size. Chunks stay in memory after being read, and the garbage
@@ -36,7 +36,7 @@ final class ChunkWriter {
     private static final int WRITE_BYTES = 1 << 16;
 
     /** Compression must save a quarter. Otherwise it costs more startup time than it saves. */
-    private static final int WORTH = 4;
+    private static final int MIN_SAVING_DIVISOR = 4;
 
     private static final int RETRY_CHUNKS = 3;
 
@@ -68,14 +68,14 @@ final class ChunkWriter {
         if (items.size() > 0) {
             writeChunk();
         }
-        out.write(new byte[HEAD_BYTES]);
+        out.write(new byte[HEADER_BYTES]);
         out.flush();
     }
 
     private void writeChunk() throws IOException {
         int size = items.size();
         int packed = plainChunks > 0 ? size : compress(size);
-        if (packed <= size - size / WORTH) {
+        if (packed <= size - size / MIN_SAVING_DIVISOR) {
             write(compressed, packed, size);
         } else {
             plainChunks = plainChunks == 0 ? RETRY_CHUNKS : plainChunks - 1;
@@ -93,7 +93,7 @@ final class ChunkWriter {
     }
 
     private void write(byte[] stored, int length, int plainLength) throws IOException {
-        ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES)
+        ByteBuffer head = ByteBuffer.allocate(HEADER_BYTES)
                 .putInt(length)
                 .putInt(plainLength)
                 .putInt(checksum(plainLength, stored, length));

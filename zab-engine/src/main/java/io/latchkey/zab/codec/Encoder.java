@@ -15,14 +15,14 @@ public final class Encoder {
 
     /** @param room the number of bytes to reserve at the start */
     public byte[] encode(int room, TxnRecord txn) {
-        out.begin(room);
+        out.resetWithHeader(room);
         TxnFormat.write(out, txn);
         return end();
     }
 
     /** @param room the number of bytes to reserve at the start */
     public byte[] encode(int room, Submission submission) {
-        out.begin(room);
+        out.resetWithHeader(room);
         SubmissionFormat.write(out, submission);
         return end();
     }

@@ -19,7 +19,7 @@ final class EnumCodes {
         int number = in.signedInt();
         ErrorCode code = ErrorCode.of(number);
         if (code.code() != number) {
-            throw in.bad("unknown error code " + number);
+            throw in.malformed("unknown error code " + number);
         }
         return code;
     }
@@ -31,7 +31,7 @@ final class EnumCodes {
                 return kind;
             }
         }
-        throw in.bad("unknown znode kind " + number);
+        throw in.malformed("unknown znode kind " + number);
     }
 
     static CreateMode mode(BinaryReader in) {
@@ -41,6 +41,6 @@ final class EnumCodes {
                 return mode;
             }
         }
-        throw in.bad("unknown create mode " + number);
+        throw in.malformed("unknown create mode " + number);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  * <p>The first line holds the format version. {@code outgoing} lines are present only during a membership change.
  */
 public final class QuorumFormat {
-    private static final String HEAD = "members 1";
+    private static final String HEADER = "members 1";
     private static final String MEMBER = "server";
     private static final String OUTGOING = "outgoing";
     private static final int LINES_MAX = 2 * Member.ID_MAX;
@@ -28,7 +28,7 @@ public final class QuorumFormat {
     private QuorumFormat() {}
 
     public static byte[] encode(QuorumConfig config) {
-        StringBuilder text = new StringBuilder(HEAD).append('\n');
+        StringBuilder text = new StringBuilder(HEADER).append('\n');
         config.members().forEach(m -> append(text, MEMBER, m));
         config.outgoing().forEach(m -> append(text, OUTGOING, m));
         return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -50,9 +50,9 @@ public final class QuorumFormat {
     /** @throws FormatException if the bytes are malformed or have an unsupported version */
     public static QuorumConfig decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
-        if (!lines[0].equals(HEAD)) {
+        if (!lines[0].equals(HEADER)) {
             throw new FormatException(
-                    "a configuration must start with \"" + HEAD + "\", but starts with \"" + lines[0] + '"');
+                    "a configuration must start with \"" + HEADER + "\", but starts with \"" + lines[0] + '"');
         }
         List<Member> members = new ArrayList<>();
         List<Member> outgoing = new ArrayList<>();
@@ -72,9 +72,9 @@ public final class QuorumFormat {
 
     private static Member member(String[] words) {
         try {
-            Member.Kind kind = switch (words[2]) {
-                case "voter" -> Member.Kind.VOTER;
-                case "observer" -> Member.Kind.OBSERVER;
+            Member.MemberType kind = switch (words[2]) {
+                case "voter" -> Member.MemberType.VOTER;
+                case "observer" -> Member.MemberType.OBSERVER;
                 default -> throw new FormatException("unknown member kind " + words[2]);
             };
             return new Member(

@@ -71,7 +71,7 @@ public final class SubmissionFormat {
         Caller caller = readCaller(in);
         @Nullable Note note = in.bool() ? new Note(in.string(), in.string(), in.signedInt()) : null;
         Request request = read(in, LEVELS_MAX);
-        in.end();
+        in.expectEnd();
         return new Submission(sessionId, attachment, caller, note, request);
     }
 
@@ -220,13 +220,13 @@ public final class SubmissionFormat {
             case TAKE_PERMITS ->
                 new Request.TakePermits(entry(in), in.signedInt(), in.signedInt(), in.acl(), in.bool(), in.bool());
             case TRANSFER_LEADERSHIP -> new Request.TransferLeadership(in.signedInt());
-            default -> throw in.bad("unknown request " + tag);
+            default -> throw in.malformed("unknown request " + tag);
         };
     }
 
     private static List<Request> ops(BinaryReader in, int levels) {
         if (levels == 0) {
-            throw in.bad("nested multi request");
+            throw in.malformed("nested multi request");
         }
         int count = in.count();
         List<Request> ops = new ArrayList<>(Math.min(count, 64));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeAssembler {
     private static final int PASSWORD_BYTES = 16;
 
-    private final NodeInput node = new NodeInput();
+    private final NodeReader node = new NodeReader();
     private @Nullable TreeLoader loader;
     private long digest;
     private long sessionsLeft;
@@ -38,19 +38,19 @@ public final class TreeAssembler {
                     continue;
                 }
                 node.read(chunk, in);
-                if (node.childCount() == 0 && !node.bringsAcl()) {
+                if (node.childCount() == 0 && !node.definesAcl()) {
                     target.leaf(node);
                 } else {
                     target.node(node.name(), node);
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw noTree(e);
+            throw malformedTree(e);
         }
     }
 
     private TreeLoader begin(BinaryReader in) {
-        TreeLoader begun = new TreeLoader(in.fixed64(), new Again(node.again()));
+        TreeLoader begun = new TreeLoader(in.fixed64(), new LazyNodes(node.newRereader()));
         digest = in.fixed64();
         sessionsLeft = in.varint();
         loader = begun;
@@ -61,7 +61,7 @@ public final class TreeAssembler {
         long id = in.fixed64();
         byte[] password = in.bytes();
         if (password.length != PASSWORD_BYTES) {
-            throw in.bad("invalid session password length " + password.length);
+            throw in.malformed("invalid session password length " + password.length);
         }
         return new Session(id, password, in.signedInt(), in.signed());
     }
@@ -74,19 +74,19 @@ public final class TreeAssembler {
         try {
             return loader.finish(digest);
         } catch (IllegalArgumentException e) {
-            throw noTree(e);
+            throw malformedTree(e);
         }
     }
 
-    private static FormatException noTree(IllegalArgumentException e) {
+    private static FormatException malformedTree(IllegalArgumentException e) {
         return new FormatException("invalid tree: " + e.getMessage());
     }
 
     /** @param like a reader for nodes that were already read once; it retains no chunk */
-    private record Again(NodeInput like) implements StoredNodes {
+    private record LazyNodes(NodeReader like) implements StoredNodes {
         @Override
         public void read(List<byte[]> chunks, int offset, int count, Consumer<StoredNode> each) {
-            NodeInput node = like.again();
+            NodeReader node = like.newRereader();
             int next = 0;
             BinaryReader in = new BinaryReader(chunks.get(next), offset);
             for (int i = 0; i < count; i++) {
@@ -100,7 +100,7 @@ public final class TreeAssembler {
     }
 
     /** Sequentially reads the nodes written by {@link TreeFormat.TreeWriter}, allocating only their names. */
-    private static final class NodeInput implements StoredNode {
+    private static final class NodeReader implements StoredNode {
         /**
          * The ACLs read so far, in order. The first node with an ACL defines it, and later nodes refer to it by index.
          */
@@ -112,7 +112,7 @@ public final class TreeAssembler {
         private int dataEnd;
         private int dataLength;
         private List<Acl> acl = Acl.OPEN;
-        private boolean bringsAcl;
+        private boolean definesAcl;
         private NodeKind kind = NodeKind.PERSISTENT;
         private long createCount;
         private long owner;
@@ -125,17 +125,17 @@ public final class TreeAssembler {
         private int aversion;
         private int childCount;
 
-        NodeInput() {
+        NodeReader() {
             this(new ArrayList<>());
         }
 
-        private NodeInput(List<List<Acl>> acls) {
+        private NodeReader(List<List<Acl>> acls) {
             this.acls = acls;
         }
 
         /** Returns a reader for nodes that this one has already read. */
-        NodeInput again() {
-            return new NodeInput(acls);
+        NodeReader newRereader() {
+            return new NodeReader(acls);
         }
 
         /**
@@ -146,10 +146,10 @@ public final class TreeAssembler {
          */
         void read(byte[] from, BinaryReader in) {
             chunk = from;
-            offset = in.at();
+            offset = in.position();
             name = in.string();
             dataLength = in.skipNullableBytes();
-            dataEnd = in.at();
+            dataEnd = in.position();
             readAcl(in);
             kind = EnumCodes.kind(in);
             createCount = in.varint();
@@ -163,27 +163,27 @@ public final class TreeAssembler {
             aversion = in.signedInt();
             long children = in.varint();
             if (children < 0 || children > Integer.MAX_VALUE) {
-                throw in.bad("invalid child count " + children);
+                throw in.malformed("invalid child count " + children);
             }
             childCount = (int) children;
         }
 
         private void readAcl(BinaryReader in) {
             long number = in.varint();
-            bringsAcl = number == acls.size();
-            if (bringsAcl) {
+            definesAcl = number == acls.size();
+            if (definesAcl) {
                 acls.add(in.acl());
             } else if (number < 0 || number > acls.size()) {
-                throw in.bad("reference to undefined ACL " + number);
+                throw in.malformed("reference to undefined ACL " + number);
             }
             acl = acls.get((int) number);
         }
 
         /**
-         * Returns whether the node defines an ACL that other nodes refer to, and so cannot be read with {@link #again}.
+         * Returns whether the node defines an ACL that other nodes refer to, and so cannot be read with {@link #newRereader}.
          */
-        boolean bringsAcl() {
-            return bringsAcl;
+        boolean definesAcl() {
+            return definesAcl;
         }
 
         @Override

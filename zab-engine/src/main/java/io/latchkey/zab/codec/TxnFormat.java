@@ -30,10 +30,10 @@ public final class TxnFormat {
 
     private static final int CLOSE_CROWDED_SESSION = 12;
     /** The minimum number of changes that closing a crowded session makes. */
-    private static final int CROWD = 1 << 10;
+    private static final int CROWDED_SESSION_CHANGES = 1 << 10;
 
     /** Looks up the pending requests of this server's own clients. */
-    public interface Origins {
+    public interface PendingRequestData {
         /** Returns the znode data that the request sets, or null if the request is unknown. */
         byte @Nullable [] data(int server, long number);
     }
@@ -62,7 +62,7 @@ public final class TxnFormat {
     /**
      * Decodes from an offset to the end of the array, sharing data with the original request if it is still pending.
      */
-    public static TxnRecord decode(byte[] bytes, int from, Origins origins) {
+    public static TxnRecord decode(byte[] bytes, int from, PendingRequestData origins) {
         BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
         int originServer = in.signedInt();
@@ -70,9 +70,9 @@ public final class TxnFormat {
         long sessionId = in.fixed64();
         long timeMs = in.signed();
         long digest = in.fixed64();
-        in.know(origins.data(originServer, originNumber));
+        in.reuseIfEqual(origins.data(originServer, originNumber));
         Txn txn = read(in, LEVELS_MAX);
-        in.end();
+        in.expectEnd();
         return new TxnRecord(originServer, originNumber, sessionId, timeMs, digest, txn);
     }
 
@@ -82,7 +82,7 @@ public final class TxnFormat {
      * @param from the offset of the transaction
      * @throws FormatException if the bytes are not a valid transaction record
      */
-    public static int changes(byte[] bytes, int from) {
+    public static int estimateChanges(byte[] bytes, int from) {
         BinaryReader in = new BinaryReader(bytes, from);
         in.version(VERSION);
         in.signed();
@@ -90,18 +90,18 @@ public final class TxnFormat {
         in.fixed64();
         in.signed();
         in.fixed64();
-        return changes(in);
+        return estimateChanges(in);
     }
 
-    private static int changes(BinaryReader in) {
+    private static int estimateChanges(BinaryReader in) {
         return switch (in.u8()) {
             case MULTI -> in.count();
-            case EXTENDED -> 2 * changes(in); // Write rules roughly double the number of changes.
+            case EXTENDED -> 2 * estimateChanges(in); // Write rules roughly double the number of changes.
             case CLOSE_SESSION, CLOSE_SESSION_DELAYED -> {
                 in.fixed64();
                 yield 1 + in.count();
             }
-            case CLOSE_CROWDED_SESSION -> CROWD;
+            case CLOSE_CROWDED_SESSION -> CROWDED_SESSION_CHANGES;
             default -> 1;
         };
     }
@@ -187,7 +187,7 @@ public final class TxnFormat {
 
     private static Txn read(BinaryReader in, int levels) {
         if (levels == 0) {
-            throw in.bad("transactions nested too deeply");
+            throw in.malformed("transactions nested too deeply");
         }
         int tag = in.u8();
         return switch (tag) {
@@ -204,7 +204,7 @@ public final class TxnFormat {
             case CLOSE_SESSION_DELAYED -> new Txn.CloseSession(in.fixed64(), strings(in), in.bool(), indexes(in));
             case CLOSE_CROWDED_SESSION -> new Txn.CloseCrowdedSession(in.fixed64(), in.bool(), indexes(in));
             case FAILED -> new Txn.Failed(EnumCodes.read(in), codes(in));
-            default -> throw in.bad("unknown transaction " + tag);
+            default -> throw in.malformed("unknown transaction " + tag);
         };
     }
 

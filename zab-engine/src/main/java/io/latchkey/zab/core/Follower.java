@@ -23,7 +23,7 @@ final class Follower extends RoleState {
     private static final int SUCCESSOR_LIMIT_TICKS = 10;
 
     private final int leader;
-    private final long bond;
+    private final long followerSession;
     private Phase phase = Phase.DISCOVERY;
     private int ticks;
     private int quietTicks;
@@ -40,7 +40,7 @@ final class Follower extends RoleState {
         super(zab);
         this.leader = leader;
         this.isSuccessor = named;
-        bond = zab.newBond();
+        followerSession = zab.newFollowerSession();
     }
 
     /** Creates a follower of the successor designated by the previous leader. */
@@ -66,9 +66,9 @@ final class Follower extends RoleState {
     @Override
     void enter() {
         if (zab.isLinked(leader)) {
-            askForEpoch();
+            sendFollowerInfo();
         } else {
-            zab.look();
+            zab.startElection();
         }
     }
 
@@ -81,7 +81,7 @@ final class Follower extends RoleState {
         if (++quietTicks > leaderLimitTicks()) {
             zab.become(phase == Phase.DISCOVERY ? Looking.afterLostLeader(zab) : new Looking(zab));
         } else if (phase == Phase.DISCOVERY && ticks % REPEAT_TICKS == 0) {
-            askForEpoch(); // It may not have known yet that it leads.
+            sendFollowerInfo(); // It may not have known yet that it leads.
         }
     }
 
@@ -95,18 +95,18 @@ final class Follower extends RoleState {
 
     @Override
     void onLabelled() {
-        zab.look(); // This session started with the old disk label.
+        zab.startElection(); // This session started with the old disk label.
     }
 
     @Override
     void onLinkUp(int peer) {
-        tellLeader(peer);
+        notifyLeader(peer);
     }
 
     @Override
     void onLinkDown(int peer) {
         if (peer == leader) {
-            zab.look();
+            zab.startElection();
         }
     }
 
@@ -128,7 +128,7 @@ final class Follower extends RoleState {
     @Override
     public void onNotification(int from, Notification n) {
         if (n.role() == Role.LOOKING) {
-            tellLeader(from);
+            notifyLeader(from);
         }
         if (from != leader || (phase == Phase.DISCOVERY && n.role() == Role.LOOKING)) {
             return; // During discovery, it may not have counted the votes that elected it yet.
@@ -137,19 +137,19 @@ final class Follower extends RoleState {
             return;
         }
         if (n.role() != Role.LEADING) {
-            zab.look();
+            zab.startElection();
         } else if (phase == Phase.DISCOVERY) {
-            askForEpoch();
+            sendFollowerInfo();
         }
     }
 
-    private void tellLeader(int peer) {
+    private void notifyLeader(int peer) {
         zab.out.send(peer, zab.notification(new Vote(zab.epochs.current(), Zxid.NONE, leader), Role.FOLLOWING));
     }
 
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
-        zab.out.send(from, new Abdicate(m.bond())); // This server is not a leader.
+        zab.out.send(from, new Abdicate(m.followerSession())); // This server is not a leader.
     }
 
     @Override
@@ -166,13 +166,13 @@ final class Follower extends RoleState {
         }
         durable = m.zxid();
         zab.out.send(leader, m);
-        commitWhatQuorumHas();
+        commitQuorumDurable();
     }
 
     @Override
     public void onAbdicate(int from, Abdicate m) {
-        boolean itLeadsNobody = m.successor() == Abdicate.NOBODY;
-        if (isOfThisBond(from, m.bond(), m) && !(itLeadsNobody && leaderMayNotKnowYet())) {
+        boolean itLeadsNobody = m.successor() == Abdicate.NO_SUCCESSOR;
+        if (isCurrentSession(from, m.followerSession(), m) && !(itLeadsNobody && leaderMayNotKnowYet())) {
             zab.followSuccessor(m.successor());
         }
     }
@@ -185,8 +185,8 @@ final class Follower extends RoleState {
         return isSuccessor && phase == Phase.DISCOVERY && ticks <= SUCCESSOR_LIMIT_TICKS;
     }
 
-    private boolean isOfThisBond(int from, long messageBond, Message m) {
-        if (from == leader && messageBond == bond) {
+    private boolean isCurrentSession(int from, long messageBond, Message m) {
+        if (from == leader && messageBond == followerSession) {
             quietTicks = 0;
             return true;
         }
@@ -196,18 +196,18 @@ final class Follower extends RoleState {
 
     // Phase 1, discovery: accept the new epoch and never follow an older one.
 
-    private void askForEpoch() {
-        zab.out.send(leader, new FollowerInfo(bond, zab.epochs.accepted(), zab.epochs.disk()));
+    private void sendFollowerInfo() {
+        zab.out.send(leader, new FollowerInfo(followerSession, zab.epochs.accepted(), zab.epochs.disk()));
     }
 
     @Override
     public void onLeaderInfo(int from, LeaderInfo m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.DISCOVERY, "LEADERINFO arrives once per follower session");
         if (m.newEpoch() < zab.epochs.accepted()) {
-            zab.look();
+            zab.startElection();
             return;
         }
         boolean promised = m.newEpoch() > zab.epochs.accepted();
@@ -218,7 +218,8 @@ final class Follower extends RoleState {
         zab.out.sendAfter(
                 zab.epochs.ticket(), // The promise may stem from an earlier session and not be durable yet.
                 leader,
-                new AckEpoch(bond, zab.epochs.current(), history.epochEnds(), history.committed(), promised));
+                new AckEpoch(
+                        followerSession, zab.epochs.current(), history.epochEnds(), history.committed(), promised));
         enterPhase(Phase.SYNCHRONIZATION);
     }
 
@@ -226,7 +227,7 @@ final class Follower extends RoleState {
 
     @Override
     public void onTrunc(int from, Trunc m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC is the first synchronization message");
@@ -238,7 +239,7 @@ final class Follower extends RoleState {
 
     @Override
     public void onSnap(int from, Snap m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP is the first synchronization message");
@@ -249,19 +250,19 @@ final class Follower extends RoleState {
 
     @Override
     public void onNewLeader(int from, NewLeader m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "NEWLEADER is the last synchronization message");
         synced = true;
         long ticket = zab.epochs.enter(m.epoch()); // Ordered after the ticket of the synchronized history.
         long all = Math.max(zab.history.last(), Zxid.of(m.epoch(), 0));
-        zab.out.sendAfter(ticket, zab.config.self(), new Ack(bond, all));
+        zab.out.sendAfter(ticket, zab.config.self(), new Ack(followerSession, all));
     }
 
     @Override
     public void onUpToDate(int from, UpToDate m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && synced, "UPTODATE follows NEWLEADER");
@@ -273,7 +274,7 @@ final class Follower extends RoleState {
 
     @Override
     public void onPropose(int from, Propose m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase != Phase.DISCOVERY, "proposals arrive only after the epoch is accepted");
@@ -285,13 +286,13 @@ final class Follower extends RoleState {
         zab.history.append(p);
         long ticket = zab.out.append(p);
         if (synced) {
-            zab.out.sendAfter(ticket, zab.config.self(), new Ack(bond, p.zxid()));
+            zab.out.sendAfter(ticket, zab.config.self(), new Ack(followerSession, p.zxid()));
         }
     }
 
     @Override
     public void onCommit(int from, Commit m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.BROADCAST, "COMMIT follows UPTODATE");
@@ -300,16 +301,16 @@ final class Follower extends RoleState {
 
     @Override
     public void onCommitIfDurable(int from, CommitIfDurable m) {
-        if (!isOfThisBond(from, m.bond(), m)) {
+        if (!isCurrentSession(from, m.followerSession(), m)) {
             return;
         }
         Invariants.that(phase == Phase.BROADCAST, "quorum acknowledgments are announced only after UPTODATE");
         durableAtLeader = m.zxid();
-        commitWhatQuorumHas();
+        commitQuorumDurable();
     }
 
     /** Commits what is durable both here and on the leader, without waiting for the leader's COMMIT. */
-    private void commitWhatQuorumHas() {
+    private void commitQuorumDurable() {
         commitTo(Math.min(durable, durableAtLeader));
     }
 
@@ -323,13 +324,13 @@ final class Follower extends RoleState {
         if (phase == Phase.DISCOVERY) {
             // Both servers number their sessions, so the number may belong to one in which the peer was the follower.
             ignore(m, "a ping response from a previous term as leader");
-        } else if (isOfThisBond(from, m.bond(), m)) {
+        } else if (isCurrentSession(from, m.followerSession(), m)) {
             zab.out.send(leader, m);
         }
     }
 
     private void enterPhase(Phase next) {
         phase = next;
-        zab.report();
+        zab.reportRole();
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class History {
     private final PackedProposals committed = new PackedProposals();
     /** The uncommitted tail, which is small and short-lived. */
-    private final List<Proposal> open = new ArrayList<>();
+    private final List<Proposal> uncommitted = new ArrayList<>();
 
     private long floor;
     private final ConfigHistory configs;
@@ -33,7 +33,7 @@ public final class History {
         this.configs = configs;
         log.forEach(this::append);
         if (last() < snapshotZxid) { // The snapshot extends beyond the end of the log.
-            open.clear();
+            uncommitted.clear();
             configs.truncateAfter(Zxid.NONE);
             this.floor = snapshotZxid;
         }
@@ -47,7 +47,9 @@ public final class History {
     }
 
     public long last() {
-        return open.isEmpty() ? committed() : open.get(open.size() - 1).zxid();
+        return uncommitted.isEmpty()
+                ? committed()
+                : uncommitted.get(uncommitted.size() - 1).zxid();
     }
 
     public long committed() {
@@ -56,12 +58,12 @@ public final class History {
 
     /** Returns the number of proposals, committed or not. */
     public int size() {
-        return committed.size() + open.size();
+        return committed.size() + uncommitted.size();
     }
 
     void append(Proposal p) {
         Invariants.that(Zxid.follows(p.zxid(), last()), "a history has no gap");
-        open.add(p);
+        uncommitted.add(p);
         configs.add(p);
     }
 
@@ -70,11 +72,11 @@ public final class History {
         if (zxid < floor) {
             return -1;
         }
-        int openUpTo = openUpTo(zxid);
+        int openUpTo = countUncommittedUpTo(zxid);
         if (openUpTo > 0) {
-            return open.get(openUpTo - 1).zxid();
+            return uncommitted.get(openUpTo - 1).zxid();
         }
-        int upTo = committed.upTo(zxid);
+        int upTo = committed.countUpTo(zxid);
         return upTo == 0 ? floor : committed.zxid(upTo - 1);
     }
 
@@ -82,8 +84,8 @@ public final class History {
     List<Long> epochEnds() {
         List<Long> ends = new ArrayList<>();
         long epoch = -1;
-        for (int i = open.size() - 1; i >= 0; i--) {
-            long zxid = open.get(i).zxid();
+        for (int i = uncommitted.size() - 1; i >= 0; i--) {
+            long zxid = uncommitted.get(i).zxid();
             if (Zxid.epoch(zxid) != epoch) {
                 ends.add(zxid);
                 epoch = Zxid.epoch(zxid);
@@ -98,15 +100,15 @@ public final class History {
      */
     public Stream<Proposal> between(long zxid, long end) {
         Invariants.that(zxid >= floor, "only proposals above the floor are retained");
-        Stream<Proposal> old =
-                IntStream.range(committed.upTo(zxid), committed.upTo(end)).mapToObj(committed::get);
-        int from = openUpTo(zxid);
-        return Stream.concat(old, open.subList(from, Math.max(from, openUpTo(end))).stream());
+        Stream<Proposal> old = IntStream.range(committed.countUpTo(zxid), committed.countUpTo(end))
+                .mapToObj(committed::get);
+        int from = countUncommittedUpTo(zxid);
+        return Stream.concat(old, uncommitted.subList(from, Math.max(from, countUncommittedUpTo(end))).stream());
     }
 
     void truncateAfter(long keepTo) {
         Invariants.that(keepTo >= committed(), "a committed proposal is never truncated");
-        open.subList(openUpTo(keepTo), open.size()).clear();
+        uncommitted.subList(countUncommittedUpTo(keepTo), uncommitted.size()).clear();
         Invariants.that(last() == keepTo, "TRUNC refers to a zxid in this history");
         configs.truncateAfter(keepTo);
     }
@@ -115,19 +117,19 @@ public final class History {
     void reset(long zxid, @Nullable QuorumConfig config) {
         Invariants.that(zxid >= committed(), "a snapshot is never older than the previous one");
         committed.clear();
-        open.clear();
+        uncommitted.clear();
         configs.reset(config);
         floor = zxid;
     }
 
     /** Commits up to {@code zxid}, passing each newly committed proposal to {@code out}. */
     void commitTo(long zxid, Consumer<Proposal> out) {
-        int count = openUpTo(zxid);
-        for (Proposal p : open.subList(0, count)) {
+        int count = countUncommittedUpTo(zxid);
+        for (Proposal p : uncommitted.subList(0, count)) {
             committed.add(p);
             out.accept(p);
         }
-        open.subList(0, count).clear();
+        uncommitted.subList(0, count).clear();
     }
 
     /**
@@ -135,7 +137,7 @@ public final class History {
      * bytesMax}.
      */
     boolean committedExceeds(long bytesMax, long zxid) {
-        return committed.bytes(committed.upTo(zxid), committed.size()) > bytesMax;
+        return committed.bytes(committed.countUpTo(zxid), committed.size()) > bytesMax;
     }
 
     /**
@@ -144,7 +146,7 @@ public final class History {
      */
     void compact(long zxid, int keep, long bytesMax) {
         Invariants.that(zxid <= committed(), "a snapshot covers committed proposals only");
-        int covered = committed.upTo(zxid);
+        int covered = committed.countUpTo(zxid);
         drop(Math.max(covered - keep, committed.firstWithin(bytesMax, covered)));
     }
 
@@ -153,7 +155,7 @@ public final class History {
      * them.
      */
     void limitMemory(long bytesMax) {
-        drop(committed.beyondMemory(bytesMax));
+        drop(committed.countToEvict(bytesMax));
     }
 
     private void drop(int count) {
@@ -165,12 +167,12 @@ public final class History {
     }
 
     /** Returns the number of uncommitted proposals up to {@code zxid}. */
-    private int openUpTo(long zxid) {
+    private int countUncommittedUpTo(long zxid) {
         int low = 0;
-        int high = open.size();
+        int high = uncommitted.size();
         while (low < high) {
             int mid = (low + high) >>> 1;
-            if (open.get(mid).zxid() <= zxid) {
+            if (uncommitted.get(mid).zxid() <= zxid) {
                 low = mid + 1;
             } else {
                 high = mid;
@@ -188,7 +190,7 @@ public final class History {
         /** Size of the first array, which is small because most histories are. Sizes double up to the maximum. */
         private static final int ARRAY_BYTES_MIN = 4 << 10;
         /** Keeps the sum of the lengths within an int, with headroom for the longest transaction. */
-        private static final int ELSEWHERE_MAX = 64;
+        private static final int EXTERNAL_BYTES_MAX = 64;
 
         /** Less than half of the smallest GC region (1 MB), because humongous allocations trigger a whole GC cycle. */
         private static final int ARRAY_BYTES_MAX = 256 << 10;
@@ -209,14 +211,14 @@ public final class History {
             private long first;
             private long bytesBefore;
             private final byte[] txns;
-            private final @Nullable List<Proposal> elsewhere; // Held instead of their bytes.
+            private final @Nullable List<Proposal> external; // Held instead of their bytes.
             private long[] zxids = new long[16];
             private int[] ends = new int[16];
             private int count;
 
-            Part(int room, boolean elsewhere) {
+            Part(int room, boolean external) {
                 this.txns = new byte[room];
-                this.elsewhere = elsewhere ? new ArrayList<>() : null;
+                this.external = external ? new ArrayList<>() : null;
             }
 
             Part begin(long first, long bytesBefore) {
@@ -231,9 +233,9 @@ public final class History {
             }
 
             boolean hasRoom(Proposal p) {
-                return p.isElsewhere()
-                        ? elsewhere != null && count < ELSEWHERE_MAX
-                        : elsewhere == null && txns.length - ends() >= p.txnBytes();
+                return p.isExternal()
+                        ? external != null && count < EXTERNAL_BYTES_MAX
+                        : external == null && txns.length - ends() >= p.txnBytes();
             }
 
             private int ends() {
@@ -246,10 +248,10 @@ public final class History {
                     ends = Arrays.copyOf(ends, 2 * count);
                 }
                 int start = ends();
-                if (elsewhere != null) {
-                    elsewhere.add(p);
+                if (external != null) {
+                    external.add(p);
                 } else {
-                    System.arraycopy(p.bytes(), p.from(), txns, start, p.txnBytes());
+                    System.arraycopy(p.bytes(), p.offset(), txns, start, p.txnBytes());
                 }
                 zxids[count] = p.zxid();
                 ends[count] = start + p.txnBytes();
@@ -257,7 +259,7 @@ public final class History {
             }
 
             byte[] txn(int i) {
-                return elsewhere != null ? elsewhere.get(i).txn() : Arrays.copyOfRange(txns, start(i), ends[i]);
+                return external != null ? external.get(i).txn() : Arrays.copyOfRange(txns, start(i), ends[i]);
             }
         }
 
@@ -277,13 +279,13 @@ public final class History {
         void add(Proposal p) {
             Part part = last();
             if (part == null || !part.hasRoom(p)) {
-                int usual = part == null || part.elsewhere != null
+                int usual = part == null || part.external != null
                         ? ARRAY_BYTES_MIN
                         : Math.min(2 * part.txns.length, ARRAY_BYTES_MAX);
-                int room = p.isElsewhere() ? 0 : Math.max(usual, p.txnBytes());
+                int room = p.isExternal() ? 0 : Math.max(usual, p.txnBytes());
                 long bytesBefore = part == null ? 0 : part.bytesBefore + part.ends();
                 Part fresh = room == ARRAY_BYTES_MAX ? spare.poll() : null;
-                part = (fresh == null ? new Part(room, p.isElsewhere()) : fresh).begin(end(), bytesBefore);
+                part = (fresh == null ? new Part(room, p.isExternal()) : fresh).begin(end(), bytesBefore);
                 parts.add(part);
                 memoryBytes += room;
             }
@@ -321,7 +323,7 @@ public final class History {
         }
 
         /** Returns the number of proposals up to {@code zxid}. */
-        int upTo(long zxid) {
+        int countUpTo(long zxid) {
             int low = 0;
             int high = size();
             while (low < high) {
@@ -383,7 +385,7 @@ public final class History {
         }
 
         /** Returns how many leading proposals must be evicted for the arrays to fit in {@code bytesMax}. */
-        int beyondMemory(long bytesMax) {
+        int countToEvict(long bytesMax) {
             long left = memoryBytes;
             long end = dropped;
             for (int i = 0; i < parts.size() && left > bytesMax; i++) {

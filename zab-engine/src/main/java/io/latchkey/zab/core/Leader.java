@@ -28,10 +28,10 @@ final class Leader extends NonFollowerState {
     private Phase phase = Phase.DISCOVERY;
     private int ticks;
     private int overtakenTicks; // Ticks without local disk progress while a quorum of other servers is ahead.
-    private final ProposalSender feed;
+    private final ProposalSender sender;
     private final QuorumConfirmation confirmation;
     private final ReconfigurationRules change;
-    private final LeadershipTransfer handOver = new LeadershipTransfer();
+    private final LeadershipTransfer transfer = new LeadershipTransfer();
 
     Leader(Zab zab) {
         this(zab, 0);
@@ -45,7 +45,7 @@ final class Leader extends NonFollowerState {
         tracker = new CommitTracker(zab.quorum());
         pingEveryTicks = Math.max(1, zab.config.syncLimitTicks() / 4);
         learners = new Learners(zab.config, zab.quorum());
-        feed = new ProposalSender(zab);
+        sender = new ProposalSender(zab);
         confirmation = new QuorumConfirmation(zab, learners);
         change = new ReconfigurationRules(zab, learners);
     }
@@ -67,22 +67,22 @@ final class Leader extends NonFollowerState {
 
     @Override
     void enter() {
-        Invariants.that(!zab.diskHangs(), "a new leader can persist its accepted epoch");
+        Invariants.that(!zab.isDiskStalled(), "a new leader can persist its accepted epoch");
         zab.broadcast(notification());
-        onFollowerInfo(self, new FollowerInfo(Learner.OWN_BOND, zab.epochs.accepted(), zab.epochs.disk()));
+        onFollowerInfo(self, new FollowerInfo(Learner.OWN_SESSION, zab.epochs.accepted(), zab.epochs.disk()));
     }
 
     @Override
     void leave() {
-        abdicate(Abdicate.NOBODY);
+        abdicate(Abdicate.NO_SUCCESSOR);
     }
 
     private void abdicate(int next) {
         for (Learner l : learners) {
-            if (l.isBonded() && l.id != self) {
-                zab.out.send(l.id, new Abdicate(l.bond(), next));
+            if (l.hasSession() && l.id != self) {
+                zab.out.send(l.id, new Abdicate(l.followerSession(), next));
             }
-            l.unbond();
+            l.endSession();
         }
     }
 
@@ -95,24 +95,24 @@ final class Leader extends NonFollowerState {
             }
         }
         if (isOverdue() || hasLostQuorum()) {
-            zab.look();
+            zab.startElection();
         } else {
-            handOver.onTick(ticks);
-            giveWayIfOvertaken();
-            handOverIfDue();
+            transfer.onTick(ticks);
+            transferIfDiskStalled();
+            completeTransferIfReady();
         }
     }
 
     private void tick(Learner l) {
         l.quietTick();
-        if (!l.isBonded()) {
+        if (!l.hasSession()) {
             return;
         }
         if (learners.isSilent(l)) {
-            zab.out.send(l.id, new Abdicate(l.bond()));
+            zab.out.send(l.id, new Abdicate(l.followerSession()));
             drop(l);
         } else if (ticks % pingEveryTicks == 0 && l.hasAckedEpoch()) {
-            zab.out.send(l.id, new Ping(l.bond(), confirmation.round()));
+            zab.out.send(l.id, new Ping(l.followerSession(), confirmation.round()));
         }
     }
 
@@ -132,11 +132,11 @@ final class Leader extends NonFollowerState {
     @Override
     void onLinkDown(int peer) {
         drop(learners.of(peer));
-        lookIfQuorumIsLost();
+        stepDownIfQuorumLost();
     }
 
     private void drop(Learner l) {
-        l.unbond();
+        l.endSession();
         tracker.forget(l.id);
     }
 
@@ -146,7 +146,7 @@ final class Leader extends NonFollowerState {
             zab.out.send(from, notification());
         } else if (n.vote().currentEpoch() > zab.epochs.accepted()
                 && zab.quorum().isVoter(from, n.disk())) {
-            zab.look(); // The other servers have moved on.
+            zab.startElection(); // The other servers have moved on.
         }
     }
 
@@ -155,13 +155,13 @@ final class Leader extends NonFollowerState {
     }
 
     /** Returns the sender of a message, or null if the message belongs to a stale session. */
-    private @Nullable Learner learnerInBond(int from, long bond, Message m) {
+    private @Nullable Learner learnerInSession(int from, long followerSession, Message m) {
         Learner l = learners.of(from);
-        if (!l.isBonded(bond)) {
+        if (!l.hasSession(followerSession)) {
             ignore(m, "from an expired follower session");
             return null;
         }
-        l.heard();
+        l.resetQuietTicks();
         return l;
     }
 
@@ -170,16 +170,16 @@ final class Leader extends NonFollowerState {
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
         Learner l = learners.of(from);
-        if (l.isBonded(m.bond())) {
-            l.heard();
+        if (l.hasSession(m.followerSession())) {
+            l.resetQuietTicks();
             return; // A retransmission that crossed the response.
         }
-        if (from != self && !zab.isNewBond(from, m.bond())) {
+        if (from != self && !zab.registerFollowerSession(from, m.followerSession())) {
             ignore(m, "sent during a previous term as leader");
             return;
         }
         tracker.forget(from);
-        l.bond(m, zab.quorum());
+        l.followerSession(m, zab.quorum());
         if (epoch == UNKNOWN) {
             proposeEpoch();
         } else if (m.acceptedEpoch() > epoch) {
@@ -196,23 +196,23 @@ final class Leader extends NonFollowerState {
     private void onLaterPromise(Learner l) {
         long promised = l.acceptedEpoch();
         if (zab.quorum().member(l.id) == null) {
-            zab.out.send(l.id, new Abdicate(l.bond()));
+            zab.out.send(l.id, new Abdicate(l.followerSession()));
             drop(l);
         } else if (phase == Phase.BROADCAST && learners.isQuorumUpToDate(zab.quorum())) {
-            handOver.above(promised, ticks + zab.config.syncLimitTicks());
-            handOverIfDue();
+            transfer.startAboveEpoch(promised, ticks + zab.config.syncLimitTicks());
+            completeTransferIfReady();
         } else {
-            zab.look();
+            zab.startElection();
         }
     }
 
     private void proposeEpoch() {
-        if (!learners.areBonded()) {
+        if (!learners.haveSessions()) {
             return;
         }
         epoch = Math.max(epochAbove, learners.highestAcceptedEpoch()) + 1;
         for (Learner l : learners) {
-            if (l.isBonded()) {
+            if (l.hasSession()) {
                 offerEpoch(l);
             }
         }
@@ -220,18 +220,19 @@ final class Leader extends NonFollowerState {
 
     private void offerEpoch(Learner l) {
         if (l.id != self) {
-            zab.out.send(l.id, new LeaderInfo(l.bond(), epoch));
+            zab.out.send(l.id, new LeaderInfo(l.followerSession(), epoch));
             return;
         }
         long ticket = zab.epochs.promise(epoch);
         History history = zab.history;
-        AckEpoch own = new AckEpoch(l.bond(), zab.epochs.current(), history.epochEnds(), history.committed(), true);
+        AckEpoch own =
+                new AckEpoch(l.followerSession(), zab.epochs.current(), history.epochEnds(), history.committed(), true);
         zab.out.sendAfter(ticket, self, own);
     }
 
     @Override
     public void onAckEpoch(int from, AckEpoch m) {
-        Learner l = learnerInBond(from, m.bond(), m);
+        Learner l = learnerInSession(from, m.followerSession(), m);
         if (l == null) {
             return;
         }
@@ -239,23 +240,23 @@ final class Leader extends NonFollowerState {
         l.ackEpoch(m);
         if (phase != Phase.DISCOVERY) {
             synchronize(l, m);
-        } else if (l.isVoter() && isNewerThanMine(m)) {
-            zab.look(); // The leader must have the most recent history in a quorum.
+        } else if (l.isVoter() && hasNewerHistory(m)) {
+            zab.startElection(); // The leader must have the most recent history in a quorum.
         } else if (learners.havePromised()) {
             startSynchronization();
         } else {
-            lookIfQuorumIsLost();
+            stepDownIfQuorumLost();
         }
     }
 
-    private boolean isNewerThanMine(AckEpoch m) {
+    private boolean hasNewerHistory(AckEpoch m) {
         long current = zab.epochs.current();
         return m.currentEpoch() > current || (m.currentEpoch() == current && m.lastZxid() > zab.history.last());
     }
 
-    private void lookIfQuorumIsLost() {
+    private void stepDownIfQuorumLost() {
         if (hasLostQuorum()) {
-            zab.look();
+            zab.startElection();
         }
     }
 
@@ -282,13 +283,13 @@ final class Leader extends NonFollowerState {
     private void synchronize(Learner l, AckEpoch ack) {
         if (l.id == self) {
             long ticket = zab.epochs.enter(epoch); // Ordered after the ticket of the history.
-            zab.out.sendAfter(ticket, self, new Ack(l.bond(), historyEnd()));
+            zab.out.sendAfter(ticket, self, new Ack(l.followerSession(), historyEnd()));
             return;
         }
         if (!l.isVoter() && phase != Phase.BROADCAST) {
             return; // It only receives committed proposals, and none is known to be committed yet.
         }
-        feed.begin(l, ack, epoch);
+        sender.startSync(l, ack, epoch);
     }
 
     /** Returns the last zxid of the history, or the start of the epoch if that is higher. */
@@ -300,7 +301,7 @@ final class Leader extends NonFollowerState {
 
     @Override
     long nextZxid() {
-        boolean closing = handOver.isUnderWay() || isExhausted();
+        boolean closing = transfer.isInProgress() || isExhausted();
         return phase == Phase.BROADCAST && !closing ? Math.max(zab.history.last(), epochStart()) + 1 : Zxid.NONE;
     }
 
@@ -332,16 +333,16 @@ final class Leader extends NonFollowerState {
             learners.changeTo(config);
         }
         long ticket = zab.out.append(p);
-        zab.out.sendAfter(ticket, self, new Ack(Learner.OWN_BOND, zxid));
+        zab.out.sendAfter(ticket, self, new Ack(Learner.OWN_SESSION, zxid));
         for (Learner l : learners) {
-            feed.onProposed(l, p);
+            sender.onProposed(l, p);
         }
         return true;
     }
 
     @Override
     public void onAck(int from, Ack m) {
-        Learner l = learnerInBond(from, m.bond(), m);
+        Learner l = learnerInSession(from, m.followerSession(), m);
         if (l == null) {
             return;
         }
@@ -354,34 +355,34 @@ final class Leader extends NonFollowerState {
         if (phase == Phase.SYNCHRONIZATION) {
             establishIfQuorumFollows();
         } else if (further) {
-            commit(tracker.point());
+            commit(tracker.commitPoint());
         } else if (from == self) {
-            feed.tellWhatIsDurable(learners, m.zxid());
+            sender.announceDurable(learners, m.zxid());
         }
         bringUpToDateIfReady(l);
-        handOverIfDue();
+        completeTransferIfReady();
     }
 
     private void commit(long zxid) {
         zab.history.commitTo(zxid, zab.out::deliver);
         for (Learner l : learners) {
-            feed.onCommitted(l, zxid, tracker.acked(l.id));
+            sender.onCommitted(l, zxid, tracker.acked(l.id));
             bringUpToDateIfReady(l);
         }
     }
 
     @Override
-    long committedAnywhere() {
-        return feed.committedAnywhere();
+    long maxPossiblyCommitted() {
+        return sender.maxPossiblyCommitted();
     }
 
     /** Establishes the epoch once its history is durable on a quorum that includes this leader. */
     private void establishIfQuorumFollows() {
         long start = Zxid.of(epoch, 0);
-        if (tracker.point() < start || tracker.acked(self) < start) {
+        if (tracker.commitPoint() < start || tracker.acked(self) < start) {
             return;
         }
-        zab.history.commitTo(tracker.point(), zab.out::deliver);
+        zab.history.commitTo(tracker.commitPoint(), zab.out::deliver);
         Invariants.that(
                 zab.history.committed() == zab.history.last(), "an epoch starts with all of its history committed");
         enterPhase(Phase.BROADCAST);
@@ -391,45 +392,45 @@ final class Leader extends NonFollowerState {
 
     private void bringUpToDateIfReady(Learner l) {
         if (phase == Phase.BROADCAST && l.id != self) {
-            feed.bringUpToDateIfReady(l, tracker.acked(l.id) >= Zxid.of(epoch, 0));
+            sender.bringUpToDateIfReady(l, tracker.acked(l.id) >= Zxid.of(epoch, 0));
         }
     }
 
     @Override
     public void onPing(int from, Ping m) {
-        Learner l = learnerInBond(from, m.bond(), m);
+        Learner l = learnerInSession(from, m.followerSession(), m);
         if (l != null) {
-            confirmation.onAnswer(l, m);
+            confirmation.onResponse(l, m);
         }
     }
 
     @Override
     long confirm() {
-        return phase == Phase.BROADCAST ? confirmation.ask() : 0;
+        return phase == Phase.BROADCAST ? confirmation.startRound() : 0;
     }
 
     @Override
     @Nullable
     QuorumConfig nextConfig() {
-        return nextZxid() == Zxid.NONE ? null : change.due();
+        return nextZxid() == Zxid.NONE ? null : change.nextDueConfig();
     }
 
     @Override
     @Nullable
-    QuorumConfig towards(List<Member> members) {
-        return nextZxid() == Zxid.NONE ? null : change.towards(members);
+    QuorumConfig nextConfigTowards(List<Member> members) {
+        return nextZxid() == Zxid.NONE ? null : change.nextConfigTowards(members);
     }
 
     // Leadership transfer: end this epoch and start the next without an election.
 
     @Override
     boolean onTransfer(int to) {
-        Learner l = to == Abdicate.NOBODY ? null : learners.of(to);
+        Learner l = to == Abdicate.NO_SUCCESSOR ? null : learners.of(to);
         if (phase != Phase.BROADCAST || l == null || !l.isVoter() || (to != self && !l.isUpToDate())) {
             return false;
         }
-        handOver.to(to, ticks + zab.config.syncLimitTicks());
-        handOverIfDue();
+        transfer.startTo(to, ticks + zab.config.syncLimitTicks());
+        completeTransferIfReady();
         return true;
     }
 
@@ -437,28 +438,28 @@ final class Leader extends NonFollowerState {
      * Transfers leadership if the local disk has stalled and other servers have long been ahead of it. If they are
      * equally slow, none stays ahead for long, so leadership does not flap.
      */
-    private void giveWayIfOvertaken() {
-        overtakenTicks = tracker.point() > tracker.acked(self) ? overtakenTicks + 1 : 0;
-        if (overtakenTicks > zab.config.syncLimitTicks() && !handOver.isUnderWay()) {
-            handOver.toAnybody(ticks + zab.config.syncLimitTicks());
+    private void transferIfDiskStalled() {
+        overtakenTicks = tracker.commitPoint() > tracker.acked(self) ? overtakenTicks + 1 : 0;
+        if (overtakenTicks > zab.config.syncLimitTicks() && !transfer.isInProgress()) {
+            transfer.startToAnyVoter(ticks + zab.config.syncLimitTicks());
         }
     }
 
-    private void handOverIfDue() {
+    private void completeTransferIfReady() {
         if (phase != Phase.BROADCAST || zab.history.committed() != zab.history.last()) {
             return;
         }
-        int successor = handOver.successor();
-        if ((isExhausted() || handOver.laterPromise() > 0) && !zab.diskHangs()) {
-            handOverTo(self);
-        } else if (successor != Abdicate.NOBODY && hasEverything(successor)) {
-            handOverTo(successor);
-        } else if (handOver.isToAnybody() || isRemoved()) {
-            handOverToBest();
+        int successor = transfer.successor();
+        if ((isExhausted() || transfer.laterPromise() > 0) && !zab.isDiskStalled()) {
+            transferTo(self);
+        } else if (successor != Abdicate.NO_SUCCESSOR && isCaughtUp(successor)) {
+            transferTo(successor);
+        } else if (transfer.isToAnyVoter() || isRemoved()) {
+            transferToBestVoter();
         }
     }
 
-    private boolean hasEverything(int server) {
+    private boolean isCaughtUp(int server) {
         return tracker.acked(server) >= zab.history.last();
     }
 
@@ -466,19 +467,19 @@ final class Leader extends NonFollowerState {
         return !zab.quorum().isJoint() && !learners.of(self).isVoter();
     }
 
-    private void handOverToBest() {
+    private void transferToBestVoter() {
         for (Learner l : learners) {
-            if (l.isVoter() && l.isUpToDate() && hasEverything(l.id)) {
-                handOverTo(l.id);
+            if (l.isVoter() && l.isUpToDate() && isCaughtUp(l.id)) {
+                transferTo(l.id);
                 return;
             }
         }
     }
 
-    private void handOverTo(int next) {
+    private void transferTo(int next) {
         abdicate(next);
         if (next == self) {
-            zab.become(new Leader(zab, handOver.laterPromise()));
+            zab.become(new Leader(zab, transfer.laterPromise()));
         } else {
             zab.become(Follower.ofSuccessor(zab, next));
         }
@@ -498,7 +499,7 @@ final class Leader extends NonFollowerState {
 
     private void enterPhase(Phase next) {
         phase = next;
-        zab.report();
+        zab.reportRole();
     }
 
     @Override
@@ -516,7 +517,7 @@ final class Leader extends NonFollowerState {
         private final long[] acked = new long[Member.ID_MAX + 1];
         private final long[] disks = new long[Member.ID_MAX + 1];
         private QuorumConfig quorum;
-        private long point = NOTHING;
+        private long commitPoint = NOTHING;
 
         CommitTracker(QuorumConfig quorum) {
             this.quorum = quorum;
@@ -542,14 +543,14 @@ final class Leader extends NonFollowerState {
                 return false; // Acks are cumulative, so a late one adds nothing.
             }
             acked[server] = zxid;
-            if (zxid <= point) {
+            if (zxid <= commitPoint) {
                 return false;
             }
             long reached = quorum.reachedByQuorum(m -> m.disk() == disks[m.id()] ? acked[m.id()] : NOTHING);
-            if (reached <= point) {
+            if (reached <= commitPoint) {
                 return false;
             }
-            point = reached;
+            commitPoint = reached;
             return true;
         }
 
@@ -559,8 +560,8 @@ final class Leader extends NonFollowerState {
         }
 
         /** Returns the highest zxid that is durable on a quorum, or a negative value before the first ack. */
-        long point() {
-            return point;
+        long commitPoint() {
+            return commitPoint;
         }
 
         /** Returns the server's last acknowledged zxid, or a negative value if there is none. */

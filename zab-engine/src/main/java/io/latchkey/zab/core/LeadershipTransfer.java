@@ -25,49 +25,49 @@ import io.latchkey.zab.core.Message.Abdicate;
  * </ul>
  */
 final class LeadershipTransfer {
-    private int successor = Abdicate.NOBODY;
-    private boolean toAnybody;
+    private int successor = Abdicate.NO_SUCCESSOR;
+    private boolean toAnyVoter;
     private long laterPromise;
-    private int limit;
+    private int deadlineTick;
 
     /** Starts a transfer to {@code server} that is aborted after tick {@code until}. */
-    void to(int server, int until) {
+    void startTo(int server, int until) {
         successor = server;
-        limit = until;
+        deadlineTick = until;
     }
 
     /** Starts a transfer to any caught-up voter that is aborted after tick {@code until}. */
-    void toAnybody(int until) {
-        toAnybody = true;
-        limit = until;
+    void startToAnyVoter(int until) {
+        toAnyVoter = true;
+        deadlineTick = until;
     }
 
     /** Starts a transfer to an epoch above one that a member has accepted. It is aborted after tick {@code until}. */
-    void above(long promised, int until) {
+    void startAboveEpoch(long promised, int until) {
         laterPromise = Math.max(laterPromise, promised);
-        limit = until;
+        deadlineTick = until;
     }
 
     /** Aborts an overdue transfer. The leader continues, and members that cannot follow it retry. */
     void onTick(int tick) {
-        if (tick > limit) {
-            successor = Abdicate.NOBODY;
-            toAnybody = false;
+        if (tick > deadlineTick) {
+            successor = Abdicate.NO_SUCCESSOR;
+            toAnyVoter = false;
             laterPromise = 0;
         }
     }
 
-    boolean isUnderWay() {
-        return successor != Abdicate.NOBODY || toAnybody || laterPromise > 0;
+    boolean isInProgress() {
+        return successor != Abdicate.NO_SUCCESSOR || toAnyVoter || laterPromise > 0;
     }
 
-    /** Returns the successor's id, or {@link Abdicate#NOBODY}. */
+    /** Returns the successor's id, or {@link Abdicate#NO_SUCCESSOR}. */
     int successor() {
         return successor;
     }
 
-    boolean isToAnybody() {
-        return toAnybody;
+    boolean isToAnyVoter() {
+        return toAnyVoter;
     }
 
     /** Returns the epoch that the next one must exceed, or 0. */

@@ -7,58 +7,58 @@ import org.jspecify.annotations.Nullable;
 /** The leader's view of one server, which may be the leader itself. */
 final class Learner {
     /** The leader's session with itself. */
-    static final long OWN_BOND = 0;
+    static final long OWN_SESSION = 0;
 
-    private static final long NO_BOND = -1;
+    private static final long NO_SESSION = -1;
     private static final long NO_DISK = -1;
-    private static final int NEVER_HEARD_TICKS = 1 << 30;
+    private static final int NEVER_SEEN_TICKS = 1 << 30;
 
     final int id;
-    private long bond = NO_BOND;
+    private long followerSession = NO_SESSION;
     private long disk = NO_DISK;
     private boolean voter;
     private long acceptedEpoch;
     private boolean promised;
-    private boolean refused;
+    private boolean alreadyPromised;
     private @Nullable AckEpoch epochAck;
     private boolean forwarding;
     private long sent;
-    private long told;
+    private long notifiedCommit;
     private long upToDateAt;
     private boolean upToDate;
     private long confirmedRound;
-    private int quietTicks = NEVER_HEARD_TICKS;
+    private int quietTicks = NEVER_SEEN_TICKS;
 
     Learner(int id) {
         this.id = id;
     }
 
-    long bond() {
-        return bond;
+    long followerSession() {
+        return followerSession;
     }
 
-    boolean isBonded() {
-        return bond != NO_BOND;
+    boolean hasSession() {
+        return followerSession != NO_SESSION;
     }
 
-    boolean isBonded(long messageBond) {
-        return bond == messageBond && isBonded();
+    boolean hasSession(long messageBond) {
+        return followerSession == messageBond && hasSession();
     }
 
-    void bond(FollowerInfo info, QuorumConfig quorum) {
-        unbond();
-        bond = info.bond();
+    void followerSession(FollowerInfo info, QuorumConfig quorum) {
+        endSession();
+        followerSession = info.followerSession();
         acceptedEpoch = info.acceptedEpoch();
         if (disk != info.disk()) {
             promised = false; // The promise was made by a disk that has been replaced.
             disk = info.disk();
         }
-        findVote(quorum);
-        heard();
+        updateVoterStatus(quorum);
+        resetQuietTicks();
     }
 
     /** Recomputes whether the server is a voter in the given configuration. */
-    void findVote(QuorumConfig quorum) {
+    void updateVoterStatus(QuorumConfig quorum) {
         voter = quorum.isVoter(id, disk);
     }
 
@@ -73,17 +73,17 @@ final class Learner {
     }
 
     /** Returns whether this is the given voter with the same disk. Only then do its messages count toward a quorum. */
-    boolean is(Member m) {
+    boolean matches(Member m) {
         return disk == m.disk();
     }
 
-    void unbond() {
-        bond = NO_BOND;
+    void endSession() {
+        followerSession = NO_SESSION;
         epochAck = null;
         forwarding = false;
         upToDate = false;
-        told = Zxid.NONE;
-        refused = false;
+        notifiedCommit = Zxid.NONE;
+        alreadyPromised = false;
         confirmedRound = 0;
     }
 
@@ -94,7 +94,7 @@ final class Learner {
     void ackEpoch(AckEpoch ack) {
         epochAck = ack;
         promised |= ack.promised();
-        refused = !promised;
+        alreadyPromised = !promised;
     }
 
     @Nullable
@@ -115,8 +115,8 @@ final class Learner {
      * Returns whether the server had already promised this epoch, possibly to another leader. It may then follow, but
      * its promise does not count for this leader.
      */
-    boolean hasRefused() {
-        return refused;
+    boolean hadAlreadyPromised() {
+        return alreadyPromised;
     }
 
     /** Returns whether the history has been sent and new proposals are being forwarded. */
@@ -145,12 +145,12 @@ final class Learner {
     }
 
     /** Returns the zxid up to which the learner knows that its durable proposals are committed. */
-    long told() {
-        return told;
+    long notifiedCommit() {
+        return notifiedCommit;
     }
 
-    void told(long zxid) {
-        told = zxid;
+    void notifiedCommit(long zxid) {
+        notifiedCommit = zxid;
     }
 
     /** Returns the latest confirmation round in which the learner confirmed that it still follows. */
@@ -171,13 +171,13 @@ final class Learner {
         upToDate = true;
     }
 
-    void heard() {
+    void resetQuietTicks() {
         quietTicks = 0;
     }
 
     /** Counts a tick without a message from the learner. */
     void quietTick() {
-        quietTicks = Math.min(quietTicks + 1, NEVER_HEARD_TICKS);
+        quietTicks = Math.min(quietTicks + 1, NEVER_SEEN_TICKS);
     }
 
     /** Returns the ticks since the last message, in this session or an earlier one. */

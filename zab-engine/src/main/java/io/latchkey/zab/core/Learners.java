@@ -28,7 +28,7 @@ final class Learners implements Iterable<Learner> {
     void changeTo(QuorumConfig next) {
         quorum = next;
         quorum.ids().forEach(this::of);
-        inOrder.forEach(l -> l.findVote(next));
+        inOrder.forEach(l -> l.updateVoterStatus(next));
     }
 
     @Override
@@ -53,11 +53,11 @@ final class Learners implements Iterable<Learner> {
     }
 
     private boolean isQuorum(Predicate<Learner> member) {
-        return quorum.isQuorum(m -> of(m.id()).is(m) && member.test(of(m.id())));
+        return quorum.isQuorum(m -> of(m.id()).matches(m) && member.test(of(m.id())));
     }
 
-    boolean areBonded() {
-        return isQuorum(Learner::isBonded);
+    boolean haveSessions() {
+        return isQuorum(Learner::hasSession);
     }
 
     /**
@@ -66,7 +66,7 @@ final class Learners implements Iterable<Learner> {
     long highestAcceptedEpoch() {
         long highest = 0;
         for (Learner l : inOrder) {
-            if (l.isBonded()) {
+            if (l.hasSession()) {
                 highest = Math.max(highest, l.acceptedEpoch());
             }
         }
@@ -85,9 +85,9 @@ final class Learners implements Iterable<Learner> {
     boolean mayGetQuorum(IntPredicate isLinked) {
         return quorum.isQuorum(m -> {
             Learner l = of(m.id());
-            boolean right = l.is(m) || !l.isBonded();
+            boolean right = l.matches(m) || !l.hasSession();
             boolean reachable = m.id() == config.self() || isLinked.test(m.id());
-            return right && (l.hasPromised() || (!l.hasRefused() && reachable));
+            return right && (l.hasPromised() || (!l.hadAlreadyPromised() && reachable));
         });
     }
 
@@ -98,12 +98,12 @@ final class Learners implements Iterable<Learner> {
 
     /** Returns whether the up-to-date voters form a quorum of {@code next}. */
     boolean isQuorumUpToDate(QuorumConfig next) {
-        return next.isQuorum(m -> of(m.id()).is(m) && isCurrent(of(m.id())));
+        return next.isQuorum(m -> of(m.id()).matches(m) && isCurrent(of(m.id())));
     }
 
     /** Returns whether the given voter, with that disk, is up to date. */
     boolean isCurrent(Member m) {
-        return of(m.id()).is(m) && isCurrent(of(m.id()));
+        return of(m.id()).matches(m) && isCurrent(of(m.id()));
     }
 
     private boolean isCurrent(Learner l) {
@@ -120,31 +120,31 @@ final class Learners implements Iterable<Learner> {
 
     /** Returns whether the learner has timed out. One that is still synchronizing may be busy with a full snapshot. */
     boolean isSilent(Learner l) {
-        boolean synchronizing = l.isBonded() && !l.isUpToDate();
+        boolean synchronizing = l.hasSession() && !l.isUpToDate();
         return l.quietTicks() > (synchronizing ? config.initLimitTicks() : config.syncLimitTicks());
     }
 
     /** Returns the latest round confirmed by a quorum that includes the leader. */
-    long confirmedRound(long asked) {
+    long confirmedRound(long requested) {
         return quorum.reachedByQuorum(m -> {
             Learner l = of(m.id());
-            if (!l.is(m)) {
+            if (!l.matches(m)) {
                 return 0;
             }
-            return l.id == config.self() ? asked : l.confirmedRound();
+            return l.id == config.self() ? requested : l.confirmedRound();
         });
     }
 
     /** Returns the members with each voter's current disk label, falling back to the label in the configuration. */
-    List<Member> withPresentDisks(List<Member> members) {
+    List<Member> withCurrentDisks(List<Member> members) {
         List<Member> present = new ArrayList<>();
         for (Member m : members) {
-            present.add(m.isVoter() ? m.withDisk(presentDisk(m)) : m);
+            present.add(m.isVoter() ? m.withDisk(currentDisk(m)) : m);
         }
         return present;
     }
 
-    private long presentDisk(Member m) {
+    private long currentDisk(Member m) {
         Learner l = of(m.id());
         if (isCurrent(l)) {
             return l.disk();

@@ -32,7 +32,7 @@ final class Looking extends NonFollowerState {
 
     private Looking(Zab zab, boolean acceptsNonVoters) {
         super(zab);
-        ownVote = Vote.NOBODY;
+        ownVote = Vote.NO_CANDIDATE;
         this.acceptsNonVoters = acceptsNonVoters;
     }
 
@@ -90,8 +90,8 @@ final class Looking extends NonFollowerState {
     }
 
     @Override
-    void onDiskChanged() {
-        zab.look(); // Start a new round to invalidate the old vote.
+    void onDiskStallChanged() {
+        zab.startElection(); // Start a new round to invalidate the old vote.
     }
 
     /**
@@ -100,13 +100,13 @@ final class Looking extends NonFollowerState {
      * is this server, its configuration may be stale, so it starts to consider votes of non-voters.
      */
     private void reconsiderCandidate() {
-        if (ownVote.equals(Vote.NOBODY) || ++ticksWithoutQuorum <= zab.config.discoveryLimitTicks()) {
+        if (ownVote.equals(Vote.NO_CANDIDATE) || ++ticksWithoutQuorum <= zab.config.discoveryLimitTicks()) {
             return;
         }
         if (ownVote.server() == zab.config.self()) {
             acceptsNonVoters = true;
         } else {
-            zab.look();
+            zab.startElection();
         }
     }
 
@@ -120,7 +120,7 @@ final class Looking extends NonFollowerState {
         votes.remove(peer);
         settled.remove(peer);
         if (ownVote.server() == peer) {
-            zab.look(); // Start a new round to invalidate the old vote.
+            zab.startElection(); // Start a new round to invalidate the old vote.
         }
     }
 
@@ -202,7 +202,7 @@ final class Looking extends NonFollowerState {
      * local disk has stalled.
      */
     private boolean canFollow(Vote vote) {
-        return vote.server() == zab.config.self() || (zab.isLinked(vote.server()) && !zab.diskHangs());
+        return vote.server() == zab.config.self() || (zab.isLinked(vote.server()) && !zab.isDiskStalled());
     }
 
     private void vote(Vote vote) {
@@ -222,7 +222,7 @@ final class Looking extends NonFollowerState {
         return said != null
                 && said.disk() == voter.disk()
                 && said.vote().equals(ownVote)
-                && !ownVote.equals(Vote.NOBODY);
+                && !ownVote.equals(Vote.NO_CANDIDATE);
     }
 
     /** Ends the election immediately if all voters agree, unless other servers may be voters too. */

@@ -9,12 +9,12 @@ package io.latchkey.zab.core;
  *     with a different label, which voids its earlier promises and acks
  * @param address the peer address, or empty if it is known by other means; opaque to the core
  */
-public record Member(int id, Kind kind, int weight, long disk, String address) {
+public record Member(int id, MemberType kind, int weight, long disk, String address) {
     public static final int ID_MAX = 254;
     public static final int WEIGHT_MAX = 1_000;
 
     /** Whether a member votes. */
-    public enum Kind {
+    public enum MemberType {
         VOTER,
         /** A non-voting member that receives only committed proposals. */
         OBSERVER
@@ -32,15 +32,15 @@ public record Member(int id, Kind kind, int weight, long disk, String address) {
 
     /** Creates an initial voter with weight 1. */
     public static Member voter(int id, String address) {
-        return new Member(id, Kind.VOTER, 1, 0, address);
+        return new Member(id, MemberType.VOTER, 1, 0, address);
     }
 
     public static Member observer(int id, String address) {
-        return new Member(id, Kind.OBSERVER, 0, 0, address);
+        return new Member(id, MemberType.OBSERVER, 0, 0, address);
     }
 
     public boolean isVoter() {
-        return kind == Kind.VOTER;
+        return kind == MemberType.VOTER;
     }
 
     public Member withDisk(long label) {

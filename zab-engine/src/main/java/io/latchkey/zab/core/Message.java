@@ -33,7 +33,7 @@ public sealed interface Message {
      *
      * @param disk the label of the disk to which the follower's promises and acks belong
      */
-    record FollowerInfo(long bond, long acceptedEpoch, long disk) implements Message {
+    record FollowerInfo(long followerSession, long acceptedEpoch, long disk) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onFollowerInfo(from, this);
@@ -41,7 +41,7 @@ public sealed interface Message {
     }
 
     /** Phase 1, leader to follower [NEWEPOCH]. */
-    record LeaderInfo(long bond, long newEpoch) implements Message {
+    record LeaderInfo(long followerSession, long newEpoch) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onLeaderInfo(from, this);
@@ -56,7 +56,7 @@ public sealed interface Message {
      * @param committed the highest zxid that the follower knows to be committed
      * @param promised true for a new promise, false if the follower had already promised this epoch
      */
-    record AckEpoch(long bond, long currentEpoch, List<Long> epochEnds, long committed, boolean promised)
+    record AckEpoch(long followerSession, long currentEpoch, List<Long> epochEnds, long committed, boolean promised)
             implements Message {
         /** Returns the last zxid of the follower's history. */
         public long lastZxid() {
@@ -70,7 +70,7 @@ public sealed interface Message {
     }
 
     /** Phase 2: truncates the history after {@code keepTo}. */
-    record Trunc(long bond, long keepTo) implements Message {
+    record Trunc(long followerSession, long keepTo) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onTrunc(from, this);
@@ -83,7 +83,7 @@ public sealed interface Message {
      * @param config the configuration as of that zxid, or null if it never changed
      */
     record Snap(
-            long bond,
+            long followerSession,
             long zxid,
             SnapshotHandle image,
             @Nullable QuorumConfig config) implements Message {
@@ -94,7 +94,7 @@ public sealed interface Message {
     }
 
     /** End of phase 2: the history sent so far is the initial history of {@code epoch} [NEWLEADER]. */
-    record NewLeader(long bond, long epoch) implements Message {
+    record NewLeader(long followerSession, long epoch) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onNewLeader(from, this);
@@ -102,7 +102,7 @@ public sealed interface Message {
     }
 
     /** Starts phase 3 on the follower. Everything up to {@code committed} is committed [COMMIT-LD]. */
-    record UpToDate(long bond, long committed) implements Message {
+    record UpToDate(long followerSession, long committed) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onUpToDate(from, this);
@@ -110,7 +110,7 @@ public sealed interface Message {
     }
 
     /** Phases 2 and 3 [PROPOSE]. */
-    record Propose(long bond, Proposal proposal) implements Message {
+    record Propose(long followerSession, Proposal proposal) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onPropose(from, this);
@@ -121,7 +121,7 @@ public sealed interface Message {
      * Cumulative: everything up to {@code zxid} is durable on the sender. (e,0) acknowledges NEWLEADER(e) [ACK,
      * ACK-LD].
      */
-    record Ack(long bond, long zxid) implements Message {
+    record Ack(long followerSession, long zxid) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onAck(from, this);
@@ -129,7 +129,7 @@ public sealed interface Message {
     }
 
     /** Cumulative: everything up to {@code zxid} is committed [COMMIT]. */
-    record Commit(long bond, long zxid) implements Message {
+    record Commit(long followerSession, long zxid) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onCommit(from, this);
@@ -140,7 +140,7 @@ public sealed interface Message {
      * Leader to follower, cumulative: everything up to {@code zxid} is durable on the leader. The two form a quorum, so
      * whatever part of it is also durable on the follower is committed.
      */
-    record CommitIfDurable(long bond, long zxid) implements Message {
+    record CommitIfDurable(long followerSession, long zxid) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onCommitIfDurable(from, this);
@@ -151,13 +151,13 @@ public sealed interface Message {
      * The sender does not lead the receiver, or no longer does. The receiver enters phase 1 with the successor, or
      * starts an election if there is none.
      *
-     * @param successor the next leader, or {@link #NOBODY}; only advisory, like an election result
+     * @param successor the next leader, or {@link #NO_SUCCESSOR}; only advisory, like an election result
      */
-    record Abdicate(long bond, int successor) implements Message {
-        public static final int NOBODY = 0;
+    record Abdicate(long followerSession, int successor) implements Message {
+        public static final int NO_SUCCESSOR = 0;
 
-        public Abdicate(long bond) {
-            this(bond, NOBODY);
+        public Abdicate(long followerSession) {
+            this(followerSession, NO_SUCCESSOR);
         }
 
         @Override
@@ -171,7 +171,7 @@ public sealed interface Message {
      *
      * @param round the leader's confirmation round, which the follower echoes
      */
-    record Ping(long bond, long round) implements Message {
+    record Ping(long followerSession, long round) implements Message {
         @Override
         public void deliverTo(Receiver r, int from) {
             r.onPing(from, this);

@@ -14,7 +14,7 @@ import io.latchkey.zab.core.Message.UpToDate;
  * ended follower session.
  */
 abstract class NonFollowerState extends RoleState {
-    private static final String WHY = "from a previous follower session";
+    private static final String IGNORE_REASON = "from a previous follower session";
 
     NonFollowerState(Zab zab) {
         super(zab);
@@ -22,41 +22,41 @@ abstract class NonFollowerState extends RoleState {
 
     @Override
     public final void onLeaderInfo(int from, LeaderInfo m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onTrunc(int from, Trunc m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onSnap(int from, Snap m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onNewLeader(int from, NewLeader m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onUpToDate(int from, UpToDate m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onPropose(int from, Propose m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onCommit(int from, Commit m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 
     @Override
     public final void onCommitIfDurable(int from, CommitIfDurable m) {
-        ignore(m, WHY);
+        ignore(m, IGNORE_REASON);
     }
 }

@@ -135,8 +135,8 @@ public final class Outbox {
         outputs.add(new Effect.Restore(zxid, image));
     }
 
-    void sendSnapshot(int to, long bond) {
-        outputs.add(new Effect.SendSnapshot(to, bond));
+    void sendSnapshot(int to, long followerSession) {
+        outputs.add(new Effect.SendSnapshot(to, followerSession));
     }
 
     void reconfigured(QuorumConfig config) {
@@ -159,18 +159,18 @@ public final class Outbox {
         while (!gated.isEmpty() && gated.element().ticket <= ticket) {
             Gated due = gated.remove();
             Gated next = gated.peek();
-            if (next == null || next.ticket > ticket || !includes(next, due)) {
+            if (next == null || next.ticket > ticket || !subsumes(next, due)) {
                 send(due.to, due.message);
             }
         }
     }
 
     /** Returns whether {@code later} subsumes {@code earlier}, which is the case for acks of the same session. */
-    private static boolean includes(Gated later, Gated earlier) {
+    private static boolean subsumes(Gated later, Gated earlier) {
         return later.to == earlier.to
                 && later.message instanceof Message.Ack a
                 && earlier.message instanceof Message.Ack b
-                && a.bond() == b.bond();
+                && a.followerSession() == b.followerSession();
     }
 
     /** Discards the messages waiting for the disk, which are invalid once their role has ended. */
@@ -243,10 +243,10 @@ public final class Outbox {
             }
         }
 
-        record SendSnapshot(int to, long bond) implements Effect {
+        record SendSnapshot(int to, long followerSession) implements Effect {
             @Override
             public void performOn(Effects e) {
-                e.sendSnapshot(to, bond);
+                e.sendSnapshot(to, followerSession);
             }
         }
 
@@ -299,7 +299,7 @@ public final class Outbox {
         void restore(long zxid, SnapshotHandle image);
 
         /** Sends the current tree, which reflects exactly the delivered proposals, to {@code to} as a Snap. */
-        void sendSnapshot(int to, long bond);
+        void sendSnapshot(int to, long followerSession);
 
         /** Reports the latest configuration in the history, committed or not. */
         void reconfigured(QuorumConfig config);

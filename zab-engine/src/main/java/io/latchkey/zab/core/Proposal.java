@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 public class Proposal {
     private final long zxid;
     private final byte[] bytes;
-    private final int from;
+    private final int offset;
     private final @Nullable QuorumConfig config;
 
     /**
      * @param bytes an array that ends with the transaction; shared by the journal, peer links and history, so the
      *     transaction must not be modified
-     * @param from the offset of the transaction; the bytes before it are reserved for the peer links
+     * @param offset the offset of the transaction; the bytes before it are reserved for the peer links
      * @param config the configuration in effect from this proposal for any server that has it, committed or not; null
      *     if unchanged
      */
-    public Proposal(long zxid, byte[] bytes, int from, @Nullable QuorumConfig config) {
+    public Proposal(long zxid, byte[] bytes, int offset, @Nullable QuorumConfig config) {
         this.zxid = zxid;
         this.bytes = bytes;
-        this.from = from;
+        this.offset = offset;
         this.config = config;
     }
 
@@ -43,28 +43,28 @@ public class Proposal {
     /** Returns only the transaction, possibly as a copy. */
     public final byte[] txn() {
         byte[] all = bytes();
-        return from == 0 ? all : Arrays.copyOfRange(all, from, all.length);
+        return offset == 0 ? all : Arrays.copyOfRange(all, offset, all.length);
     }
 
-    /** Returns an array that ends with the transaction. If {@link #isElsewhere}, it is fetched on every call. */
+    /** Returns an array that ends with the transaction. If {@link #isExternal}, it is fetched on every call. */
     public byte[] bytes() {
         return bytes;
     }
 
     /** Returns the offset of the transaction in {@link #bytes}. */
-    public final int from() {
-        return from;
+    public final int offset() {
+        return offset;
     }
 
     /** Length of {@link #txn}. */
     public int txnBytes() {
-        return bytes.length - from;
+        return bytes.length - offset;
     }
 
     /**
      * Returns whether the transaction is stored externally. It can then be fetched for as long as it is in the history.
      */
-    public boolean isElsewhere() {
+    public boolean isExternal() {
         return false;
     }
 

@@ -17,7 +17,7 @@ final class ProposalSender {
     private final Zab zab;
     private final History history;
     private final Outbox out;
-    private long told; // Learners may commit up to this zxid before the leader does.
+    private long announcedDurable; // Learners may commit up to this zxid before the leader does.
 
     ProposalSender(Zab zab) {
         this.zab = zab;
@@ -26,29 +26,29 @@ final class ProposalSender {
     }
 
     /** Synchronizes the learner's history with the leader's, then sends NEWLEADER. */
-    void begin(Learner l, AckEpoch ack, long epoch) {
+    void startSync(Learner l, AckEpoch ack, long epoch) {
         SyncPlan plan = SyncPlan.of(ack.epochEnds(), ack.committed(), history, zab.config.diffBytesMax());
         long common;
         if (plan instanceof SyncPlan.Truncate truncate) {
             common = truncate.keepTo();
-            out.send(l.id, new Trunc(l.bond(), common));
+            out.send(l.id, new Trunc(l.followerSession(), common));
         } else {
             common = history.committed();
-            out.sendSnapshot(l.id, l.bond());
+            out.sendSnapshot(l.id, l.followerSession());
         }
         // A reconnecting server resubmits its pending requests once it is up to date, so by then it must know which
         // were already proposed. A voter sees that in its history. Non-voters receive only committed proposals, so they
         // must wait until the entire current history is committed.
         l.startForwarding(common, l.isVoter() ? Zxid.NONE : history.last());
         catchUp(l);
-        out.send(l.id, new NewLeader(l.bond(), epoch));
+        out.send(l.id, new NewLeader(l.followerSession(), epoch));
     }
 
     /** Sends the proposals that the learner is eligible for and still lacks. */
     private void catchUp(Learner l) {
         long end = l.isVoter() ? history.last() : history.committed();
         if (end > l.sent()) {
-            history.between(l.sent(), end).forEach(p -> out.send(l.id, new Propose(l.bond(), p)));
+            history.between(l.sent(), end).forEach(p -> out.send(l.id, new Propose(l.followerSession(), p)));
             l.sent(end);
         }
     }
@@ -62,7 +62,7 @@ final class ProposalSender {
         if (p.config() != null || l.sent() < p.zxid() - 1) {
             catchUp(l);
         } else {
-            out.send(l.id, new Propose(l.bond(), p));
+            out.send(l.id, new Propose(l.followerSession(), p));
             l.sent(p.zxid());
         }
     }
@@ -76,8 +76,8 @@ final class ProposalSender {
         if (l.isForwarding() && !l.isVoter()) {
             catchUp(l);
         }
-        if (l.isUpToDate() && Math.min(l.told(), acked) < zxid) {
-            out.sendCommit(l.id, new Commit(l.bond(), zxid));
+        if (l.isUpToDate() && Math.min(l.notifiedCommit(), acked) < zxid) {
+            out.sendCommit(l.id, new Commit(l.followerSession(), zxid));
         }
     }
 
@@ -85,26 +85,26 @@ final class ProposalSender {
      * Announces that everything up to {@code zxid} is durable on the leader. A learner that forms a quorum with the
      * leader commits what both have, which saves its clients the ACK and COMMIT round trip.
      */
-    void tellWhatIsDurable(Learners learners, long zxid) {
+    void announceDurable(Learners learners, long zxid) {
         for (Learner l : learners) {
             if (l.isUpToDate() && zab.commitsIfDurable(l.id) && learners.isQuorumWith(l)) {
-                told = zxid;
-                l.told(zxid);
-                out.send(l.id, new CommitIfDurable(l.bond(), zxid));
+                announcedDurable = zxid;
+                l.notifiedCommit(zxid);
+                out.send(l.id, new CommitIfDurable(l.followerSession(), zxid));
             }
         }
     }
 
     /** Returns the highest zxid that the leader or any learner may have committed. */
-    long committedAnywhere() {
-        return Math.max(told, history.committed());
+    long maxPossiblyCommitted() {
+        return Math.max(announcedDurable, history.committed());
     }
 
     /** Sends UPTODATE once the learner has acknowledged the epoch's history and enough of it is committed. */
     void bringUpToDateIfReady(Learner l, boolean acked) {
         if (acked && l.isForwarding() && !l.isUpToDate() && history.committed() >= l.upToDateAt()) {
             l.bringUpToDate();
-            out.send(l.id, new UpToDate(l.bond(), history.committed()));
+            out.send(l.id, new UpToDate(l.followerSession(), history.committed()));
         }
     }
 

@@ -31,7 +31,7 @@ public final class QuorumConfig {
 
     /** @throws IllegalArgumentException if no voter has a positive weight, or an id is duplicated */
     public static QuorumConfig of(List<Member> members) {
-        return new QuorumConfig(sound(members), List.of());
+        return new QuorumConfig(validated(members), List.of());
     }
 
     /** Returns an initial configuration of voters with weight 1. */
@@ -45,10 +45,10 @@ public final class QuorumConfig {
 
     /** Reconstructs a stored joint configuration. */
     public static QuorumConfig joint(List<Member> members, List<Member> outgoing) {
-        return new QuorumConfig(sound(members), sound(outgoing));
+        return new QuorumConfig(validated(members), validated(outgoing));
     }
 
-    private static List<Member> sound(List<Member> members) {
+    private static List<Member> validated(List<Member> members) {
         List<Member> sorted =
                 members.stream().sorted(Comparator.comparingInt(Member::id)).toList();
         for (int i = 1; i < sorted.size(); i++) {
@@ -64,7 +64,7 @@ public final class QuorumConfig {
     }
 
     /** Returns the joint configuration from this one, which must not be joint, to the given members. */
-    public QuorumConfig towards(List<Member> next) {
+    public QuorumConfig jointWith(List<Member> next) {
         Invariants.that(!isJoint(), "only one membership change is in progress");
         return joint(next, members);
     }

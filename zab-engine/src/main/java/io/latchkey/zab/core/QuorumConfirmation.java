@@ -9,7 +9,7 @@ import io.latchkey.zab.core.Message.Ping;
 final class QuorumConfirmation {
     private final Zab zab;
     private final Learners learners;
-    private long asked;
+    private long requestedRound;
     private long confirmed;
 
     QuorumConfirmation(Zab zab, Learners learners) {
@@ -19,31 +19,31 @@ final class QuorumConfirmation {
 
     /** Returns the round to include in pings. */
     long round() {
-        return asked;
+        return requestedRound;
     }
 
     /** Starts a round by pinging all voters, and returns its number. */
-    long ask() {
-        asked++;
+    long startRound() {
+        requestedRound++;
         for (Learner l : learners) {
             if (l.isUpToDate() && l.isVoter()) {
-                zab.out.send(l.id, new Ping(l.bond(), asked));
+                zab.out.send(l.id, new Ping(l.followerSession(), requestedRound));
             }
         }
         report();
-        return asked;
+        return requestedRound;
     }
 
-    void onAnswer(Learner l, Ping answer) {
-        Invariants.that(answer.round() <= asked, "a confirmation matches an outstanding request");
+    void onResponse(Learner l, Ping response) {
+        Invariants.that(response.round() <= requestedRound, "a confirmation matches an outstanding request");
         if (l.isUpToDate()) {
-            l.confirm(answer.round());
+            l.confirm(response.round());
             report();
         }
     }
 
     private void report() {
-        long round = learners.confirmedRound(asked);
+        long round = learners.confirmedRound(requestedRound);
         if (round > confirmed) {
             confirmed = round;
             zab.out.confirmed(round);

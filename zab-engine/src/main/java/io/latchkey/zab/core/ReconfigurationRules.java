@@ -21,7 +21,7 @@ final class ReconfigurationRules {
      * if there is none.
      */
     @Nullable
-    QuorumConfig due() {
+    QuorumConfig nextDueConfig() {
         if (!zab.isConfigCommitted()) {
             return null;
         }
@@ -29,8 +29,8 @@ final class ReconfigurationRules {
         if (present.isJoint()) {
             return present.settled();
         }
-        List<Member> members = learners.withPresentDisks(present.members());
-        return members.equals(present.members()) ? null : towards(members);
+        List<Member> members = learners.withCurrentDisks(present.members());
+        return members.equals(present.members()) ? null : nextConfigTowards(members);
     }
 
     /**
@@ -38,12 +38,12 @@ final class ReconfigurationRules {
      * not possible now.
      */
     @Nullable
-    QuorumConfig towards(List<Member> members) {
+    QuorumConfig nextConfigTowards(List<Member> members) {
         QuorumConfig present = zab.quorum();
         if (present.isJoint() || !zab.isConfigCommitted()) {
             return null;
         }
-        QuorumConfig next = present.towards(learners.withPresentDisks(members));
+        QuorumConfig next = present.jointWith(learners.withCurrentDisks(members));
         boolean newcomersReady = next.members().stream()
                 .allMatch(m -> !m.isVoter() || present.isVoter(m.id(), m.disk()) || learners.isCurrent(m));
         return newcomersReady && learners.isQuorumUpToDate(next) ? next : null;

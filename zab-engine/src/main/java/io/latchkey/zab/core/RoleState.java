@@ -29,8 +29,8 @@ abstract class RoleState implements Message.Receiver {
     /** Called when this server's disk has acquired a voter label. */
     void onLabelled() {}
 
-    /** Called when the local disk stalls or recovers; see {@link Zab#diskHangs}. */
-    void onDiskChanged() {}
+    /** Called when the local disk stalls or recovers; see {@link Zab#isDiskStalled}. */
+    void onDiskStallChanged() {}
 
     abstract void onLinkUp(int peer);
 
@@ -45,7 +45,7 @@ abstract class RoleState implements Message.Receiver {
 
     // Leader-only operations.
 
-    long committedAnywhere() {
+    long maxPossiblyCommitted() {
         return zab.history.committed();
     }
 
@@ -55,7 +55,7 @@ abstract class RoleState implements Message.Receiver {
     }
 
     @Nullable
-    QuorumConfig towards(List<Member> members) {
+    QuorumConfig nextConfigTowards(List<Member> members) {
         return null;
     }
 
@@ -68,7 +68,7 @@ abstract class RoleState implements Message.Receiver {
     }
 
     /** Ignores a message explicitly, documenting the reason at the call site. */
-    final void ignore(Message m, String why) {
-        zab.ignored(m, why);
+    final void ignore(Message m, String reason) {
+        zab.ignored(m, reason);
     }
 }

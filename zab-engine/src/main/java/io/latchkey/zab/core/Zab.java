@@ -25,12 +25,12 @@ public final class Zab {
     private final boolean[] promisedNothing = new boolean[Member.ID_MAX + 1];
 
     private boolean hasOlderEnsemble; // Some servers belong to an older cluster than the configured one.
-    private final long[] lastBonds =
+    private final long[] lastPeerSessions =
             new long[Member.ID_MAX + 1]; // Per peer, its last session with this server on the current link.
     private QuorumConfig announcedConfig;
     private RoleState state;
     private long round;
-    private long bonds;
+    private long sessionCounter;
     private long ignored;
     private int diskQuietTicks; // Ticks without disk progress while writes are pending.
 
@@ -53,7 +53,7 @@ public final class Zab {
     public void onTick() {
         diskQuietTicks = out.isDurable() ? 0 : diskQuietTicks + 1;
         if (diskQuietTicks == config.syncLimitTicks() + 1) {
-            state.onDiskChanged();
+            state.onDiskStallChanged();
         }
         state.onTick();
     }
@@ -74,7 +74,7 @@ public final class Zab {
     public void onLinkDown(int peer) {
         Invariants.that(linked[peer], "a link goes down once after it came up");
         linked[peer] = false;
-        lastBonds[peer] = 0;
+        lastPeerSessions[peer] = 0;
         state.onLinkDown(peer);
     }
 
@@ -92,7 +92,7 @@ public final class Zab {
      * covers the rest.
      */
     public void onDurable(long ticket) {
-        boolean hung = diskHangs();
+        boolean hung = isDiskStalled();
         diskQuietTicks = 0;
         out.onDurable(ticket);
         if (epochs.onDurable(ticket)) {
@@ -102,7 +102,7 @@ public final class Zab {
             m.deliverTo(state, config.self());
         }
         if (hung) {
-            state.onDiskChanged();
+            state.onDiskStallChanged();
         }
         announceConfig();
     }
@@ -158,8 +158,8 @@ public final class Zab {
      * @return null if this server is not the leader, a change is in progress, too few members are up to date, or a new
      *     voter is not up to date
      */
-    public @Nullable QuorumConfig towards(List<Member> members) {
-        return state.towards(members);
+    public @Nullable QuorumConfig nextConfigTowards(List<Member> members) {
+        return state.nextConfigTowards(members);
     }
 
     /**
@@ -186,8 +186,8 @@ public final class Zab {
      * Returns, on the leader, the highest zxid that may be committed on any server. It can exceed the local commit
      * point because a follower may commit first.
      */
-    public long committedAnywhere() {
-        return state.committedAnywhere();
+    public long maxPossiblyCommitted() {
+        return state.maxPossiblyCommitted();
     }
 
     /** Returns the latest configuration in the history, committed or not. */
@@ -292,12 +292,12 @@ public final class Zab {
      * cannot promise or acknowledge anything, so it neither runs as a candidate nor votes: a leader that relied on it
      * would wait in vain.
      */
-    public boolean diskHangs() {
+    public boolean isDiskStalled() {
         return diskQuietTicks > config.syncLimitTicks();
     }
 
-    private boolean isFitToLead() {
-        return mayLead() && !diskHangs();
+    private boolean isEligibleToLead() {
+        return mayLead() && !isDiskStalled();
     }
 
     /** Records the accepted epoch that a server reported. */
@@ -333,12 +333,12 @@ public final class Zab {
 
     /** Switches to the successor designated by an abdicating leader, if that server can take over. */
     void followSuccessor(int successor) {
-        if (successor == config.self() && isFitToLead()) {
+        if (successor == config.self() && isEligibleToLead()) {
             become(new Leader(this));
-        } else if (successor != config.self() && successor != Message.Abdicate.NOBODY && isLinked(successor)) {
+        } else if (successor != config.self() && successor != Message.Abdicate.NO_SUCCESSOR && isLinked(successor)) {
             become(Follower.ofSuccessor(this, successor));
         } else {
-            look();
+            startElection();
         }
     }
 
@@ -350,17 +350,17 @@ public final class Zab {
     }
 
     /** Ends the current role and returns to phase 0. */
-    void look() {
+    void startElection() {
         become(new Looking(this));
     }
 
     /** Reports the current role and phase to the driver. */
-    void report() {
+    void reportRole() {
         out.roleChanged(state.role(), state.phase(), epochs.accepted(), state.leader());
     }
 
     private void start() {
-        report();
+        reportRole();
         state.enter();
     }
 
@@ -378,20 +378,20 @@ public final class Zab {
      * Records a session requested by a peer, and returns false if the peer already requested that or a later one. Links
      * are ordered, so a message with an old number was addressed to an earlier epoch of this server.
      */
-    boolean isNewBond(int peer, long number) {
-        boolean isNew = number > lastBonds[peer];
-        lastBonds[peer] = Math.max(lastBonds[peer], number);
+    boolean registerFollowerSession(int peer, long number) {
+        boolean isNew = number > lastPeerSessions[peer];
+        lastPeerSessions[peer] = Math.max(lastPeerSessions[peer], number);
         return isNew;
     }
 
     /** Allocates a number for a new session with a leader. */
-    long newBond() {
-        return ++bonds;
+    long newFollowerSession() {
+        return ++sessionCounter;
     }
 
     /** Returns this server's vote for itself, or an empty vote if it cannot lead. */
     Vote ownVote() {
-        return isFitToLead() ? new Vote(epochs.current(), history.last(), config.self()) : Vote.NOBODY;
+        return isEligibleToLead() ? new Vote(epochs.current(), history.last(), config.self()) : Vote.NO_CANDIDATE;
     }
 
     Notification notification(Vote vote, Role role) {
@@ -406,7 +406,7 @@ public final class Zab {
         }
     }
 
-    void ignored(Message m, String why) {
+    void ignored(Message m, String reason) {
         ignored++;
     }
 }

@@ -31,11 +31,11 @@ public final class FilePermissions {
             };
         }
         return views.contains("acl")
-                ? new FileAttribute<?>[] {new AccessList(forThisUser(file))}
+                ? new FileAttribute<?>[] {new AclAttribute(ownerOnlyAcl(file))}
                 : new FileAttribute<?>[0];
     }
 
-    private static List<AclEntry> forThisUser(Path file) throws IOException {
+    private static List<AclEntry> ownerOnlyAcl(Path file) throws IOException {
         String name = ProcessHandle.current()
                 .info()
                 .user()
@@ -50,7 +50,7 @@ public final class FilePermissions {
                 .build());
     }
 
-    private record AccessList(List<AclEntry> value) implements FileAttribute<List<AclEntry>> {
+    private record AclAttribute(List<AclEntry> value) implements FileAttribute<List<AclEntry>> {
         @Override
         public String name() {
             return "acl:acl";

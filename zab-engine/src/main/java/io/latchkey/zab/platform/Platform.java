@@ -12,7 +12,7 @@ public enum Platform {
     WINDOWS;
 
     /** Characters, suffixes and device names (with any extension) that Windows forbids in file names. */
-    private static final Pattern NO_FILE_ON_WINDOWS = Pattern.compile(
+    private static final Pattern INVALID_WINDOWS_NAME = Pattern.compile(
             "(?i).*[\\x00-\\x1f<>:\"\\\\|?*].*|.*[. ]|(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[1-9\u00b9\u00b2\u00b3]) *(\\..*)?",
             Pattern.DOTALL);
 
@@ -22,23 +22,23 @@ public enum Platform {
     }
 
     /** Returns the platform of this process. */
-    public static Platform present() {
+    public static Platform current() {
         return of(FileSystems.getDefault().getPath(""));
     }
 
     /** Returns whether a directory can be opened to fsync its entries. */
-    public boolean syncsFolders() {
+    public boolean supportsDirectorySync() {
         return this == UNIX;
     }
 
     /** Returns whether an open file cannot be renamed or deleted. */
-    public boolean keepsOpenFiles() {
+    public boolean locksOpenFiles() {
         return this == WINDOWS;
     }
 
     /** Returns whether the name is valid for a file or directory. */
-    public boolean canName(String name) {
-        return this == UNIX || !NO_FILE_ON_WINDOWS.matcher(name).matches();
+    public boolean isValidFileName(String name) {
+        return this == UNIX || !INVALID_WINDOWS_NAME.matcher(name).matches();
     }
 
     /** Returns whether {@code sh} is always available. */
@@ -47,7 +47,7 @@ public enum Platform {
     }
 
     /** Returns the command that runs a line in the system shell. */
-    public List<String> typed(String line) {
+    public List<String> shellCommand(String line) {
         // cmd strips only the outer quotes, and Java adds none to an argument that is already quoted.
         return this == UNIX ? List.of("/bin/sh", "-c", line) : List.of("cmd.exe", "/d", "/s", "/c", '"' + line + '"');
     }

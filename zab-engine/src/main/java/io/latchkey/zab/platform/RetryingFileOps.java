@@ -20,13 +20,13 @@ public final class RetryingFileOps {
     private RetryingFileOps() {}
 
     /** An operation that may fail while the file is open elsewhere. */
-    interface Step {
+    interface FileOperation {
         void run() throws IOException;
     }
 
     /** Atomically renames a file or directory, replacing any existing target file. */
     public static void move(Path from, Path to) throws IOException {
-        repeat(
+        retry(
                 Platform.of(from),
                 from,
                 () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
@@ -34,17 +34,17 @@ public final class RetryingFileOps {
 
     /** Deletes a file or empty directory if it exists. */
     public static void delete(Path path) throws IOException {
-        repeat(Platform.of(path), path, () -> Files.deleteIfExists(path));
+        retry(Platform.of(path), path, () -> Files.deleteIfExists(path));
     }
 
-    static void repeat(Platform platform, Path path, Step step) throws IOException {
-        for (int left = platform.keepsOpenFiles() ? TRIES : 1; ; left--) {
+    static void retry(Platform platform, Path path, FileOperation step) throws IOException {
+        for (int left = platform.locksOpenFiles() ? TRIES : 1; ; left--) {
             try {
                 step.run();
                 return;
             } catch (FileSystemException e) {
                 boolean busy = e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
-                if (!busy || !platform.keepsOpenFiles()) {
+                if (!busy || !platform.locksOpenFiles()) {
                     throw e;
                 } else if (left == 1) {
                     throw inUse(path, e);
@@ -57,12 +57,12 @@ public final class RetryingFileOps {
     private static FileSystemException inUse(Path path, FileSystemException last) {
         String reason =
                 last.getReason() == null ? "access denied" : last.getReason().strip();
-        FileSystemException told = new FileSystemException(
+        FileSystemException notified = new FileSystemException(
                 path.toString(),
                 last.getOtherFile(),
                 reason
                         + "; close the program that has it open, or exclude this directory from virus scanners and backups");
-        told.initCause(last);
-        return told;
+        notified.initCause(last);
+        return notified;
     }
 }

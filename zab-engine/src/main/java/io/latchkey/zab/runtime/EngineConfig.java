@@ -48,7 +48,7 @@ public record EngineConfig(
      * Returns the limit for unread bytes from one peer: enough for a rejoining server to catch up, plus the in-flight
      * data of all servers.
      */
-    public long mailBytesMax() {
+    public long peerQueueBytesMax() {
         int servers = Math.max(SERVERS_USUAL_MAX, zab.quorum().ids().size());
         return snapshotBytes + zab.diffBytesMax() + servers * pendingBytesMax + 2L * PeerTransport.FRAME_BYTES_MAX;
     }

@@ -22,17 +22,17 @@ public final class StateDivergenceException extends RuntimeException {
 
     /**
      * @param before the tree that the transaction was applied to
-     * @param why the inconsistency detected while applying it
+     * @param reason the inconsistency detected while applying it
      */
     public static StateDivergenceException at(
-            long zxid, TxnRecord txn, DataTree before, InconsistentStateException why) {
+            long zxid, TxnRecord txn, DataTree before, InconsistentStateException reason) {
         return new StateDivergenceException(
                 "this server's tree differs from the leader's at transaction " + Zxid.toString(zxid) + " ("
                         + TxnFormatter.of(txn.txn()) + "): expected digest " + Long.toHexString(txn.digest()) + "; "
-                        + why.getMessage() + "; own digest before it, at " + Zxid.toString(before.zxid()) + ": "
+                        + reason.getMessage() + "; own digest before it, at " + Zxid.toString(before.zxid()) + ": "
                         + Long.toHexString(before.digest()),
                 zxid,
-                why);
+                reason);
     }
 
     /** Returns the zxid of the diverging transaction. */

@@ -14,24 +14,24 @@ public interface AsyncDiskIo {
     /** For platforms without asynchronous disk I/O. */
     AsyncDiskIo NONE = new AsyncDiskIo() {
         @Override
-        public boolean isHere() {
+        public boolean isCurrentThread() {
             return false;
         }
 
         @Override
-        public File open(Path path) throws IOException {
+        public AsyncFile open(Path path) throws IOException {
             throw new IOException("asynchronous writes to " + path + " are not available");
         }
     };
 
     /** Returns whether the calling thread is this loop's thread and can write. */
-    boolean isHere();
+    boolean isCurrentThread();
 
     /** Opens an existing file for direct I/O, bypassing the page cache. May be called on any thread that can block. */
-    File open(Path path) throws IOException;
+    AsyncFile open(Path path) throws IOException;
 
     /** A file that supports one write at a time. */
-    interface File {
+    interface AsyncFile {
         /**
          * Starts writing whole blocks, on the loop's thread. The buffer must not be modified until the write completes.
          *

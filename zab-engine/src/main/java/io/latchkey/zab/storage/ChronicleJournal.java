@@ -55,15 +55,15 @@ final class ChronicleJournal implements Journal {
             keep(segment);
         }
         number = recovery.nextNumber();
-        head = recovery.nextHead();
+        head = recovery.nextHeader();
         last = head.base();
         epochs = head.epochs();
-        dropPrepared();
+        deletePreallocated();
         // Use the smallest file so that startup is not delayed.
         try (SegmentPreallocator first = new SegmentPreallocator(files, spares, number, geometry.smallFileBytes())) {
             first.finish();
         }
-        writer = begin();
+        writer = startSegment();
         next = new SegmentPreallocator(files, spares, number + 1, geometry.fileBytes());
     }
 
@@ -79,13 +79,13 @@ final class ChronicleJournal implements Journal {
      * Deletes segments preallocated by an earlier run, which may no longer be all zeros. After a power failure, a
      * segment can revert to its old name but keep its first page. Records after a stale header would be unreadable.
      */
-    private void dropPrepared() throws IOException {
+    private void deletePreallocated() throws IOException {
         for (Path prepared : files.precreated().values()) {
             RetryingFileOps.delete(prepared);
         }
     }
 
-    private SegmentWriter begin() throws IOException {
+    private SegmentWriter startSegment() throws IOException {
         return SegmentWriter.begin(
                 files,
                 number,
@@ -103,18 +103,18 @@ final class ChronicleJournal implements Journal {
     public void append(JournalRecord record) throws IOException {
         checkUsable();
         int bytes = JournalCodec.bytes(record);
-        if (bytes > JournalCodec.HEAD_BYTES + recordBytesMax) {
-            throw new IOException("a transaction of " + (bytes - JournalCodec.HEAD_BYTES)
+        if (bytes > JournalCodec.HEADER_BYTES + recordBytesMax) {
+            throw new IOException("a transaction of " + (bytes - JournalCodec.HEADER_BYTES)
                     + " bytes exceeds the journal's record limit of " + recordBytesMax + " bytes");
         }
         try {
-            if (!writer.hasRoomFor(bytes)) {
+            if (!writer.hasCapacityFor(bytes)) {
                 roll();
             }
             writer.write(encoded(record, bytes));
             records++;
             note(record);
-            next.keepUp(writer.position(), writer.usableBytes());
+            next.advance(writer.position(), writer.usableBytes());
         } catch (IOException e) {
             throw failed(e);
         }
@@ -161,12 +161,12 @@ final class ChronicleJournal implements Journal {
     }
 
     @Override
-    public boolean takesAtOnce(int appended, long bytes) {
-        long most = bytes + (long) appended * JournalCodec.HEAD_BYTES;
+    public boolean canAppendWithoutBlocking(int appended, long bytes) {
+        long most = bytes + (long) appended * JournalCodec.HEADER_BYTES;
         return !closed
                 && failure == null
                 && !next.isDue(writer.positionAfter(appended, most), writer.usableBytes())
-                && writer.takesAtOnce(appended, most);
+                && writer.canAppendWithoutBlocking(appended, most);
     }
 
     @Override
@@ -192,7 +192,7 @@ final class ChronicleJournal implements Journal {
         files.seal(number);
         number++;
         head = new SegmentHeader(records, last, epochs);
-        writer = begin();
+        writer = startSegment();
         records = 1;
         forced = 1;
         next = new SegmentPreallocator(files, spares, number + 1, geometry.fileBytes());
@@ -312,7 +312,7 @@ final class ChronicleJournal implements Journal {
     private void closeDurably() throws IOException {
         writer.force();
         forced = records;
-        if (writer.hasRoomFor(JournalCodec.bytes(epochs))) {
+        if (writer.hasCapacityFor(JournalCodec.bytes(epochs))) {
             append(epochs);
             writer.force();
         }

@@ -9,20 +9,20 @@ import java.io.IOException;
 public final class CorruptDataException extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String what;
+    private final String description;
 
-    public CorruptDataException(String what) {
-        super(what);
-        this.what = what;
+    public CorruptDataException(String description) {
+        super(description);
+        this.description = description;
     }
 
-    public CorruptDataException(String what, Throwable cause) {
-        super(what, cause);
-        this.what = what;
+    public CorruptDataException(String description, Throwable cause) {
+        super(description, cause);
+        this.description = description;
     }
 
     /** Returns the message. */
-    public String what() {
-        return what;
+    public String description() {
+        return description;
     }
 }

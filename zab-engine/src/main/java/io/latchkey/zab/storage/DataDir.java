@@ -34,7 +34,7 @@ final class DataDir implements AutoCloseable {
         Directories.create(path);
         // Detect use by this process without opening the lock file: on POSIX, closing any descriptor for it would
         // release the existing lock.
-        if (self().equals(owner(path))) {
+        if (currentProcess().equals(owner(path))) {
             throw inUse(path);
         }
         FileChannel file =
@@ -53,7 +53,7 @@ final class DataDir implements AutoCloseable {
 
     private static void writeOwner(Path file) throws IOException {
         try {
-            Files.writeString(file, self());
+            Files.writeString(file, currentProcess());
         } catch (IOException e) {
             throw new IOException(
                     "cannot write " + file + " (" + e.getMessage() + "); free disk space and restart the server", e);
@@ -92,7 +92,7 @@ final class DataDir implements AutoCloseable {
     }
 
     /** Returns the id of the process that is using the directory, without locking or modifying anything. */
-    static Optional<String> user(Path path) throws IOException {
+    static Optional<String> owningProcess(Path path) throws IOException {
         String owner = owner(path);
         return owner.isEmpty()
                 ? Optional.empty()
@@ -102,7 +102,7 @@ final class DataDir implements AutoCloseable {
     }
 
     /** Returns the process id and start time. The id alone can be reused, and always is in a container. */
-    private static String self() {
+    private static String currentProcess() {
         return identity(ProcessHandle.current());
     }
 

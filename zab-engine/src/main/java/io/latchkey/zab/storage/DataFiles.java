@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
 public final class DataFiles {
     private final @Nullable Path journal;
     private final @Nullable Path snapshots;
-    private final @Nullable String user;
+    private final @Nullable String owningProcess;
 
-    private DataFiles(@Nullable Path journal, @Nullable Path snapshots, @Nullable String user) {
+    private DataFiles(@Nullable Path journal, @Nullable Path snapshots, @Nullable String owningProcess) {
         this.journal = journal;
         this.snapshots = snapshots;
-        this.user = user;
+        this.owningProcess = owningProcess;
     }
 
     /**
@@ -45,7 +45,7 @@ public final class DataFiles {
                     dataDir + " contains no journal or snapshots; specify a server's data directory (data.dir) or a "
                             + DataQuarantine.PREFIX + "<n> directory inside it");
         }
-        return new DataFiles(journal, snapshots, DataDir.user(dataDir).orElse(null));
+        return new DataFiles(journal, snapshots, DataDir.owningProcess(dataDir).orElse(null));
     }
 
     private static @Nullable Path existing(Path directory) {
@@ -53,8 +53,8 @@ public final class DataFiles {
     }
 
     /** Returns the process that is using the directory, or null. */
-    public @Nullable String user() {
-        return user;
+    public @Nullable String owningProcess() {
+        return owningProcess;
     }
 
     /** @throws IOException on an I/O error; corruption is described in the report instead */
@@ -115,7 +115,7 @@ public final class DataFiles {
         private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
 
         private final NavigableMap<Integer, Path> paths;
-        private final NavigableMap<Integer, SegmentHeader> heads = new TreeMap<>();
+        private final NavigableMap<Integer, SegmentHeader> headers = new TreeMap<>();
         private final RecordVisitor visitor;
         private final List<SegmentReport> reports = new ArrayList<>();
         private @Nullable JournalReplayer fold;
@@ -129,7 +129,7 @@ public final class DataFiles {
         /** @param directory the segment directory */
         static JournalReport read(Path directory, RecordVisitor visitor) throws IOException {
             JournalReader reader = new JournalReader(new SegmentFiles(directory).segments(), visitor);
-            reader.readHeads();
+            reader.readHeaders();
             reader.readSegments();
             JournalReplayer folded = reader.fold();
             return new JournalReport(
@@ -140,12 +140,12 @@ public final class DataFiles {
                     reader.problem);
         }
 
-        private void readHeads() throws IOException {
+        private void readHeaders() throws IOException {
             for (Map.Entry<Integer, Path> entry : paths.entrySet()) {
                 try (SegmentScan scan = new SegmentScan(entry.getValue(), entry.getKey())) {
                     ByteBuffer first = scan.next();
-                    if (first != null && JournalCodec.isHead(first)) {
-                        heads.put(entry.getKey(), JournalCodec.head(first));
+                    if (first != null && JournalCodec.isSegmentHeader(first)) {
+                        headers.put(entry.getKey(), JournalCodec.head(first));
                     }
                 } catch (CorruptDataException | UnsupportedFormatException e) {
                     LOG.debug("this error is reported when the segment is read", e);
@@ -157,7 +157,7 @@ public final class DataFiles {
             Integer before = null;
             for (Map.Entry<Integer, Path> entry : paths.entrySet()) {
                 if (before != null && before + 1 != entry.getKey()) {
-                    note("segment " + (before + 1) + " is missing");
+                    recordProblem("segment " + (before + 1) + " is missing");
                 }
                 before = entry.getKey();
                 read(before, entry.getValue());
@@ -172,16 +172,16 @@ public final class DataFiles {
                     read(scan, number, path);
                 } catch (CorruptDataException | UnsupportedFormatException e) {
                     found = String.valueOf(e.getMessage());
-                    note(found);
+                    recordProblem(found);
                 }
-                int counted = Math.min(scan.records(), counted(number));
+                int counted = Math.min(scan.records(), validRecordCount(number));
                 reports.add(
                         new SegmentReport(path, scan.records(), counted, scan.position(), base, fold().last(), found));
             }
         }
 
         private void read(SegmentScan scan, int number, Path path) throws IOException {
-            int counted = counted(number);
+            int counted = validRecordCount(number);
             for (ByteBuffer record = scan.next(); record != null; record = scan.next()) {
                 if (scan.records() > 1) {
                     take(
@@ -189,7 +189,7 @@ public final class DataFiles {
                             record,
                             new RecordVisitor.Position(
                                     path, scan.records() - 1, scan.position(), scan.records() <= counted));
-                } else if (fold == null && heads.containsKey(number)) {
+                } else if (fold == null && headers.containsKey(number)) {
                     SegmentHeader head = JournalCodec.head(record);
                     fold = new JournalReplayer(head.base(), head.epochs());
                 }
@@ -197,7 +197,7 @@ public final class DataFiles {
             if (number == paths.lastKey()) {
                 scan.checkEnd();
             } else if (scan.records() < counted && counted < Integer.MAX_VALUE) {
-                throw scan.damage("the next segment's header counts " + counted + " records in this one");
+                throw scan.missingRecord("the next segment's header counts " + counted + " records in this one");
             }
         }
 
@@ -205,21 +205,21 @@ public final class DataFiles {
          * Returns the segment's number of valid records according to the next segment's header, or all if that is
          * unavailable.
          */
-        private int counted(int number) {
-            SegmentHeader next = heads.get(number + 1);
+        private int validRecordCount(int number) {
+            SegmentHeader next = headers.get(number + 1);
             return next == null ? Integer.MAX_VALUE : next.previousRecords();
         }
 
         private void take(SegmentScan scan, ByteBuffer record, RecordVisitor.Position position) throws IOException {
             JournalRecord step = JournalCodec.decode(record);
             if (step == null) {
-                throw scan.unknown();
+                throw scan.unsupportedRecord();
             }
             visitor.visit(position, step);
             if (!position.counted() || problem != null) {
                 return;
             }
-            String whyRefused = fold().whyRefused(step);
+            String whyRefused = fold().rejectionReason(step);
             if (whyRefused != null) {
                 throw scan.contradiction(whyRefused);
             }
@@ -231,7 +231,7 @@ public final class DataFiles {
         }
 
         /** Records a problem. The history is known only up to the first one. */
-        private void note(String what) {
+        private void recordProblem(String what) {
             if (problem == null) {
                 problem = what;
             }

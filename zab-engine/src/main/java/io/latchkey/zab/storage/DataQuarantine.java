@@ -26,7 +26,7 @@ final class DataQuarantine {
     /** The maximum number of quarantined data sets. A disk that produces more is not trustworthy. */
     static final int KEPT_MAX = 8;
 
-    private static final String DECISION = "latchkey.setting-aside";
+    private static final String MARKER = "latchkey.setting-aside";
     private static final String HALF_WRITTEN = ".writing";
 
     /** Performs a durable rename. */
@@ -50,27 +50,27 @@ final class DataQuarantine {
     }
 
     /** Returns whether any quarantined data exists. */
-    boolean any() throws IOException {
+    boolean hasQuarantinedData() throws IOException {
         return !numbers().isEmpty();
     }
 
     /**
      * Durably moves the journal and snapshots, none of which may be open.
      *
-     * @param why a human-readable reason
+     * @param reason a human-readable reason
      * @return the new location
      * @throws IOException if too many sets exist or the disk fails; either nothing was moved or the next start
      *     completes the move
      */
-    Path move(String why) throws IOException {
+    Path move(String reason) throws IOException {
         List<Integer> kept = numbers();
         if (kept.size() >= KEPT_MAX) {
-            throw new IOException(why + ". The data was not quarantined, because " + dataDir + " already holds "
+            throw new IOException(reason + ". The data was not quarantined, because " + dataDir + " already holds "
                     + KEPT_MAX + " quarantine directories; replace the disk, or move the " + PREFIX
                     + "* directories elsewhere");
         }
         int number = kept.isEmpty() ? 1 : kept.get(kept.size() - 1) + 1;
-        decide(number, why);
+        writeMarker(number, reason);
         Path moved = finish();
         if (moved == null) {
             throw new IOException("the quarantine marker of " + dataDir + " disappeared during the move");
@@ -78,14 +78,14 @@ final class DataQuarantine {
         return moved;
     }
 
-    private void decide(int number, String why) throws IOException {
-        Path writing = dataDir.resolve(DECISION + HALF_WRITTEN);
-        byte[] text = (number + "\n" + why + "\n").getBytes(StandardCharsets.UTF_8);
+    private void writeMarker(int number, String reason) throws IOException {
+        Path writing = dataDir.resolve(MARKER + HALF_WRITTEN);
+        byte[] text = (number + "\n" + reason + "\n").getBytes(StandardCharsets.UTF_8);
         Files.write(writing, text);
         try (FileChannel file = FileChannel.open(writing, StandardOpenOption.WRITE)) {
             file.force(true);
         }
-        mover.move(writing, decision());
+        mover.move(writing, markerFile());
     }
 
     /**
@@ -94,25 +94,25 @@ final class DataQuarantine {
      */
     @Nullable
     Path finish() throws IOException {
-        RetryingFileOps.delete(dataDir.resolve(DECISION + HALF_WRITTEN));
-        if (!Files.exists(decision())) {
+        RetryingFileOps.delete(dataDir.resolve(MARKER + HALF_WRITTEN));
+        if (!Files.exists(markerFile())) {
             return null;
         }
         int number = decided();
         move(logDir, DiskStorage.JOURNAL, number);
         move(dataDir, DiskStorage.SNAPSHOTS, number);
         Path moved = damaged(dataDir, number);
-        mover.move(decision(), moved.resolve(REASON));
+        mover.move(markerFile(), moved.resolve(REASON));
         return moved;
     }
 
     private int decided() throws IOException {
-        String first = Files.readString(decision()).lines().findFirst().orElse("");
+        String first = Files.readString(markerFile()).lines().findFirst().orElse("");
         try {
             return Integer.parseInt(first);
         } catch (NumberFormatException e) {
             throw new IOException(
-                    "the first line of " + decision() + " must be the number of a " + PREFIX
+                    "the first line of " + markerFile() + " must be the number of a " + PREFIX
                             + "<number> directory, but is \"" + first + "\"",
                     e);
         }
@@ -128,8 +128,8 @@ final class DataQuarantine {
         }
     }
 
-    private Path decision() {
-        return dataDir.resolve(DECISION);
+    private Path markerFile() {
+        return dataDir.resolve(MARKER);
     }
 
     private static Path damaged(Path root, int number) {

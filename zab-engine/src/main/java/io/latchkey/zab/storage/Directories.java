@@ -67,7 +67,7 @@ final class Directories {
 
     /** Fsyncs the directory's entries, where the platform supports it. */
     static void force(Path directory) throws IOException {
-        if (!Platform.of(directory).syncsFolders()) {
+        if (!Platform.of(directory).supportsDirectorySync()) {
             return;
         }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {

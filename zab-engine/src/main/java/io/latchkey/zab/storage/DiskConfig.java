@@ -9,12 +9,12 @@ import java.nio.file.Path;
  * @param logDir contains the journal; may be {@code dataDir} or a directory on a faster disk
  * @param segmentBytes the size of a journal segment, rounded up to whole blocks; at most 1 GiB
  * @param recordBytesMax the maximum transaction size, from 1 KiB to 64 MiB
- * @param copiesElsewhere whether other servers replicate the history. If so, corrupt data is quarantined and the server
+ * @param replicated whether other servers replicate the history. If so, corrupt data is quarantined and the server
  *     starts empty; otherwise startup fails
  * @param freeBytesMin the free disk space below which client writes are rejected, or 0 for no limit
  */
 public record DiskConfig(
-        Path dataDir, Path logDir, long segmentBytes, int recordBytesMax, boolean copiesElsewhere, long freeBytesMin) {
+        Path dataDir, Path logDir, long segmentBytes, int recordBytesMax, boolean replicated, long freeBytesMin) {
     private static final long SEGMENT_BYTES = 64 << 20;
     private static final int RECORD_BYTES_MAX = 3 << 20;
     private static final long FREE_BYTES_MIN = 256 << 20;

@@ -23,14 +23,14 @@ public final class DiskStorage implements Storage {
     static final String JOURNAL = "journal";
 
     /** The remedy appended to messages about corruption that the server cannot repair. */
-    private static final String WHAT_TO_DO =
+    private static final String REMEDY =
             "Nothing was changed. If the other servers of the cluster are running, move this server's data"
                     + " directory aside and start it empty; it then copies all data from the leader. Otherwise restore the"
                     + " directory from a backup";
 
     private final DiskConfig config;
     private final List<DataDir> held;
-    private final DataQuarantine aside;
+    private final DataQuarantine quarantine;
     private SnapshotDir snapshots;
     private SegmentFiles segments;
     private @Nullable ChronicleJournal journal;
@@ -39,8 +39,8 @@ public final class DiskStorage implements Storage {
     private DiskStorage(DiskConfig config, List<DataDir> held) throws IOException {
         this.config = config;
         this.held = held;
-        this.aside = new DataQuarantine(config.dataDir(), config.logDir());
-        Path unfinished = aside.finish();
+        this.quarantine = new DataQuarantine(config.dataDir(), config.logDir());
+        Path unfinished = quarantine.finish();
         if (unfinished != null) {
             LOG.warn("finished an interrupted quarantine of corrupt files; they are now in {}", unfinished);
         }
@@ -80,15 +80,15 @@ public final class DiskStorage implements Storage {
 
     /**
      * Quarantines the data of a stopped server so that it can be replaced. A server that starts before then behaves as
-     * after {@link #setAside}.
+     * after {@link #quarantine}.
      *
-     * @param why a human-readable reason
+     * @param reason a human-readable reason
      * @return the new location of the data
      * @throws IOException on an I/O error, or if a server is using the data
      */
-    public static Path retire(DiskConfig config, String why) throws IOException {
+    public static Path retire(DiskConfig config, String reason) throws IOException {
         try (DiskStorage storage = open(config)) {
-            return storage.aside.move(why);
+            return storage.quarantine.move(reason);
         }
     }
 
@@ -106,30 +106,30 @@ public final class DiskStorage implements Storage {
             throw new IllegalStateException("already recovered");
         }
         try {
-            return recoverSound();
+            return recoverIntact();
         } catch (CorruptDataException e) {
-            if (!config.copiesElsewhere()) {
-                throw new CorruptDataException(e.what() + ". " + WHAT_TO_DO, e);
+            if (!config.replicated()) {
+                throw new CorruptDataException(e.description() + ". " + REMEDY, e);
             }
-            setAside(e.what());
-            return recoverSound();
+            quarantine(e.description());
+            return recoverIntact();
         }
     }
 
     /** Recovers without modifying anything until all data has been verified. */
-    private DurableState recoverSound() throws IOException {
+    private DurableState recoverIntact() throws IOException {
         JournalRecovery recovery = JournalRecovery.withLosses(segments);
         JournalReplayer fold = recovery.fold();
-        checkJournalIsThere(recovery);
-        CorruptDataException damage = recovery.losses.damage();
+        checkJournalComplete(recovery);
+        CorruptDataException damage = recovery.losses.firstCorruption();
         if (damage != null) {
             return recoverWithout(recovery, damage);
         }
-        long snapshot = newestSound(fold);
+        long snapshot = newestIntactSnapshot(fold);
         ChronicleJournal opened = ChronicleJournal.open(segments, config, recovery);
         journal = opened;
-        if (recovery.segments.isEmpty() && aside.any()) {
-            write(JournalRecord.Epochs.SET_ASIDE, opened, fold);
+        if (recovery.segments.isEmpty() && quarantine.hasQuarantinedData()) {
+            write(JournalRecord.Epochs.QUARANTINED, opened, fold);
         }
         if (snapshot > fold.last()) {
             // The snapshot is ahead of the journal. Record that later entries follow the snapshot.
@@ -139,20 +139,20 @@ public final class DiskStorage implements Storage {
     }
 
     private DurableState recoverWithout(JournalRecovery recovery, CorruptDataException damage) throws IOException {
-        if (!config.copiesElsewhere() || recovery.losses.mayHidePromise(snapshots.list())) {
+        if (!config.replicated() || recovery.losses.mayHidePromise(snapshots.list())) {
             throw damage;
         }
-        JournalRepair plan = new JournalRepair(recovery, newestSound(recovery.fold()));
+        JournalRepair plan = new JournalRepair(recovery, newestIntactSnapshot(recovery.fold()));
         repair = plan;
         List<Long> needed = plan.needed();
         if (!needed.isEmpty()) {
-            throw new MissingProposalsException(damage, needed, plan.left());
+            throw new MissingProposalsException(damage, needed, plan.surviving());
         }
         LOG.warn(
                 "{}. The affected records are not needed, and the segment is being rewritten. Check the disk",
-                damage.what());
+                damage.description());
         repair(List.of());
-        return recoverSound();
+        return recoverIntact();
     }
 
     @Override
@@ -175,7 +175,7 @@ public final class DiskStorage implements Storage {
      * Detects a journal that lost its tail: an epoch is always journaled as accepted before any snapshot of it is
      * taken.
      */
-    private void checkJournalIsThere(JournalRecovery recovery) throws IOException {
+    private void checkJournalComplete(JournalRecovery recovery) throws IOException {
         for (long snapshot : snapshots.list()) {
             if (Zxid.epoch(snapshot) > recovery.fold().epochs().acceptedEpoch()) {
                 throw new CorruptDataException("the journal in " + segments.directory + " is truncated or lost: it "
@@ -189,27 +189,27 @@ public final class DiskStorage implements Storage {
     }
 
     @Override
-    public void setAside(String why) throws IOException {
+    public void quarantine(String reason) throws IOException {
         if (journal != null) {
             journal.close();
             journal = null;
         }
         repair = null;
-        Path where = aside.move(why);
+        Path where = quarantine.move(reason);
         snapshots = openSnapshots();
         segments = openSegments();
         LOG.warn(
                 "{}. All data of this server was quarantined in {}. The server starts empty and does not vote until"
                         + " it has caught up with the leader. Check the disk, then delete that directory",
-                why,
+                reason,
                 where);
     }
 
     /** Returns the newest intact snapshot. A corrupt one is tolerated if the journal extends back to an older one. */
-    private long newestSound(JournalReplayer fold) throws IOException {
+    private long newestIntactSnapshot(JournalReplayer fold) throws IOException {
         List<Long> candidates = new ArrayList<>(snapshots.list());
         Map<Long, CorruptDataException> damaged = new TreeMap<>();
-        Long newest = fold.newestFitting(candidates);
+        Long newest = fold.newestMatching(candidates);
         while (newest != null && newest != Zxid.NONE) {
             try {
                 snapshots.check(newest);
@@ -217,7 +217,7 @@ public final class DiskStorage implements Storage {
             } catch (CorruptDataException e) {
                 damaged.put(newest, e);
                 candidates.remove(newest);
-                newest = fold.newestFitting(candidates);
+                newest = fold.newestMatching(candidates);
             }
         }
         if (newest == null) {
@@ -228,7 +228,7 @@ public final class DiskStorage implements Storage {
                     "{}; no data is lost because the journal reaches back to {}; the file was retained as {}",
                     entry.getValue().getMessage(),
                     Zxid.toString(newest),
-                    snapshots.setAside(entry.getKey()));
+                    snapshots.quarantine(entry.getKey()));
         }
         return newest;
     }
@@ -247,7 +247,7 @@ public final class DiskStorage implements Storage {
     public DiskSpace space() throws IOException {
         long free = Long.MAX_VALUE;
         for (Path directory : List.of(config.dataDir(), config.logDir())) {
-            free = Math.min(free, free(directory));
+            free = Math.min(free, freeBytes(directory));
         }
         return new DiskSpace(free, config.freeBytesMin());
     }
@@ -256,7 +256,7 @@ public final class DiskStorage implements Storage {
      * Returns the free space, or {@link Long#MAX_VALUE} if the file system does not report it. Avoids FileStore, which
      * needs a file descriptor (they may be exhausted) and the mount table (missing in a chroot).
      */
-    static long free(Path directory) {
+    static long freeBytes(Path directory) {
         File place = directory.toFile();
         long free = place.getUsableSpace();
         return free > 0 || place.getTotalSpace() > 0 ? free : Long.MAX_VALUE;
@@ -320,7 +320,7 @@ public final class DiskStorage implements Storage {
         }
 
         /** Returns the surviving proposals. */
-        List<Proposal> left() {
+        List<Proposal> surviving() {
             return recovery.fold().log().stream().filter(p -> !losses.isLost(p)).toList();
         }
 
@@ -349,7 +349,10 @@ public final class DiskStorage implements Storage {
                         .toList();
                 if (!gaps.isEmpty()) {
                     segmentRepair.repair(
-                            segment.getKey(), segment.getValue(), gaps, (gap, zxid) -> lost(gap, zxid, byZxid));
+                            segment.getKey(),
+                            segment.getValue(),
+                            gaps,
+                            (gap, zxid) -> replacementFor(gap, zxid, byZxid));
                 }
             }
         }
@@ -358,7 +361,7 @@ public final class DiskStorage implements Storage {
          * Returns the replacement for a lost record. If a snapshot covers it, the history starts after it. If it was
          * truncated later, its content is irrelevant, but a record must exist to be truncated.
          */
-        private JournalRecord lost(CorruptRange gap, long zxid, Map<Long, Proposal> found) {
+        private JournalRecord replacementFor(CorruptRange gap, long zxid, Map<Long, Proposal> found) {
             if (gap.last() <= snapshot) {
                 return new JournalRecord.Install(gap.last());
             }

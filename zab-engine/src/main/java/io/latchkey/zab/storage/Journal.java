@@ -25,13 +25,13 @@ public interface Journal extends AutoCloseable {
      *
      * @param bytes the total size of their transactions
      */
-    default boolean takesAtOnce(int records, long bytes) {
+    default boolean canAppendWithoutBlocking(int records, long bytes) {
         return false;
     }
 
     /**
      * Like {@link #force()}, but performed asynchronously by the calling thread's loop. Only for records that passed
-     * {@link #takesAtOnce}.
+     * {@link #canAppendWithoutBlocking}.
      *
      * @param ended called on the loop's thread once all records are durable, or with the cause of failure; no other
      *     method may be called until then
@@ -82,7 +82,7 @@ public interface Journal extends AutoCloseable {
              * The state after quarantining a disk's data. Having promised the first epoch signals that the cluster is
              * not new, so that several such disks cannot become its initial voters and lose the data.
              */
-            static final Epochs SET_ASIDE = new Epochs(1, 0, DurableState.UNLABELLED);
+            static final Epochs QUARANTINED = new Epochs(1, 0, DurableState.UNLABELLED);
         }
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * missing.
  */
 final class JournalCodec {
-    static final int HEAD_BYTES = 32;
+    static final int HEADER_BYTES = 32;
 
     /** The prefix length up to and including the segment number. */
     static final int NUMBERED_BYTES = 12;
@@ -62,13 +62,13 @@ final class JournalCodec {
         if (record instanceof JournalRecord.Append append) {
             QuorumConfig config = append.proposal().config();
             int configBytes = config == null ? 0 : 4 + QuorumFormat.encode(config).length;
-            return HEAD_BYTES + configBytes + append.proposal().txnBytes();
+            return HEADER_BYTES + configBytes + append.proposal().txnBytes();
         }
-        return HEAD_BYTES + (record instanceof JournalRecord.Epochs ? EPOCHS_PAYLOAD_BYTES : 0);
+        return HEADER_BYTES + (record instanceof JournalRecord.Epochs ? EPOCHS_PAYLOAD_BYTES : 0);
     }
 
     static byte[] encode(Position position, SegmentHeader head) {
-        ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + HEAD_PAYLOAD_BYTES);
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + HEAD_PAYLOAD_BYTES);
         put(start(out, position, HEAD, head.base()).putInt(head.previousRecords()), head.epochs());
         seal(out);
         return out.array();
@@ -97,7 +97,7 @@ final class JournalCodec {
     private static void put(ByteBuffer out, Position position, Proposal proposal) {
         QuorumConfig config = proposal.config();
         if (config == null) {
-            start(out, position, APPEND, proposal.zxid()).put(proposal.bytes(), proposal.from(), proposal.txnBytes());
+            start(out, position, APPEND, proposal.zxid()).put(proposal.bytes(), proposal.offset(), proposal.txnBytes());
             return;
         }
         byte[] configBytes = QuorumFormat.encode(config);
@@ -131,13 +131,13 @@ final class JournalCodec {
      * Returns the declared length of a record at this position, or -1 if none can start here. Requires at least 16
      * remaining bytes.
      */
-    static int claimedBytes(ByteBuffer at) {
+    static int declaredLength(ByteBuffer at) {
         int start = at.position();
         if (at.getShort(start + 4) != MAGIC || at.get(start + 6) < FIRST_VERSION) {
             return -1;
         }
         int bytes = at.getInt(start + 12);
-        return bytes >= HEAD_BYTES ? bytes : -1;
+        return bytes >= HEADER_BYTES ? bytes : -1;
     }
 
     /**
@@ -146,7 +146,7 @@ final class JournalCodec {
      *
      * @param step the alignment of records
      */
-    static int firstPossible(ByteBuffer in, int bytes, int step, int segment) {
+    static int findCandidateOffset(ByteBuffer in, int bytes, int step, int segment) {
         int start = in.position();
         for (int at = 0; at < bytes; at += step) {
             if (in.getInt(start + at + 8) == segment && in.getShort(start + at + 4) == MAGIC) {
@@ -157,9 +157,9 @@ final class JournalCodec {
     }
 
     /** Returns whether the buffer holds exactly one intact record of this segment, possibly of a later version. */
-    static boolean isWhole(ByteBuffer record, int segment) {
-        return record.remaining() >= HEAD_BYTES
-                && claimedBytes(record) == record.remaining()
+    static boolean isIntact(ByteBuffer record, int segment) {
+        return record.remaining() >= HEADER_BYTES
+                && declaredLength(record) == record.remaining()
                 && record.getInt(record.position() + 8) == segment
                 && record.getInt(record.position()) == crc(record);
     }
@@ -181,8 +181,8 @@ final class JournalCodec {
         return record.getLong(record.position() + 24);
     }
 
-    static boolean isHead(ByteBuffer record) {
-        return type(record) == HEAD && record.remaining() == HEAD_BYTES + HEAD_PAYLOAD_BYTES - missingBytes(record);
+    static boolean isSegmentHeader(ByteBuffer record) {
+        return type(record) == HEAD && record.remaining() == HEADER_BYTES + HEAD_PAYLOAD_BYTES - missingBytes(record);
     }
 
     static SegmentHeader head(ByteBuffer record) {
@@ -194,11 +194,11 @@ final class JournalCodec {
     static @Nullable JournalRecord decode(ByteBuffer record) {
         int at = record.position();
         long zxid = zxid(record);
-        int payload = record.remaining() - HEAD_BYTES;
+        int payload = record.remaining() - HEADER_BYTES;
         byte type = type(record);
         if (type == APPEND) {
             byte[] txn = new byte[payload];
-            record.get(at + HEAD_BYTES, txn);
+            record.get(at + HEADER_BYTES, txn);
             return new JournalRecord.Append(new Proposal(zxid, txn));
         }
         if (type == TRUNCATE && payload == 0) {
@@ -214,7 +214,7 @@ final class JournalCodec {
     }
 
     private static JournalRecord.@Nullable Append reconfiguration(ByteBuffer record, long zxid, int payload) {
-        int at = record.position() + HEAD_BYTES;
+        int at = record.position() + HEADER_BYTES;
         int configBytes = payload < 4 ? -1 : record.getInt(at);
         if (configBytes < 0 || configBytes > payload - 4) {
             return null;

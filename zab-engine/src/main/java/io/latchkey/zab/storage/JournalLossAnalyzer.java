@@ -25,20 +25,20 @@ final class JournalLossAnalyzer {
     final List<CorruptRange> gaps = new ArrayList<>();
     private final byte[] lost = {}; // A placeholder for lost transactions.
     private int proposals;
-    private @Nullable CorruptDataException damage;
+    private @Nullable CorruptDataException firstCorruption;
     private @Nullable CorruptDataException unconfirmed; // The last gap, until later records confirm it.
     private int gapsBeforeEpochs; // The number of gaps that are followed by an epochs record.
 
     /** Assumes that the missing records were the epoch's next proposals. Later records must confirm this. */
-    void add(CorruptRange gap, CorruptDataException why, JournalReplayer fold) throws CorruptDataException {
+    void add(CorruptRange gap, CorruptDataException reason, JournalReplayer fold) throws CorruptDataException {
         proposals += gap.count();
         boolean fits = Zxid.counter(gap.after()) + gap.count() <= Zxid.COUNTER_MAX;
         if (unconfirmed != null || gaps.size() == GAPS_MAX || proposals > PROPOSALS_MAX || !fits) {
-            throw why;
+            throw reason;
         }
         gaps.add(gap);
-        damage = damage == null ? why : damage;
-        unconfirmed = gap.count() == 0 ? null : why;
+        firstCorruption = firstCorruption == null ? reason : firstCorruption;
+        unconfirmed = gap.count() == 0 ? null : reason;
         for (long zxid = gap.after() + 1; zxid <= gap.last(); zxid++) {
             fold.apply(new JournalRecord.Append(new Proposal(zxid, lost)));
         }
@@ -59,10 +59,10 @@ final class JournalLossAnalyzer {
     }
 
     /** Validates against the next segment's header, which records where this segment's history ends. */
-    void checkHead(SegmentHeader next, JournalReplayer fold) throws CorruptDataException {
+    void checkHeader(SegmentHeader next, JournalReplayer fold) throws CorruptDataException {
         boolean same = fold.last() == next.base() && fold.epochs().equals(next.epochs());
-        if (!same && damage != null) {
-            throw damage;
+        if (!same && firstCorruption != null) {
+            throw firstCorruption;
         }
         unconfirmed = null;
     }
@@ -79,21 +79,21 @@ final class JournalLossAnalyzer {
             throw unconfirmed;
         }
         for (CorruptRange gap : gaps) {
-            if (gap.segment() == segment && gap.end() > durable && damage != null) {
-                throw damage;
+            if (gap.segment() == segment && gap.end() > durable && firstCorruption != null) {
+                throw firstCorruption;
             }
         }
     }
 
     /** Returns the first gap and the evidence for it, or null if nothing is missing. */
     @Nullable
-    CorruptDataException damage() {
-        return damage;
+    CorruptDataException firstCorruption() {
+        return firstCorruption;
     }
 
     /** Returns whether the proposal is a placeholder for a lost one. */
     boolean isLost(Proposal proposal) {
-        return !proposal.isElsewhere() && proposal.txn() == lost;
+        return !proposal.isExternal() && proposal.txn() == lost;
     }
 
     /**

@@ -53,7 +53,7 @@ final class JournalRecovery {
      */
     static JournalRecovery of(SegmentFiles files) throws IOException {
         JournalRecovery recovery = withLosses(files);
-        CorruptDataException damage = recovery.losses.damage();
+        CorruptDataException damage = recovery.losses.firstCorruption();
         if (damage != null) {
             throw damage;
         }
@@ -79,7 +79,7 @@ final class JournalRecovery {
     }
 
     /** Returns the header of the next segment. */
-    SegmentHeader nextHead() {
+    SegmentHeader nextHeader() {
         return new SegmentHeader(lastRecords, fold.last(), fold.epochs());
     }
 
@@ -89,7 +89,7 @@ final class JournalRecovery {
 
     private void read() throws IOException {
         checkNoneIsMissing();
-        NavigableMap<Integer, SegmentHeader> heads = heads();
+        NavigableMap<Integer, SegmentHeader> heads = readHeaders();
         for (Map.Entry<Integer, SegmentHeader> entry : heads.entrySet()) {
             int number = entry.getKey();
             if (segments.isEmpty()) {
@@ -124,7 +124,7 @@ final class JournalRecovery {
         int next = expected == null ? SegmentFiles.FIRST_NUMBER : expected;
         // A segment is preallocated only after the previous one has started.
         checkNoneIsAbove(next, files.precreated());
-        checkNoneIsAbove(next, files.halfPrepared());
+        checkNoneIsAbove(next, files.partiallyPreallocated());
     }
 
     private void checkNoneIsAbove(int next, NavigableMap<Integer, Path> prepared) throws CorruptDataException {
@@ -140,19 +140,19 @@ final class JournalRecovery {
     }
 
     /** Reads all segment headers. The last segment is ignored if its first write was torn. */
-    private NavigableMap<Integer, SegmentHeader> heads() throws IOException {
+    private NavigableMap<Integer, SegmentHeader> readHeaders() throws IOException {
         TreeMap<Integer, SegmentHeader> heads = new TreeMap<>();
         for (Map.Entry<Integer, Path> entry : paths.entrySet()) {
             int number = entry.getKey();
             try (SegmentScan scan = new SegmentScan(entry.getValue(), number)) {
                 ByteBuffer record = scan.next();
-                if (record != null && JournalCodec.isHead(record)) {
+                if (record != null && JournalCodec.isSegmentHeader(record)) {
                     heads.put(number, JournalCodec.head(record));
                     continue;
                 }
                 scan.checkEnd();
                 if (number != paths.lastKey()) {
-                    throw scan.damage("it is not the last segment");
+                    throw scan.missingRecord("it is not the last segment");
                 }
                 if (heads.isEmpty() && number != SegmentFiles.FIRST_NUMBER) {
                     throw missing(number - 1, entry.getValue());
@@ -169,13 +169,13 @@ final class JournalRecovery {
             ByteBuffer record = scan.next();
             if (record == null) {
                 String proof = "the next segment's header counts " + counted + " records in this one";
-                record = nextAfterGap(scan, scan.damage(proof), counted);
+                record = nextAfterGap(scan, scan.missingRecord(proof), counted);
             }
             if (record != null) {
                 take(scan, record);
             }
         }
-        losses.checkHead(next, fold);
+        losses.checkHeader(next, fold);
         if (fold.last() != next.base() || !fold.epochs().equals(next.epochs())) {
             throw scan.contradiction("the next segment starts after " + Zxid.toString(next.base())
                     + ", but this one ends at " + Zxid.toString(fold.last()));
@@ -187,7 +187,7 @@ final class JournalRecovery {
         while (true) {
             ByteBuffer record = scan.next();
             if (record == null) {
-                CorruptDataException damage = scan.damageHere();
+                CorruptDataException damage = scan.findCorruption();
                 record = damage == null ? null : nextAfterGap(scan, damage, Integer.MAX_VALUE);
             }
             if (record == null) {
@@ -215,18 +215,18 @@ final class JournalRecovery {
         }
         JournalRecord step = JournalCodec.decode(record);
         if (step == null) {
-            throw scan.unknown();
+            throw scan.unsupportedRecord();
         }
         losses.check(step, fold);
-        String whyRefused = fold.whyRefused(step);
+        String whyRefused = fold.rejectionReason(step);
         if (whyRefused != null) {
             throw scan.contradiction(whyRefused);
         }
-        fold.apply(left(scan, record, step));
+        fold.apply(withTxnOnDisk(scan, record, step));
     }
 
     /** Returns the record with its transaction left on disk. */
-    private JournalRecord left(SegmentScan scan, ByteBuffer record, JournalRecord step) {
+    private JournalRecord withTxnOnDisk(SegmentScan scan, ByteBuffer record, JournalRecord step) {
         StoredProposal.OpenSegment segment = found;
         return segment != null && step instanceof JournalRecord.Append append
                 ? new JournalRecord.Append(
@@ -249,7 +249,7 @@ final class JournalRecovery {
         for (Segment segment : segments) {
             files.seal(segment.number());
         }
-        files.deleteHalfDone();
+        files.deleteLeftovers();
         RetryingFileOps.delete(files.metadata());
         files.force();
     }

@@ -45,7 +45,7 @@ final class JournalReplayer {
 
     /** Returns why the record cannot follow the ones replayed so far, or null if it can. */
     @Nullable
-    String whyRefused(JournalRecord record) {
+    String rejectionReason(JournalRecord record) {
         if (record instanceof JournalRecord.Append append) {
             long zxid = append.proposal().zxid();
             return Zxid.follows(zxid, last())
@@ -66,7 +66,7 @@ final class JournalReplayer {
         return null;
     }
 
-    /** Applies a record that {@link #whyRefused} accepts. */
+    /** Applies a record that {@link #rejectionReason} accepts. */
     void apply(JournalRecord record) {
         if (record instanceof JournalRecord.Append append) {
             log.add(append.proposal());
@@ -105,7 +105,7 @@ final class JournalReplayer {
      * before it. The latter is valid because a commit, and thus a snapshot, may precede the proposal's local
      * durability.
      */
-    boolean fits(long snapshotZxid) {
+    boolean matchesSnapshot(long snapshotZxid) {
         return snapshotZxid == floor || snapshotZxid > last() || contains(snapshotZxid);
     }
 
@@ -132,9 +132,9 @@ final class JournalReplayer {
      * snapshot is needed, otherwise null.
      */
     @Nullable
-    Long newestFitting(List<Long> snapshots) {
+    Long newestMatching(List<Long> snapshots) {
         for (int i = snapshots.size() - 1; i >= 0; i--) {
-            if (snapshots.get(i) >= floor && fits(snapshots.get(i))) {
+            if (snapshots.get(i) >= floor && matchesSnapshot(snapshots.get(i))) {
                 return snapshots.get(i);
             }
         }

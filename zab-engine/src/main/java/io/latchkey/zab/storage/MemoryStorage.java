@@ -37,7 +37,7 @@ public final class MemoryStorage implements Storage {
         try {
             crash(0);
             journal = new MemoryJournal(lock, forced);
-            Long snapshot = forced.newestFitting(snapshots.list());
+            Long snapshot = forced.newestMatching(snapshots.list());
             if (snapshot == null) {
                 throw new CorruptDataException("no snapshot at or after " + Zxid.toString(forced.floor())
                         + ", where the journal in memory starts");
@@ -75,11 +75,11 @@ public final class MemoryStorage implements Storage {
 
     /** Discards the data. */
     @Override
-    public void setAside(String why) {
+    public void quarantine(String reason) {
         lock.lock();
         try {
             crash(0);
-            forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.SET_ASIDE);
+            forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.QUARANTINED);
             snapshots.purge(0);
         } finally {
             lock.unlock();
@@ -278,7 +278,7 @@ public final class MemoryStorage implements Storage {
         private void persist(int records) throws CorruptDataException {
             for (int i = 0; i < records; i++) {
                 JournalRecord record = unforced.remove();
-                String whyRefused = forced.whyRefused(record);
+                String whyRefused = forced.rejectionReason(record);
                 if (whyRefused != null) {
                     throw new CorruptDataException(
                             "the in-memory journal received an out-of-order record: " + whyRefused);

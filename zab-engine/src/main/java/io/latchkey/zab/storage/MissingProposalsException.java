@@ -11,31 +11,31 @@ import java.util.List;
 public final class MissingProposalsException extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String what;
+    private final String description;
     private final transient List<Long> zxids;
-    private final transient List<Proposal> left;
+    private final transient List<Proposal> surviving;
 
     /**
      * @param zxids the missing zxids, in ascending order
-     * @param left the surviving proposals, in ascending order
+     * @param surviving the surviving proposals, in ascending order
      */
-    public MissingProposalsException(CorruptDataException damage, List<Long> zxids, List<Proposal> left) {
-        super(damage.what(), damage);
-        this.what = damage.what();
+    public MissingProposalsException(CorruptDataException damage, List<Long> zxids, List<Proposal> surviving) {
+        super(damage.description(), damage);
+        this.description = damage.description();
         this.zxids = List.copyOf(zxids);
-        this.left = List.copyOf(left);
+        this.surviving = List.copyOf(surviving);
     }
 
     /** Returns the message. */
-    public String what() {
-        return what;
+    public String description() {
+        return description;
     }
 
     public List<Long> zxids() {
         return zxids;
     }
 
-    public List<Proposal> left() {
-        return left;
+    public List<Proposal> surviving() {
+        return surviving;
     }
 }

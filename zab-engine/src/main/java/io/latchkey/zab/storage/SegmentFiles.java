@@ -87,7 +87,7 @@ final class SegmentFiles {
     }
 
     /** Returns the segments that are being zero-filled, by number. */
-    NavigableMap<Integer, Path> halfPrepared() throws IOException {
+    NavigableMap<Integer, Path> partiallyPreallocated() throws IOException {
         return numbered(ZERO);
     }
 
@@ -111,7 +111,7 @@ final class SegmentFiles {
     }
 
     /** Deletes the leftovers of interrupted preallocations and repairs, and spare segments. */
-    void deleteHalfDone() throws IOException {
+    void deleteLeftovers() throws IOException {
         for (String suffix : new String[] {ZERO, REPAIRED, SPARE}) {
             for (Path entry : numbered(suffix).values()) {
                 RetryingFileOps.delete(entry);

@@ -16,7 +16,7 @@ record SegmentGeometry(int blockBytes, int blocks) {
     private static final int INDEX_BYTES_MAX = 24 << 10;
 
     static SegmentGeometry of(DiskConfig config) {
-        int longest = 4 * (JournalCodec.HEAD_BYTES + config.recordBytesMax() + INDEX_BYTES_MAX);
+        int longest = 4 * (JournalCodec.HEADER_BYTES + config.recordBytesMax() + INDEX_BYTES_MAX);
         int block = Math.max(BLOCK_BYTES_MIN, Integer.highestOneBit(longest - 1) << 1);
         return new SegmentGeometry(block, (int) Math.max(1, (config.segmentBytes() + block - 1) / block));
     }
@@ -35,7 +35,7 @@ record SegmentGeometry(int blockBytes, int blocks) {
     }
 
     /** Returns the highest offset at which a record of {@code recordBytes} may start in a file of that size. */
-    long beginMax(long fileBytes, int recordBytes) {
+    long maxStartOffset(long fileBytes, int recordBytes) {
         return fileBytes - blockBytes / 4 - INDEX_BYTES_MAX - recordBytes;
     }
 }

@@ -17,7 +17,7 @@ final class SegmentPool implements AutoCloseable {
     private static final int KEPT_MAX = 2;
 
     /** The prefix that must be zeroed, which covers what Chronicle writes when it starts a file. */
-    private static final long BEGINNING_BYTES = 64 << 10;
+    private static final long ZEROED_PREFIX_BYTES = 64 << 10;
 
     private final SegmentFiles files;
     private final long fileBytes;
@@ -41,7 +41,7 @@ final class SegmentPool implements AutoCloseable {
         if (kept.size() < KEPT_MAX
                 && Files.exists(old)
                 && Files.size(old) == fileBytes
-                && DiskStorage.free(files.directory) >= freeBytesMin + KEPT_MAX * fileBytes) {
+                && DiskStorage.freeBytes(files.directory) >= freeBytesMin + KEPT_MAX * fileBytes) {
             Path spare = files.spare(number);
             RetryingFileOps.move(old, spare);
             kept.add(spare);
@@ -59,7 +59,7 @@ final class SegmentPool implements AutoCloseable {
     void prepare(int number) throws IOException {
         Path spare = kept.remove();
         try (FileChannel file = FileChannel.open(spare, StandardOpenOption.WRITE)) {
-            zeros.fill(file, 0, Math.min(BEGINNING_BYTES, fileBytes));
+            zeros.fill(file, 0, Math.min(ZEROED_PREFIX_BYTES, fileBytes));
             file.force(true);
         }
         RetryingFileOps.move(spare, files.precreated(number));

@@ -50,7 +50,7 @@ final class SegmentPreallocator implements AutoCloseable {
      *
      * @throws IOException on any other disk error
      */
-    void keepUp(long used, long usable) throws IOException {
+    void advance(long used, long usable) throws IOException {
         if (!isDue(used, usable)) {
             return;
         }
@@ -63,7 +63,7 @@ final class SegmentPreallocator implements AutoCloseable {
                 close();
             }
         } catch (IOException e) {
-            if (!isFull()) {
+            if (!isDiskFull()) {
                 throw new IOException("cannot preallocate journal segment " + number + ": " + e.getMessage(), e);
             }
             postponed = true;
@@ -77,7 +77,7 @@ final class SegmentPreallocator implements AutoCloseable {
         }
     }
 
-    /** Returns whether {@link #keepUp} would write. */
+    /** Returns whether {@link #advance} would write. */
     boolean isDue(long used, long usable) {
         if (ready || postponed) {
             return false;
@@ -103,7 +103,7 @@ final class SegmentPreallocator implements AutoCloseable {
         try {
             fillTo(fileBytes);
         } catch (IOException e) {
-            boolean full = isFull();
+            boolean full = isDiskFull();
             discard(e);
             if (!full) {
                 throw new IOException("cannot preallocate journal segment " + number + ": " + e.getMessage(), e);
@@ -135,8 +135,8 @@ final class SegmentPreallocator implements AutoCloseable {
     }
 
     /** Checks the free space, because the exception's message is platform-specific and localized. */
-    private boolean isFull() throws IOException {
-        return DiskStorage.free(files.directory) < fileBytes;
+    private boolean isDiskFull() throws IOException {
+        return DiskStorage.freeBytes(files.directory) < fileBytes;
     }
 
     private FileChannel channel() throws IOException {

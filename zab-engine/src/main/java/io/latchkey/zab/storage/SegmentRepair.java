@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class SegmentRepair {
     /** Supplies the content of a missing record. */
-    interface Lost {
+    interface LostRecordSource {
         JournalRecord at(CorruptRange gap, long zxid);
     }
 
@@ -38,7 +38,7 @@ final class SegmentRepair {
      * @param old the segment's file
      * @param gaps the segment's gaps in ascending order, as found by a recovery since which nothing has changed
      */
-    void repair(int number, Path old, List<CorruptRange> gaps, Lost lost) throws IOException {
+    void repair(int number, Path old, List<CorruptRange> gaps, LostRecordSource lost) throws IOException {
         Path anew = files.repaired(number);
         try (SegmentScan scan = new SegmentScan(old, number);
                 FileChannel file = FileChannel.open(
@@ -54,7 +54,7 @@ final class SegmentRepair {
         mover.move(anew, old);
     }
 
-    private static void copy(SegmentScan scan, List<CorruptRange> gaps, Lost lost, OutputStream out)
+    private static void copy(SegmentScan scan, List<CorruptRange> gaps, LostRecordSource lost, OutputStream out)
             throws IOException {
         int next = 0;
         while (true) {
@@ -73,7 +73,7 @@ final class SegmentRepair {
         }
     }
 
-    private static void write(CorruptRange gap, Lost lost, OutputStream out) throws IOException {
+    private static void write(CorruptRange gap, LostRecordSource lost, OutputStream out) throws IOException {
         for (int i = 0; i < gap.count(); i++) {
             int ordinal = gap.ordinal() + i;
             // All earlier records are durable by the time this file is renamed.

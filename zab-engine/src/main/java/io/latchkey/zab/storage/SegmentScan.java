@@ -27,7 +27,7 @@ final class SegmentScan implements AutoCloseable {
     private long position;
     private long start;
     private int records;
-    private long mark = SegmentSalt.NONE; // Set once there is a record.
+    private long salt = SegmentSalt.NONE; // Set once there is a record.
 
     SegmentScan(Path path, int number) throws IOException {
         this.path = path;
@@ -63,20 +63,20 @@ final class SegmentScan implements AutoCloseable {
             }
             long end = at + 4 + length;
             if ((header & SegmentSalt.META) == 0) {
-                return before == mark || mark == SegmentSalt.NONE ? record(at + 4, length, end) : null;
+                return before == salt || salt == SegmentSalt.NONE ? record(at + 4, length, end) : null;
             }
-            before = markAt(at, header);
+            before = saltAt(at, header);
             at = aligned(end);
         }
         return null;
     }
 
     private @Nullable ByteBuffer record(long at, int length, long end) throws IOException {
-        if (length < JournalCodec.HEAD_BYTES) {
+        if (length < JournalCodec.HEADER_BYTES) {
             return null;
         }
         ByteBuffer record = file.at(at, length);
-        if (!JournalCodec.isWhole(record, number)) {
+        if (!JournalCodec.isIntact(record, number)) {
             return null;
         }
         checkVersion(record);
@@ -87,7 +87,7 @@ final class SegmentScan implements AutoCloseable {
         start = at;
         position = aligned(end);
         if (records == 1) {
-            mark = markOfSegment();
+            salt = readSegmentSalt();
             return file.at(at, length);
         }
         return record;
@@ -97,10 +97,10 @@ final class SegmentScan implements AutoCloseable {
      * Returns the salt after the header. If the first record has a different one, either is corrupt and must not hide
      * the records, so all records with this segment's number are accepted.
      */
-    private long markOfSegment() throws IOException {
-        long first = markAt(position);
+    private long readSegmentSalt() throws IOException {
+        long first = saltAt(position);
         long second =
-                first == SegmentSalt.NONE ? first : markAt(position + SegmentSalt.bytes(position, headerAt(position)));
+                first == SegmentSalt.NONE ? first : saltAt(position + SegmentSalt.bytes(position, headerAt(position)));
         return second == first || second == SegmentSalt.NONE ? first : SegmentSalt.NONE;
     }
 
@@ -110,12 +110,12 @@ final class SegmentScan implements AutoCloseable {
                 : file.at(document, 4).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 
-    private long markAt(long document) throws IOException {
-        return markAt(document, headerAt(document));
+    private long saltAt(long document) throws IOException {
+        return saltAt(document, headerAt(document));
     }
 
     /** Returns the salt of the document with this header at this offset. */
-    private long markAt(long document, int header) throws IOException {
+    private long saltAt(long document, int header) throws IOException {
         int bytes = SegmentSalt.bytes(document, header);
         return bytes == 0 || document + bytes > file.size
                 ? SegmentSalt.NONE
@@ -125,14 +125,14 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /** Returns whether the record at this offset belongs to this segment rather than to the file's previous content. */
-    private boolean isMarked(long record) throws IOException {
+    private boolean hasSegmentSalt(long record) throws IOException {
         long at = record - SegmentSalt.TO_RECORD_BYTES;
-        return mark == SegmentSalt.NONE
+        return salt == SegmentSalt.NONE
                 || (at >= 0
                         && file.at(at, Long.BYTES)
                                         .order(ByteOrder.LITTLE_ENDIAN)
                                         .getLong()
-                                == mark);
+                                == salt);
     }
 
     /**
@@ -142,7 +142,7 @@ final class SegmentScan implements AutoCloseable {
      * @throws UnsupportedFormatException if it is a record that a later version wrote
      */
     void checkEnd() throws IOException {
-        CorruptDataException damage = damageHere();
+        CorruptDataException damage = findCorruption();
         if (damage != null) {
             throw damage;
         }
@@ -154,12 +154,12 @@ final class SegmentScan implements AutoCloseable {
      * already durable.
      */
     @Nullable
-    CorruptDataException damageHere() throws IOException {
+    CorruptDataException findCorruption() throws IOException {
         long at = find(record -> JournalCodec.forced(record) > records);
         return at < 0
                 ? null
-                : damage("record " + JournalCodec.ordinal(file.at(at, JournalCodec.HEAD_BYTES)) + " at offset " + at
-                        + " proves that it was durable");
+                : missingRecord("record " + JournalCodec.ordinal(file.at(at, JournalCodec.HEADER_BYTES)) + " at offset "
+                        + at + " proves that it was durable");
     }
 
     /**
@@ -182,9 +182,9 @@ final class SegmentScan implements AutoCloseable {
 
     /** Returns the offset of the first matching intact record anywhere after the current one, or -1. */
     private long find(Predicate<ByteBuffer> kind) throws IOException {
-        int step = mark == SegmentSalt.NONE ? 4 : SegmentSalt.ALIGNMENT;
-        int toRecord = mark == SegmentSalt.NONE ? 0 : SegmentSalt.TO_RECORD_BYTES;
-        long end = file.size - toRecord - JournalCodec.HEAD_BYTES + 1;
+        int step = salt == SegmentSalt.NONE ? 4 : SegmentSalt.ALIGNMENT;
+        int toRecord = salt == SegmentSalt.NONE ? 0 : SegmentSalt.TO_RECORD_BYTES;
+        long end = file.size - toRecord - JournalCodec.HEADER_BYTES + 1;
         for (long at = (position + step - 1) / step * step; at < end; ) {
             if (isPageOfZeros(at)) {
                 at += PAGE_BYTES - step; // A record at the last possible offset may start with zeros.
@@ -192,7 +192,7 @@ final class SegmentScan implements AutoCloseable {
             }
             int bytes = (int) Math.min(PAGE_BYTES - at % PAGE_BYTES, end - at);
             ByteBuffer page = file.at(at + toRecord, bytes + JournalCodec.NUMBERED_BYTES);
-            int possible = JournalCodec.firstPossible(page, bytes, step, number);
+            int possible = JournalCodec.findCandidateOffset(page, bytes, step, number);
             at += possible < 0 ? bytes : possible;
             if (possible >= 0) {
                 ByteBuffer record = wholeAt(at + toRecord);
@@ -213,12 +213,12 @@ final class SegmentScan implements AutoCloseable {
     }
 
     private @Nullable ByteBuffer wholeAt(long at) throws IOException {
-        int bytes = JournalCodec.claimedBytes(file.at(at, JournalCodec.HEAD_BYTES));
-        if (bytes < 0 || at + bytes > file.size || !isMarked(at)) {
+        int bytes = JournalCodec.declaredLength(file.at(at, JournalCodec.HEADER_BYTES));
+        if (bytes < 0 || at + bytes > file.size || !hasSegmentSalt(at)) {
             return null;
         }
         ByteBuffer record = file.at(at, bytes);
-        if (!JournalCodec.isWhole(record, number)) {
+        if (!JournalCodec.isIntact(record, number)) {
             return null;
         }
         checkVersion(record);
@@ -237,13 +237,13 @@ final class SegmentScan implements AutoCloseable {
     }
 
     /** Returns the exception for a missing record after the last one from {@link #next}. */
-    CorruptDataException damage(String proof) {
+    CorruptDataException missingRecord(String proof) {
         return new CorruptDataException("the journal is corrupt: in " + path + " record " + records + ", at offset "
                 + position + ", is missing or has a wrong checksum, and " + proof);
     }
 
     /** Returns the exception for an intact record that this version cannot interpret. */
-    UnsupportedFormatException unknown() {
+    UnsupportedFormatException unsupportedRecord() {
         return new UnsupportedFormatException("record " + (records - 1) + " in " + path, "unknown record type");
     }
 

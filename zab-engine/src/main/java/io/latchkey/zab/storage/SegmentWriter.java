@@ -88,7 +88,7 @@ final class SegmentWriter implements AutoCloseable {
         files.force();
         SegmentWriter writer = new SegmentWriter(geometry, path, position, mark);
         try {
-            writer.writeMark(); // First, so that the salt is known from here on.
+            writer.writeSalt(); // First, so that the salt is known from here on.
             writer.file.force();
             return writer;
         } catch (IOException e) {
@@ -136,11 +136,11 @@ final class SegmentWriter implements AutoCloseable {
 
     /** Returns the {@link #position} up to which small records fit. */
     long usableBytes() {
-        return geometry.beginMax(fileBytes, 0);
+        return geometry.maxStartOffset(fileBytes, 0);
     }
 
-    boolean hasRoomFor(int recordBytes) {
-        return position() <= geometry.beginMax(fileBytes, recordBytes);
+    boolean hasCapacityFor(int recordBytes) {
+        return position() <= geometry.maxStartOffset(fileBytes, recordBytes);
     }
 
     /** Writes a record, which must fit. */
@@ -154,14 +154,14 @@ final class SegmentWriter implements AutoCloseable {
         }
         ByteBuffer bytes = document.underlyingObject();
         try {
-            writeMark();
+            writeSalt();
             file.write(bytes.duplicate().position(0).limit((int) document.writePosition()));
         } catch (IOException e) {
             throw new IOException("cannot append to journal segment " + path + ": " + e.getMessage(), e);
         }
     }
 
-    private void writeMark() throws IOException {
+    private void writeSalt() throws IOException {
         SegmentSalt.put(marked.clear(), file.position(), mark);
         file.write(marked.flip());
     }
@@ -174,16 +174,16 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /** Returns whether the records can be written without blocking and made durable by a loop. */
-    boolean takesAtOnce(int records, long bytes) {
+    boolean canAppendWithoutBlocking(int records, long bytes) {
         long end = positionAfter(records, bytes);
-        return end <= usableBytes() && file.takesAtOnce(end - position());
+        return end <= usableBytes() && file.canAppendWithoutBlocking(end - position());
     }
 
     void lendTo(AsyncDiskIo loop) {
         file.lendTo(loop);
     }
 
-    /** Requires {@link #takesAtOnce}. */
+    /** Requires {@link #canAppendWithoutBlocking}. */
     void force(Consumer<@Nullable IOException> ended) {
         file.force(problem -> ended.accept(problem == null ? null : notForced(problem)));
     }
@@ -298,7 +298,7 @@ final class SegmentWriter implements AutoCloseable {
         /** The path for an event loop to open, or null if that is not possible. */
         private @Nullable Path path;
 
-        private AsyncDiskIo.@Nullable File onLoop;
+        private AsyncDiskIo.@Nullable AsyncFile onLoop;
         /** Starts with the first incomplete block. */
         private final ByteBuffer buffer =
                 ByteBuffer.allocateDirect(BUFFER_BYTES + BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
@@ -364,7 +364,7 @@ final class SegmentWriter implements AutoCloseable {
             if (buffer.position() == durable) {
                 return;
             }
-            ByteBuffer blocks = blocks();
+            ByteBuffer blocks = dirtyBlocks();
             while (blocks.hasRemaining()) {
                 file.write(blocks, start + blocks.position());
             }
@@ -372,7 +372,7 @@ final class SegmentWriter implements AutoCloseable {
         }
 
         /** Returns the dirty blocks, padded to a block boundary. */
-        private ByteBuffer blocks() {
+        private ByteBuffer dirtyBlocks() {
             int end = buffer.position();
             int rest = end % BLOCK_BYTES;
             if (rest == 0) {
@@ -394,7 +394,7 @@ final class SegmentWriter implements AutoCloseable {
          * Returns whether {@link #write} accepts this many bytes without blocking, and a loop can perform {@link
          * #force}.
          */
-        boolean takesAtOnce(long bytes) {
+        boolean canAppendWithoutBlocking(long bytes) {
             return onLoop != null && bytes <= buffer.remaining();
         }
 
@@ -410,9 +410,9 @@ final class SegmentWriter implements AutoCloseable {
             }
         }
 
-        /** Requires {@link #takesAtOnce}. No other method may be called until it completes. */
+        /** Requires {@link #canAppendWithoutBlocking}. No other method may be called until it completes. */
         void force(Consumer<@Nullable IOException> ended) {
-            Objects.requireNonNull(onLoop).write(blocks(), start, problem -> {
+            Objects.requireNonNull(onLoop).write(dirtyBlocks(), start, problem -> {
                 if (problem == null) {
                     written();
                 }

@@ -95,7 +95,7 @@ final class SnapshotDir implements SnapshotStore {
     }
 
     /** Quarantines a corrupt snapshot for inspection, hiding it from {@link #list} and {@link #purge}. */
-    Path setAside(long zxid) throws IOException {
+    Path quarantine(long zxid) throws IOException {
         Path aside = file(zxid, DAMAGED);
         RetryingFileOps.move(file(zxid, ""), aside);
         Directories.force(directory);

@@ -30,9 +30,9 @@ final class SnapshotFile {
     static final int VERSION = 2;
     static final int OLDEST_VERSION = 1;
 
-    static final int HEAD_BYTES = 16;
+    static final int HEADER_BYTES = 16;
     static final int CRC_BYTES = 4;
-    static final int TAIL_BYTES = 8 + CRC_BYTES;
+    static final int TRAILER_BYTES = 8 + CRC_BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private SnapshotFile() {}
@@ -44,7 +44,7 @@ final class SnapshotFile {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE);
-                OutputStream buffered = new BufferedOutputStream(new SyncedInSteps(file), BUFFER_BYTES)) {
+                OutputStream buffered = new BufferedOutputStream(new IncrementalSyncOutputStream(file), BUFFER_BYTES)) {
             write(buffered, zxid, body);
             file.force(true);
         }
@@ -53,7 +53,7 @@ final class SnapshotFile {
     /** Writes and flushes a complete file. */
     static void write(OutputStream to, long zxid, SnapshotStore.Body body) throws IOException {
         CheckedOutputStream out = new CheckedOutputStream(to, new CRC32C());
-        out.write(head(VERSION, zxid).array());
+        out.write(header(VERSION, zxid).array());
         UnclosableOutputStream counted = new UnclosableOutputStream(out);
         body.writeTo(counted);
         out.write(longBytes(counted.count()));
@@ -64,9 +64,9 @@ final class SnapshotFile {
     /** Returns the zxid in the file's header, which the checksum covers. */
     static long zxid(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-            ByteBuffer head = bytesAt(file, 0, HEAD_BYTES);
-            if (head.remaining() < HEAD_BYTES || head.getInt(0) != MAGIC) {
-                throw damaged(path, "invalid header");
+            ByteBuffer head = bytesAt(file, 0, HEADER_BYTES);
+            if (head.remaining() < HEADER_BYTES || head.getInt(0) != MAGIC) {
+                throw corrupt(path, "invalid header");
             }
             return head.getLong(8);
         }
@@ -80,16 +80,16 @@ final class SnapshotFile {
      */
     static <T> T read(Path path, long zxid, SnapshotStore.Reader<T> reader) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-            int crcWritten = checkEnds(path, file, zxid);
+            int crcWritten = checkHeaderAndTrailer(path, file, zxid);
             CRC32C crc = new CRC32C();
             InputStream all = new CheckedInputStream(Channels.newInputStream(file.position(0)), crc);
             InputStream in =
                     new BufferedInputStream(new BoundedInputStream(all, file.size() - CRC_BYTES), BUFFER_BYTES);
-            in.skipNBytes(HEAD_BYTES);
-            T result = reader.readFrom(new BoundedInputStream(in, file.size() - HEAD_BYTES - TAIL_BYTES));
+            in.skipNBytes(HEADER_BYTES);
+            T result = reader.readFrom(new BoundedInputStream(in, file.size() - HEADER_BYTES - TRAILER_BYTES));
             in.transferTo(OutputStream.nullOutputStream());
             if ((int) crc.getValue() != crcWritten) {
-                throw damaged(path, "checksum mismatch");
+                throw corrupt(path, "checksum mismatch");
             }
             return result;
         } catch (NoSuchFileException e) {
@@ -100,8 +100,8 @@ final class SnapshotFile {
     /** @throws CorruptDataException if the file is missing, or anything in it is not as it was written */
     static void check(Path path, long zxid) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-            if (checkEnds(path, file, zxid) != crc(file, file.size() - CRC_BYTES)) {
-                throw damaged(path, "checksum mismatch");
+            if (checkHeaderAndTrailer(path, file, zxid) != crc(file, file.size() - CRC_BYTES)) {
+                throw corrupt(path, "checksum mismatch");
             }
         } catch (NoSuchFileException e) {
             throw new CorruptDataException("snapshot " + path + " not found", e);
@@ -114,28 +114,28 @@ final class SnapshotFile {
      * @return the stored checksum
      * @throws UnsupportedFormatException if the file is intact but a later version wrote it
      */
-    private static int checkEnds(Path path, FileChannel file, long zxid) throws IOException {
+    private static int checkHeaderAndTrailer(Path path, FileChannel file, long zxid) throws IOException {
         long size = file.size();
-        if (size < HEAD_BYTES + TAIL_BYTES) {
-            throw damaged(path, "it has only " + size + " bytes");
+        if (size < HEADER_BYTES + TRAILER_BYTES) {
+            throw corrupt(path, "it has only " + size + " bytes");
         }
-        ByteBuffer head = bytesAt(file, 0, HEAD_BYTES);
+        ByteBuffer head = bytesAt(file, 0, HEADER_BYTES);
         int version = head.getInt(4);
-        if (head.getInt(0) == MAGIC && version > VERSION && isWhole(file)) {
+        if (head.getInt(0) == MAGIC && version > VERSION && isIntact(file)) {
             throw new UnsupportedFormatException("the snapshot " + path, version, VERSION);
         }
-        if (version < OLDEST_VERSION || !head.equals(head(version, zxid))) {
-            throw damaged(path, "the header is not that of a snapshot at " + Zxid.toString(zxid));
+        if (version < OLDEST_VERSION || !head.equals(header(version, zxid))) {
+            throw corrupt(path, "the header is not that of a snapshot at " + Zxid.toString(zxid));
         }
-        ByteBuffer tail = bytesAt(file, size - TAIL_BYTES, TAIL_BYTES);
-        if (tail.getLong() != size - HEAD_BYTES - TAIL_BYTES) {
-            throw damaged(path, "the length does not match the trailer");
+        ByteBuffer tail = bytesAt(file, size - TRAILER_BYTES, TRAILER_BYTES);
+        if (tail.getLong() != size - HEADER_BYTES - TRAILER_BYTES) {
+            throw corrupt(path, "the length does not match the trailer");
         }
         return tail.getInt();
     }
 
     /** Verifies the trailing checksum, which every version has, to distinguish a later version from corruption. */
-    private static boolean isWhole(FileChannel file) throws IOException {
+    private static boolean isIntact(FileChannel file) throws IOException {
         return bytesAt(file, file.size() - CRC_BYTES, CRC_BYTES).getInt() == crc(file, file.size() - CRC_BYTES);
     }
 
@@ -162,8 +162,8 @@ final class SnapshotFile {
         return bytes.flip();
     }
 
-    private static ByteBuffer head(int version, long zxid) {
-        return ByteBuffer.allocate(HEAD_BYTES)
+    private static ByteBuffer header(int version, long zxid) {
+        return ByteBuffer.allocate(HEADER_BYTES)
                 .putInt(MAGIC)
                 .putInt(version)
                 .putLong(zxid)
@@ -178,18 +178,18 @@ final class SnapshotFile {
         return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
     }
 
-    private static CorruptDataException damaged(Path path, String how) {
+    private static CorruptDataException corrupt(Path path, String how) {
         return new CorruptDataException("the snapshot " + path + " is corrupt: " + how);
     }
 
     /** Fsyncs incrementally, because a single fsync of a whole snapshot would block journal writes for its duration. */
-    private static final class SyncedInSteps extends OutputStream {
+    private static final class IncrementalSyncOutputStream extends OutputStream {
         private static final int STEP_BYTES = 1 << 18;
 
         private final FileChannel file;
         private int unsynced;
 
-        SyncedInSteps(FileChannel file) {
+        IncrementalSyncOutputStream(FileChannel file) {
             this.file = file;
         }
 

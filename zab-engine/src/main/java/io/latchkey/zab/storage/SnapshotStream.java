@@ -1,8 +1,8 @@
 package io.latchkey.zab.storage;
 
 import static io.latchkey.zab.storage.SnapshotFile.CRC_BYTES;
-import static io.latchkey.zab.storage.SnapshotFile.HEAD_BYTES;
-import static io.latchkey.zab.storage.SnapshotFile.TAIL_BYTES;
+import static io.latchkey.zab.storage.SnapshotFile.HEADER_BYTES;
+import static io.latchkey.zab.storage.SnapshotFile.TRAILER_BYTES;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,8 +28,8 @@ final class SnapshotStream extends InputStream {
 
     /** @param name identifies the source in error messages */
     static <T> T read(InputStream source, String name, SnapshotStore.Reader<T> reader) throws IOException {
-        ByteBuffer header = ByteBuffer.wrap(source.readNBytes(HEAD_BYTES));
-        if (header.remaining() < HEAD_BYTES
+        ByteBuffer header = ByteBuffer.wrap(source.readNBytes(HEADER_BYTES));
+        if (header.remaining() < HEADER_BYTES
                 || header.getInt(0) != SnapshotFile.MAGIC
                 || header.getInt(4) < SnapshotFile.OLDEST_VERSION) {
             throw new CorruptDataException(name + " does not start with a snapshot header");
@@ -55,10 +55,10 @@ final class SnapshotStream extends InputStream {
     private void verify(String name) throws IOException {
         transferTo(OutputStream.nullOutputStream());
         ByteBuffer trailer = ByteBuffer.wrap(buffer, position, limit - position);
-        if (trailer.remaining() < TAIL_BYTES || trailer.getLong() != bodyBytes) {
+        if (trailer.remaining() < TRAILER_BYTES || trailer.getLong() != bodyBytes) {
             throw new CorruptDataException(name + " is truncated or has trailing bytes");
         }
-        crc.update(buffer, position, TAIL_BYTES - CRC_BYTES);
+        crc.update(buffer, position, TRAILER_BYTES - CRC_BYTES);
         if (trailer.getInt() != (int) crc.getValue()) {
             throw new CorruptDataException(name + " is corrupt: checksum mismatch");
         }
@@ -75,7 +75,7 @@ final class SnapshotStream extends InputStream {
         if (length == 0) {
             return 0;
         }
-        while (limit - position <= TAIL_BYTES) {
+        while (limit - position <= TRAILER_BYTES) {
             System.arraycopy(buffer, position, buffer, 0, limit - position);
             limit -= position;
             position = 0;
@@ -85,7 +85,7 @@ final class SnapshotStream extends InputStream {
             }
             limit += read;
         }
-        int count = Math.min(length, limit - position - TAIL_BYTES);
+        int count = Math.min(length, limit - position - TRAILER_BYTES);
         System.arraycopy(buffer, position, into, offset, count);
         crc.update(buffer, position, count);
         position += count;

@@ -9,7 +9,7 @@ import java.util.List;
 public interface Storage extends AutoCloseable {
     /**
      * Reads the stored state, truncates a torn tail and opens the journal for appending. Must be called first, and
-     * again after {@link #setAside} or {@link #repair}.
+     * again after {@link #quarantine} or {@link #repair}.
      *
      * @throws MissingProposalsException if all corruption can be repaired from peers; nothing has been modified
      * @throws IOException if data before the tail is corrupt or missing, and no peer is known to have it
@@ -29,9 +29,9 @@ public interface Storage extends AutoCloseable {
      * inspection. The journal and snapshots must no longer be in use, and their writer threads must have exited. After
      * a crash, the next start completes the operation.
      *
-     * @param why a human-readable reason
+     * @param reason a human-readable reason
      */
-    void setAside(String why) throws IOException;
+    void quarantine(String reason) throws IOException;
 
     /**
      * Returns the free space. Thread-safe, and may block on the disk.

@@ -56,7 +56,7 @@ final class StoredProposal extends Proposal {
             throw new UncheckedIOException("cannot read " + this + " from the journal: " + e.getMessage(), e);
         }
         record.flip();
-        if (JournalCodec.isWhole(record, segment.number())
+        if (JournalCodec.isIntact(record, segment.number())
                 && JournalCodec.decode(record) instanceof JournalRecord.Append append
                 && append.proposal().zxid() == zxid()) {
             return append.proposal().txn();
@@ -71,7 +71,7 @@ final class StoredProposal extends Proposal {
     }
 
     @Override
-    public boolean isElsewhere() {
+    public boolean isExternal() {
         return true;
     }
 }

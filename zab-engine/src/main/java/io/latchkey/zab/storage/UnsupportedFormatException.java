@@ -18,7 +18,7 @@ final class UnsupportedFormatException extends IOException {
         this(what, "format " + found + ", but this version supports up to " + readable);
     }
 
-    UnsupportedFormatException(String what, String why) {
-        super(what + " was written by a later version of Latchkey: " + why + "; start that version instead");
+    UnsupportedFormatException(String what, String reason) {
+        super(what + " was written by a later version of Latchkey: " + reason + "; start that version instead");
     }
 }

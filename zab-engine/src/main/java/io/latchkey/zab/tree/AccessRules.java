@@ -70,7 +70,7 @@ public final class AccessRules {
         Set<Acl> resolved = new LinkedHashSet<>();
         for (Acl entry : acl) {
             if (entry.id().scheme().equals(AUTH)) {
-                List<Acl> own = ofCaller(entry.perms(), caller);
+                List<Acl> own = expandAuth(entry.perms(), caller);
                 if (own.isEmpty()) {
                     return null;
                 }
@@ -85,7 +85,7 @@ public final class AccessRules {
     }
 
     /** Expands {@code auth} to the caller's ids. An IP address is not an identity, so it is excluded. */
-    private static List<Acl> ofCaller(int perms, Caller caller) {
+    private static List<Acl> expandAuth(int perms, Caller caller) {
         List<Acl> own = new ArrayList<>();
         for (Id id : caller.ids()) {
             if (List.of(DIGEST, X509, SASL).contains(id.scheme())) {
@@ -129,7 +129,7 @@ public final class AccessRules {
             if (address == null) {
                 return null;
             }
-            int bits = slash < 0 ? address.length * 8 : number(text.substring(slash + 1), 10, address.length * 8);
+            int bits = slash < 0 ? address.length * 8 : parseNumber(text.substring(slash + 1), 10, address.length * 8);
             return bits < 0 ? null : new IpRange(address, bits);
         }
 
@@ -159,7 +159,7 @@ public final class AccessRules {
             }
             byte[] bytes = new byte[4];
             for (int i = 0; i < 4; i++) {
-                int value = number(parts[i], 10, 255);
+                int value = parseNumber(parts[i], 10, 255);
                 if (value < 0) {
                     return null;
                 }
@@ -171,11 +171,11 @@ public final class AccessRules {
         private static byte @Nullable [] sixteen(String text) {
             int gap = text.indexOf("::");
             if (gap < 0) {
-                byte[] all = groups(text);
+                byte[] all = parseGroups(text);
                 return all == null || all.length != 16 ? null : all;
             }
-            byte[] head = groups(text.substring(0, gap));
-            byte[] tail = groups(text.substring(gap + 2));
+            byte[] head = parseGroups(text.substring(0, gap));
+            byte[] tail = parseGroups(text.substring(gap + 2));
             if (head == null || tail == null || head.length + tail.length > 14) {
                 return null;
             }
@@ -185,7 +185,7 @@ public final class AccessRules {
         }
 
         /** Parses groups of four hexadecimal digits, of which the last two may be written as an IPv4 address. */
-        private static byte @Nullable [] groups(String text) {
+        private static byte @Nullable [] parseGroups(String text) {
             if (text.isEmpty()) {
                 return new byte[0];
             }
@@ -208,12 +208,12 @@ public final class AccessRules {
         }
 
         private static byte @Nullable [] group(String text) {
-            int value = text.length() > 4 ? -1 : number(text, 16, 0xffff);
+            int value = text.length() > 4 ? -1 : parseNumber(text, 16, 0xffff);
             return value < 0 ? null : new byte[] {(byte) (value >> 8), (byte) value};
         }
 
         /** Parses a number from 0 to {@code max}, or returns -1 if the text is invalid. */
-        private static int number(String text, int radix, int max) {
+        private static int parseNumber(String text, int radix, int max) {
             if (text.isEmpty() || text.length() > 5) {
                 return -1;
             }

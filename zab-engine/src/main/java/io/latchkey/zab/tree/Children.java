@@ -33,7 +33,7 @@ sealed interface Children permits Children.FewChildren, StoredChildren, TrieChil
     void forEachParent(Consumer<ZNode> action);
 
     /** See {@link ZNode#passing}. */
-    Children passing();
+    Children transientView();
 
     /** A few children in an array. An update copies a third as much as a map would. */
     final class FewChildren implements Children {
@@ -137,7 +137,7 @@ sealed interface Children permits Children.FewChildren, StoredChildren, TrieChil
         }
 
         @Override
-        public Children passing() {
+        public Children transientView() {
             return this;
         }
     }

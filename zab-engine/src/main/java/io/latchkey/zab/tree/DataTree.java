@@ -246,7 +246,7 @@ public final class DataTree {
 
     /** Returns the usage of the subtree of a node with a quota, or null if it has no quota. */
     public @Nullable QuotaUse quotaUse(String path) {
-        return indexes.quotas().use(path);
+        return indexes.quotas().usage(path);
     }
 
     /** Returns the node at or above {@code path} whose quota applies, or null if there is none. */
@@ -256,7 +256,7 @@ public final class DataTree {
 
     /** Returns the usage of a configuration namespace, which is all zeros if it does not exist. */
     public NamespaceUse namespaceUse(String namespace) {
-        return indexes.namespaces().use(namespace);
+        return indexes.namespaces().usage(namespace);
     }
 
     /** The namespace that the znode at {@code path} is charged to, or null if there is none. */

@@ -68,7 +68,7 @@ public final class EntryQueue {
             return true;
         }
         long rank = rank(entry);
-        return entry.shared() && all.has(rank, name) && exclusive.isBeforeAll(rank, name);
+        return entry.shared() && all.contains(rank, name) && exclusive.isBeforeAll(rank, name);
     }
 
     /** Returns the entry's position, which is stable for its lifetime, or null if there is no such entry. */
@@ -78,7 +78,7 @@ public final class EntryQueue {
             return null;
         }
         long likely = rank(entry);
-        Long rank = all.has(likely, name) ? Long.valueOf(likely) : all.rankOf(name);
+        Long rank = all.contains(likely, name) ? Long.valueOf(likely) : all.rankOf(name);
         return rank == null ? null : new QueuePosition(rank, name);
     }
 
@@ -161,26 +161,26 @@ public final class EntryQueue {
         /** The highest rank ever appended. */
         private final long last;
         /** Sorted. */
-        private final List<QueuePosition> early;
+        private final List<QueuePosition> outOfOrder;
 
-        private QueueOrder(PersistentMap<Long, String> inOrder, long last, List<QueuePosition> early) {
+        private QueueOrder(PersistentMap<Long, String> inOrder, long last, List<QueuePosition> outOfOrder) {
             this.inOrder = inOrder;
             this.last = last;
-            this.early = early;
+            this.outOfOrder = outOfOrder;
         }
 
         boolean isEmpty() {
-            return inOrder.isEmpty() && early.isEmpty();
+            return inOrder.isEmpty() && outOfOrder.isEmpty();
         }
 
-        boolean has(long rank, String name) {
+        boolean contains(long rank, String name) {
             return name.equals(inOrder.get(rank)) || indexOf(rank, name) >= 0;
         }
 
         /** Returns whether the position precedes all others. */
         boolean isBeforeAll(long rank, String name) {
             QueuePosition position = new QueuePosition(rank, name);
-            if (!early.isEmpty() && position.compareTo(early.get(0)) > 0) {
+            if (!outOfOrder.isEmpty() && position.compareTo(outOfOrder.get(0)) > 0) {
                 return false;
             }
             if (inOrder.isEmpty()) {
@@ -192,11 +192,11 @@ public final class EntryQueue {
 
         QueueOrder adding(long rank, String name) {
             if (inOrder.isEmpty() || rank > last) {
-                return new QueueOrder(inOrder.putting(rank, name), rank, early);
+                return new QueueOrder(inOrder.putting(rank, name), rank, outOfOrder);
             }
             int index = indexOf(rank, name);
-            List<QueuePosition> more = new ArrayList<>(early.size() + 1);
-            more.addAll(early);
+            List<QueuePosition> more = new ArrayList<>(outOfOrder.size() + 1);
+            more.addAll(outOfOrder);
             more.add(index < 0 ? -index - 1 : index, new QueuePosition(rank, name));
             return new QueueOrder(inOrder, last, Collections.unmodifiableList(more));
         }
@@ -205,26 +205,26 @@ public final class EntryQueue {
         @Nullable
         QueueOrder removing(long rank, String name) {
             if (name.equals(inOrder.get(rank))) {
-                return new QueueOrder(inOrder.removing(rank), last, early);
+                return new QueueOrder(inOrder.removing(rank), last, outOfOrder);
             }
             int index = indexOf(rank, name);
             if (index < 0) {
                 return null;
             }
-            List<QueuePosition> rest = new ArrayList<>(early);
+            List<QueuePosition> rest = new ArrayList<>(outOfOrder);
             rest.remove(index);
             return new QueueOrder(inOrder, last, Collections.unmodifiableList(rest));
         }
 
         /** Returns a negative value if the entry is not in the out-of-order list. */
         private int indexOf(long rank, String name) {
-            return Collections.binarySearch(early, new QueuePosition(rank, name));
+            return Collections.binarySearch(outOfOrder, new QueuePosition(rank, name));
         }
 
         /** Returns the rank that the name was added with, or null if it is absent. Scans all entries. */
         @Nullable
         Long rankOf(String name) {
-            for (QueuePosition position : early) {
+            for (QueuePosition position : outOfOrder) {
                 if (position.name().equals(name)) {
                     return position.rank();
                 }
@@ -239,24 +239,24 @@ public final class EntryQueue {
 
         @Override
         public Iterator<String> iterator() {
-            return early.isEmpty() ? inOrder.values().iterator() : new Merge(early.iterator(), inOrder);
+            return outOfOrder.isEmpty() ? inOrder.values().iterator() : new Merge(outOfOrder.iterator(), inOrder);
         }
 
         private static final class Merge implements Iterator<String> {
-            private final Iterator<QueuePosition> early;
+            private final Iterator<QueuePosition> outOfOrder;
             private final Iterator<Map.Entry<Long, String>> inOrder;
-            private @Nullable QueuePosition nextEarly;
+            private @Nullable QueuePosition nextOutOfOrder;
             private @Nullable QueuePosition nextInOrder;
 
-            Merge(Iterator<QueuePosition> early, PersistentMap<Long, String> inOrder) {
-                this.early = early;
+            Merge(Iterator<QueuePosition> outOfOrder, PersistentMap<Long, String> inOrder) {
+                this.outOfOrder = outOfOrder;
                 this.inOrder = inOrder.entrySet().iterator();
                 advanceEarly();
                 advanceInOrder();
             }
 
             private void advanceEarly() {
-                nextEarly = early.hasNext() ? early.next() : null;
+                nextOutOfOrder = outOfOrder.hasNext() ? outOfOrder.next() : null;
             }
 
             private void advanceInOrder() {
@@ -270,12 +270,12 @@ public final class EntryQueue {
 
             @Override
             public boolean hasNext() {
-                return nextEarly != null || nextInOrder != null;
+                return nextOutOfOrder != null || nextInOrder != null;
             }
 
             @Override
             public String next() {
-                QueuePosition a = nextEarly;
+                QueuePosition a = nextOutOfOrder;
                 QueuePosition b = nextInOrder;
                 if (a != null && (b == null || a.compareTo(b) < 0)) {
                     advanceEarly();

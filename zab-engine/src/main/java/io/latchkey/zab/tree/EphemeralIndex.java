@@ -26,7 +26,7 @@ final class EphemeralIndex {
         return byOwner.getOrDefault(owner, NO_PATHS).size();
     }
 
-    boolean has(long owner) {
+    boolean contains(long owner) {
         return byOwner.containsKey(owner);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class HiddenDefaultNodes {
     private static final List<String> PATHS = List.of("/config", SystemNodes.RESERVED, "/locks");
 
-    private static final Id ANSWER_IN_PARTS = new Id("latchkey-unused", "");
+    private static final Id MULTIPART_RESULT = new Id("latchkey-unused", "");
 
     private HiddenDefaultNodes() {}
 
@@ -34,12 +34,12 @@ public final class HiddenDefaultNodes {
      * Returns the caller to submit the request as. Creating a hidden node yields a two-part result that older servers
      * cannot relay to their clients, so each server declares its support through the caller.
      */
-    public static Caller withAnswerInParts(Caller caller, Request request) {
+    public static Caller withMultipartResult(Caller caller, Request request) {
         if (!concerns(request)) {
             return caller;
         }
         List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(ANSWER_IN_PARTS);
+        ids.add(MULTIPART_RESULT);
         return new Caller(List.copyOf(ids), caller.trusted());
     }
 
@@ -54,7 +54,7 @@ public final class HiddenDefaultNodes {
         return PATHS.contains(path)
                 && !SystemNodes.isReserved(path)
                 && isUnused(node)
-                && caller.ids().contains(ANSWER_IN_PARTS);
+                && caller.ids().contains(MULTIPART_RESULT);
     }
 
     private static List<ZNode> find(DataTree tree) {

@@ -16,19 +16,19 @@ final class LockAcquirePlan {
 
     static final int CONTAINERS_MAX = 32;
 
-    private final DataTree ahead;
+    private final DataTree speculativeTree;
     private final long sessionId;
     private final Request.Acquire request;
 
-    LockAcquirePlan(DataTree ahead, long sessionId, Request.Acquire request) {
-        this.ahead = ahead;
+    LockAcquirePlan(DataTree speculativeTree, long sessionId, Request.Acquire request) {
+        this.speculativeTree = speculativeTree;
         this.sessionId = sessionId;
         this.request = request;
     }
 
     /** Returns the validation error, or null if the request is valid. */
     @Nullable
-    ErrorCode problem() {
+    ErrorCode validate() {
         int count = request.entries().size();
         if (sessionId == 0 || count == 0 || count > ENTRIES_MAX) {
             return ErrorCode.BAD_ARGUMENTS;
@@ -50,13 +50,14 @@ final class LockAcquirePlan {
      * Returns whether the request was already applied. One existing entry proves this, because all were created
      * atomically and any missing ones were deleted later.
      */
-    boolean isDone() {
-        return request.retried() && request.entries().stream().anyMatch(c -> c.findEntry(ahead, sessionId) != null);
+    boolean isAlreadyApplied() {
+        return request.retried()
+                && request.entries().stream().anyMatch(c -> c.findEntry(speculativeTree, sessionId) != null);
     }
 
     /** Returns whether all entries would be granted immediately. */
-    boolean isFree() {
-        return request.entries().stream().allMatch(c -> c.isFree(ahead));
+    boolean isImmediatelyGrantable() {
+        return request.entries().stream().allMatch(c -> c.isFree(speculativeTree));
     }
 
     /** Returns the entry's ancestors that may need to be created, top down. The caller checks which are missing. */

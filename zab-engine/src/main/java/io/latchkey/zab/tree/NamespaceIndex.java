@@ -21,7 +21,7 @@ final class NamespaceIndex {
             .map(name -> SYSTEM + name + "/")
             .toList();
 
-    /** The maximum length of a path for which {@link #isAbove} is true. */
+    /** The maximum length of a path for which {@link #isNamespaceParent} is true. */
     static final int TOP_LENGTH_MAX =
             DIRECTORIES.stream().mapToInt(String::length).max().orElseThrow() - 1;
 
@@ -32,12 +32,12 @@ final class NamespaceIndex {
     }
 
     /** Returns whether the children of the znode at this path are named after namespaces. */
-    static boolean isAbove(String path) {
+    static boolean isNamespaceParent(String path) {
         String top = path + "/";
         return top.equals(VALUES) || DIRECTORIES.contains(top);
     }
 
-    NamespaceUse use(String namespace) {
+    NamespaceUse usage(String namespace) {
         return byName.getOrDefault(namespace, NamespaceUse.NONE);
     }
 
@@ -68,7 +68,7 @@ final class NamespaceIndex {
         if (name == null) {
             return this;
         }
-        NamespaceUse now = use(name)
+        NamespaceUse now = usage(name)
                 .plus(
                         path.startsWith(VALUES)
                                 ? new NamespaceUse(more.nodes(), more.bytes(), more.memoryBytes(), 0)

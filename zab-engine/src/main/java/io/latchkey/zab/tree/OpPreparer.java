@@ -50,8 +50,8 @@ final class OpPreparer {
         return failed(ErrorCode.UNIMPLEMENTED);
     }
 
-    private static Txn failed(ErrorCode why) {
-        return new Txn.Failed(why, List.of());
+    private static Txn failed(ErrorCode reason) {
+        return new Txn.Failed(reason, List.of());
     }
 
     private Txn create(Request.Create r) {
@@ -81,7 +81,7 @@ final class OpPreparer {
         if (there != null && !HiddenDefaultNodes.isVacant(finalPath, there, caller)) {
             return failed(ErrorCode.NODE_EXISTS);
         }
-        if (!parent.kind().bearsChildren()) {
+        if (!parent.kind().allowsChildren()) {
             return failed(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
         }
         return new Txn.Create(finalPath, r.data(), acl, r.mode().kind(), ephemeral ? sessionId : 0);
@@ -97,7 +97,7 @@ final class OpPreparer {
     private Txn delete(Request.Delete r) {
         String path = r.path();
         int slash = path.lastIndexOf('/');
-        if (slash < 0 || path.indexOf('\0') >= 0 || SystemNodes.isFixed(path)) {
+        if (slash < 0 || path.indexOf('\0') >= 0 || SystemNodes.isUndeletable(path)) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         ZNode parent = tree.node(path.substring(0, slash));

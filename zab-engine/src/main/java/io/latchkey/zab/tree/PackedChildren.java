@@ -15,9 +15,9 @@ final class PackedChildren {
 
     private sealed interface Form {}
 
-    private record Stored(StoredNodes source, List<byte[]> chunks, int offset) implements Form {}
+    private record Serialized(StoredNodes source, List<byte[]> chunks, int offset) implements Form {}
 
-    private record Made(String[] names, ZNode[] nodes) implements Form {}
+    private record Materialized(String[] names, ZNode[] nodes) implements Form {}
 
     private final String first;
     private final String last;
@@ -34,18 +34,18 @@ final class PackedChildren {
 
     /** Wraps materialized nodes in ascending name order. */
     static PackedChildren of(String[] names, ZNode[] nodes) {
-        return new PackedChildren(names[0], names[names.length - 1], names.length, new Made(names, nodes));
+        return new PackedChildren(names[0], names[names.length - 1], names.length, new Materialized(names, nodes));
     }
 
     /** Wraps serialized nodes that {@code source} can read. */
     static PackedChildren stored(
             String first, String last, int size, StoredNodes source, List<byte[]> chunks, int offset) {
-        return new PackedChildren(first, last, size, new Stored(source, List.copyOf(chunks), offset));
+        return new PackedChildren(first, last, size, new Serialized(source, List.copyOf(chunks), offset));
     }
 
     /** Returns a transient copy, so that nodes materialized through it are not retained by this block. */
-    PackedChildren passing() {
-        return form instanceof Stored ? new PackedChildren(first, last, size, form) : this;
+    PackedChildren transientView() {
+        return form instanceof Serialized ? new PackedChildren(first, last, size, form) : this;
     }
 
     /**
@@ -58,18 +58,18 @@ final class PackedChildren {
 
     @Nullable
     ZNode get(String name) {
-        Made made = made();
+        Materialized made = materialized();
         int at = Arrays.binarySearch(made.names, name);
         return at < 0 ? null : made.nodes[at];
     }
 
     List<String> names() {
-        return Arrays.asList(made().names);
+        return Arrays.asList(materialized().names);
     }
 
     /** Visits the nodes that have children. Serialized nodes are leaves, so they are not materialized. */
     void forEachParent(Consumer<ZNode> action) {
-        if (form instanceof Made made) {
+        if (form instanceof Materialized made) {
             for (ZNode node : made.nodes) {
                 if (node.childCount() > 0) {
                     action.accept(node);
@@ -79,22 +79,22 @@ final class PackedChildren {
     }
 
     TrieChildren addedTo(TrieChildren children) {
-        Made made = made();
+        Materialized made = materialized();
         return children.with(made.names, made.nodes);
     }
 
-    private Made made() {
+    private Materialized materialized() {
         Form now = form;
-        if (now instanceof Made made) {
+        if (now instanceof Materialized made) {
             return made;
         }
-        Made made = make((Stored) now);
+        Materialized made = materialize((Serialized) now);
         form = made;
         return made;
     }
 
-    private Made make(Stored stored) {
-        Made made = new Made(new String[size], new ZNode[size]);
+    private Materialized materialize(Serialized stored) {
+        Materialized made = new Materialized(new String[size], new ZNode[size]);
         int[] next = {0};
         stored.source.read(stored.chunks, stored.offset, size, node -> {
             made.names[next[0]] = node.name();

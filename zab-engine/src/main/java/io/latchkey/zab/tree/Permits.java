@@ -20,7 +20,7 @@ record Permits(String path) {
     private static final String QUEUE = "/locks";
 
     /** Returns the semaphore that owns the queue, or null if the path is not a semaphore queue. */
-    static @Nullable Permits withQueue(String queue) {
+    static @Nullable Permits ofQueue(String queue) {
         return queue.endsWith(QUEUE) && queue.length() > QUEUE.length()
                 ? new Permits(queue.substring(0, queue.length() - QUEUE.length()))
                 : null;
@@ -43,14 +43,14 @@ record Permits(String path) {
      *
      * @param initialMax the limit if the tree does not store one
      */
-    boolean isFree(DataTree tree, int count, int initialMax) {
+    boolean isAvailable(DataTree tree, int count, int initialMax) {
         ZNode node = tree.node(max());
-        long max = node == null ? initialMax : number(node.data());
+        long max = node == null ? initialMax : parseLimit(node.data());
         return tree.queue(path + QUEUE).size() == 0 && tree.leaseCount(leases()) + (long) count <= max;
     }
 
     /** Parses the limit. Returns -1, so that nothing is available, if the data is not a number. */
-    private static long number(byte @Nullable [] data) {
+    private static long parseLimit(byte @Nullable [] data) {
         if (data == null || data.length != Integer.BYTES) {
             return -1;
         }

@@ -29,19 +29,24 @@ public final class Preparer {
     /**
      * Never refuses: a request that can't be done becomes a {@link Txn.Failed}.
      *
-     * @param zxid the one that the proposal will get, above that of {@code ahead}
+     * @param zxid the one that the proposal will get, above that of {@code speculativeTree}
      * @param timeMs the leader's clock
      * @throws InconsistentStateException if {@code zxid} is not above, or if a rule adds what does not fit the tree: both are bugs
      */
     public Prepared prepare(
-            DataTree ahead, long zxid, int originServer, long originNumber, long timeMs, Submission submission) {
-        TreeEdit edit = TreeEdit.next(ahead, zxid, timeMs);
+            DataTree speculativeTree,
+            long zxid,
+            int originServer,
+            long originNumber,
+            long timeMs,
+            Submission submission) {
+        TreeEdit edit = TreeEdit.next(speculativeTree, zxid, timeMs);
         WriteRule.Context context =
                 new WriteRule.Context(zxid, timeMs, submission.sessionId(), submission.caller(), submission.note());
-        Decision decision = new Preparation(ahead, edit, rules, submission, context).decide();
+        Decision decision = new Preparation(speculativeTree, edit, rules, submission, context).decide();
         if (decision.txn() instanceof Txn.Failed) {
             // Part of a multi may already be applied, so restart from the speculative tree.
-            edit = TreeEdit.next(ahead, zxid, timeMs);
+            edit = TreeEdit.next(speculativeTree, zxid, timeMs);
             decision = new Decision(decision.txn(), edit.apply(decision.txn()));
         }
         DataTree tree = edit.tree();
@@ -52,8 +57,8 @@ public final class Preparer {
 
     /** A transaction and its result. The result of a {@link Txn.Failed} is not computed yet. */
     record Decision(Txn txn, Result result) {
-        static Decision failed(ErrorCode why) {
-            return new Decision(new Txn.Failed(why, List.of()), new Result.Failed(why));
+        static Decision failed(ErrorCode reason) {
+            return new Decision(new Txn.Failed(reason, List.of()), new Result.Failed(reason));
         }
     }
 
@@ -63,9 +68,9 @@ public final class Preparer {
         private static final String CONFIG = "/config";
 
         /** The limit for the total length of the ephemeral paths listed in a session close. */
-        private static final int NAMED_CHARS_MAX = 1 << 16;
+        private static final int LISTED_PATH_CHARS_MAX = 1 << 16;
 
-        private final DataTree ahead;
+        private final DataTree speculativeTree;
         private final TreeEdit edit;
         private final List<WriteRule> rules;
         private final Submission submission;
@@ -73,12 +78,12 @@ public final class Preparer {
         private final OpPreparer ops;
 
         Preparation(
-                DataTree ahead,
+                DataTree speculativeTree,
                 TreeEdit edit,
                 List<WriteRule> rules,
                 Submission submission,
                 WriteRule.Context context) {
-            this.ahead = ahead;
+            this.speculativeTree = speculativeTree;
             this.edit = edit;
             this.rules = rules;
             this.submission = submission;
@@ -91,9 +96,9 @@ public final class Preparer {
             if (rules.isEmpty() || decision.txn() instanceof Txn.Failed || decision.txn() instanceof Txn.Noop) {
                 return decision;
             }
-            Decision whole = withMoreAtEnd(decision);
-            ErrorCode refusal = endsSession() ? null : refusalOfAll();
-            return refusal == null ? whole : Decision.failed(refusal);
+            Decision whole = withFinalAdditions(decision);
+            ErrorCode rejection = endsSession() ? null : refusalOfAll();
+            return rejection == null ? whole : Decision.failed(rejection);
         }
 
         private boolean endsSession() {
@@ -105,20 +110,20 @@ public final class Preparer {
             DataTree after = edit.tree();
             List<Change> changes = edit.changesSoFar();
             for (WriteRule rule : rules) {
-                ErrorCode refusal = rule.refusesAll(ahead, after, changes);
-                if (refusal != null) {
-                    return refusal;
+                ErrorCode rejection = rule.validateRequest(speculativeTree, after, changes);
+                if (rejection != null) {
+                    return rejection;
                 }
             }
             return null;
         }
 
-        private Decision withMoreAtEnd(Decision decision) {
+        private Decision withFinalAdditions(Decision decision) {
             Supplier<DataTree> after = edit::tree;
             List<Change> changes = edit.changesSoFar();
             List<Txn> more = List.of();
             for (WriteRule rule : rules) {
-                more = joined(more, rule.atEnd(ahead, after, changes, context));
+                more = concat(more, rule.finalTxns(speculativeTree, after, changes, context));
             }
             if (more.isEmpty()) {
                 return decision;
@@ -174,8 +179,8 @@ public final class Preparer {
                 return storeMembers(r);
             }
             Decision decision = op(request);
-            ErrorCode refusal = decision.txn() instanceof Txn.Failed ? null : banOfResult(request);
-            return refusal == null ? decision : Decision.failed(refusal);
+            ErrorCode rejection = decision.txn() instanceof Txn.Failed ? null : checkResult(request);
+            return rejection == null ? decision : Decision.failed(rejection);
         }
 
         /** The server that received the request has already authorized it. */
@@ -192,7 +197,7 @@ public final class Preparer {
         }
 
         private Txn put(String path, byte[] data) {
-            ZNode node = ahead.node(path);
+            ZNode node = speculativeTree.node(path);
             return node == null
                     ? new Txn.Create(path, data, SystemNodes.READ_ONLY, NodeKind.PERSISTENT, 0)
                     : new Txn.SetData(path, data, node.stat().version() + 1);
@@ -202,7 +207,7 @@ public final class Preparer {
             if (submission.sessionId() == 0) {
                 return null;
             }
-            Session session = ahead.session(submission.sessionId());
+            Session session = speculativeTree.session(submission.sessionId());
             if (session == null) {
                 return ErrorCode.SESSION_EXPIRED;
             }
@@ -215,17 +220,17 @@ public final class Preparer {
                 return Decision.failed(problem);
             }
             Txn txn = ops.prepare(request);
-            problem = txn instanceof Txn.Failed f ? f.why() : refusal(txn);
+            problem = txn instanceof Txn.Failed f ? f.why() : rejection(txn);
             if (problem != null) {
                 return Decision.failed(problem);
             }
             return txn instanceof Txn.Create create && edit.node(create.path()) != null
-                    ? instead(create)
+                    ? replaceUnusedNode(create)
                     : extended(txn);
         }
 
         /** Replaces an {@link HiddenDefaultNodes} node, using only operations that all versions support. */
-        private Decision instead(Txn.Create create) {
+        private Decision replaceUnusedNode(Txn.Create create) {
             Txn.Delete delete = new Txn.Delete(create.path());
             Result deleted = edit.apply(delete);
             Decision created = extended(create);
@@ -235,17 +240,17 @@ public final class Preparer {
         }
 
         private @Nullable ErrorCode ban(Request op) {
-            return first((rule, tree) -> rule.forbids(tree, op, context));
+            return first((rule, tree) -> rule.authorize(tree, op, context));
         }
 
-        private @Nullable ErrorCode refusal(Txn op) {
-            return op instanceof Txn.Noop ? null : first((rule, tree) -> rule.refuses(tree, op, context));
+        private @Nullable ErrorCode rejection(Txn op) {
+            return op instanceof Txn.Noop ? null : first((rule, tree) -> rule.validateOp(tree, op, context));
         }
 
         /** Checks the final result against the rules. Call only after the request's last operation. */
-        private @Nullable ErrorCode banOfResult(Request op) {
+        private @Nullable ErrorCode checkResult(Request op) {
             return op instanceof Request.Create made
-                    ? first((rule, tree) -> rule.forbidsResult(tree, made, context))
+                    ? first((rule, tree) -> rule.authorizeResult(tree, made, context))
                     : null;
         }
 
@@ -253,37 +258,37 @@ public final class Preparer {
             if (rules.isEmpty()) {
                 return null;
             }
-            DataTree tree = edit.soFar();
+            DataTree tree = edit.treeSoFar();
             for (WriteRule rule : rules) {
-                ErrorCode refusal = question.apply(rule, tree);
-                if (refusal != null) {
-                    return refusal;
+                ErrorCode rejection = question.apply(rule, tree);
+                if (rejection != null) {
+                    return rejection;
                 }
             }
             return null;
         }
 
         private Decision extended(Txn op) {
-            List<Txn> also = op instanceof Txn.Noop ? List.of() : ask(edit, op);
+            List<Txn> also = op instanceof Txn.Noop ? List.of() : applyRules(edit, op);
             Result result = edit.apply(op);
             also.forEach(edit::apply);
             return new Decision(also.isEmpty() ? op : new Txn.Extended(op, also), result);
         }
 
-        private List<Txn> ask(TreeEdit before, Txn op) {
+        private List<Txn> applyRules(TreeEdit before, Txn op) {
             if (rules.isEmpty()) {
                 return List.of();
             }
-            DataTree tree = before.soFar();
+            DataTree tree = before.treeSoFar();
             List<Txn> also = List.of();
             for (WriteRule rule : rules) {
-                also = joined(also, rule.also(tree, op, context));
+                also = concat(also, rule.additionalTxns(tree, op, context));
             }
             return also;
         }
 
         /** Concatenates two lists, both of which are almost always empty. */
-        private static List<Txn> joined(List<Txn> first, List<Txn> then) {
+        private static List<Txn> concat(List<Txn> first, List<Txn> then) {
             if (then.isEmpty()) {
                 return first;
             }
@@ -306,9 +311,9 @@ public final class Preparer {
                 results.add(d.result());
             }
             for (int i = 0; i < ops.size(); i++) {
-                ErrorCode refusal = banOfResult(ops.get(i));
-                if (refusal != null) {
-                    return multiFailed(ops.size(), i, refusal);
+                ErrorCode rejection = checkResult(ops.get(i));
+                if (rejection != null) {
+                    return multiFailed(ops.size(), i, rejection);
                 }
             }
             return new Decision(new Txn.Multi(List.copyOf(txns)), new Result.Multi(List.copyOf(results)));
@@ -316,12 +321,12 @@ public final class Preparer {
 
         /** Creates the entries atomically, like a multi. Each is prepared like any other create. */
         private Decision acquire(Request.Acquire r) {
-            LockAcquirePlan acquisition = new LockAcquirePlan(ahead, submission.sessionId(), r);
-            ErrorCode problem = acquisition.problem();
+            LockAcquirePlan acquisition = new LockAcquirePlan(speculativeTree, submission.sessionId(), r);
+            ErrorCode problem = acquisition.validate();
             if (problem != null) {
                 return Decision.failed(problem);
             }
-            if (acquisition.isDone()) {
+            if (acquisition.isAlreadyApplied()) {
                 return applied(new Txn.Noop());
             }
             List<Decision> done = new ArrayList<>();
@@ -331,20 +336,20 @@ public final class Preparer {
             for (Request.NewEntry entry : r.entries()) {
                 problem = problem == null ? add(done, acquisition.createEntry(entry)) : problem;
             }
-            if (problem == null && r.onlyIfFree() && !acquisition.isFree()) {
+            if (problem == null && r.onlyIfFree() && !acquisition.isImmediatelyGrantable()) {
                 problem = ErrorCode.NOT_EMPTY;
             }
-            return allOrNone(done, problem);
+            return prepareAtomically(done, problem);
         }
 
         /** Creates the permits, or a queue entry if they are not available. */
         private Decision takePermits(Request.TakePermits r) {
-            Permits permits = Permits.withQueue(r.entry().queue());
+            Permits permits = Permits.ofQueue(r.entry().queue());
             LockAcquirePlan acquisition = new LockAcquirePlan(
-                    ahead,
+                    speculativeTree,
                     submission.sessionId(),
                     new Request.Acquire(List.of(r.entry()), r.acl(), false, r.retried()));
-            ErrorCode problem = acquisition.problem();
+            ErrorCode problem = acquisition.validate();
             boolean sound = permits != null
                     && Permits.isEntryPrefix(r.entry().prefix())
                     && r.count() >= 1
@@ -354,15 +359,16 @@ public final class Preparer {
                 return Decision.failed(ErrorCode.BAD_ARGUMENTS);
             }
             if (r.retried()
-                    && (acquisition.isDone()
-                            || !r.findHeld(ahead, submission.sessionId()).isEmpty())) {
+                    && (acquisition.isAlreadyApplied()
+                            || !r.findHeld(speculativeTree, submission.sessionId())
+                                    .isEmpty())) {
                 return applied(new Txn.Noop());
             }
-            ErrorCode refusal = ban(acquisition.createEntry(r.entry()));
-            if (refusal != null) {
-                return Decision.failed(refusal); // Do not reveal whether they are available.
+            ErrorCode rejection = ban(acquisition.createEntry(r.entry()));
+            if (rejection != null) {
+                return Decision.failed(rejection); // Do not reveal whether they are available.
             }
-            boolean free = permits.isFree(ahead, r.count(), r.initialMax());
+            boolean free = permits.isAvailable(speculativeTree, r.count(), r.initialMax());
             if (!free && r.onlyIfFree()) {
                 return Decision.failed(ErrorCode.NOT_EMPTY);
             }
@@ -376,7 +382,7 @@ public final class Preparer {
             for (int i = 0; problem == null && i < (free ? r.count() : 1); i++) {
                 problem = add(done, acquisition.createEntry(entry));
             }
-            return allOrNone(done, problem);
+            return prepareAtomically(done, problem);
         }
 
         private @Nullable ErrorCode addContainers(
@@ -390,7 +396,7 @@ public final class Preparer {
             return problem;
         }
 
-        private static Decision allOrNone(List<Decision> done, @Nullable ErrorCode problem) {
+        private static Decision prepareAtomically(List<Decision> done, @Nullable ErrorCode problem) {
             return problem != null
                     ? Decision.failed(problem)
                     : new Decision(
@@ -407,26 +413,26 @@ public final class Preparer {
             return null;
         }
 
-        private static Decision multiFailed(int size, int failedAt, ErrorCode why) {
+        private static Decision multiFailed(int size, int failedAt, ErrorCode reason) {
             List<ErrorCode> codes = new ArrayList<>(size);
             for (int i = 0; i < size; i++) {
-                codes.add(i < failedAt ? ErrorCode.OK : i == failedAt ? why : ErrorCode.RUNTIME_INCONSISTENCY);
+                codes.add(i < failedAt ? ErrorCode.OK : i == failedAt ? reason : ErrorCode.RUNTIME_INCONSISTENCY);
             }
-            return new Decision(new Txn.Failed(why, List.copyOf(codes)), new Result.Failed(why));
+            return new Decision(new Txn.Failed(reason, List.copyOf(codes)), new Result.Failed(reason));
         }
 
         private Decision openSession(Request.OpenSession r) {
             if (r.id() == 0 || r.timeoutMs() <= 0 || r.password().length != Session.PASSWORD_BYTES) {
                 return Decision.failed(ErrorCode.BAD_ARGUMENTS);
             }
-            if (ahead.session(r.id()) != null) {
+            if (speculativeTree.session(r.id()) != null) {
                 return Decision.failed(ErrorCode.SYSTEM_ERROR);
             }
             return applied(new Txn.OpenSession(r.id(), r.password(), r.timeoutMs()));
         }
 
         private Decision attachSession(Request.AttachSession r) {
-            Session session = ahead.session(r.id());
+            Session session = speculativeTree.session(r.id());
             if (session == null || !isEqual(session.password(), r.password())) {
                 return Decision.failed(ErrorCode.SESSION_EXPIRED);
             }
@@ -450,13 +456,13 @@ public final class Preparer {
             if (!own && !submission.caller().isServer()) {
                 return Decision.failed(ErrorCode.BAD_ARGUMENTS);
             }
-            if (ahead.session(id) == null) {
+            if (speculativeTree.session(id) == null) {
                 return Decision.failed(ErrorCode.SESSION_EXPIRED);
             }
-            List<String> paths = List.copyOf(ahead.ephemerals(id));
-            List<Txn> also = alsoOnDelete(paths);
+            List<String> paths = List.copyOf(speculativeTree.ephemerals(id));
+            List<Txn> also = additionsOnDelete(paths);
             List<Integer> delayed = expired ? withLockDelay(paths) : List.of();
-            Txn close = paths.stream().mapToLong(String::length).sum() <= NAMED_CHARS_MAX
+            Txn close = paths.stream().mapToLong(String::length).sum() <= LISTED_PATH_CHARS_MAX
                     ? new Txn.CloseSession(id, paths, expired, delayed)
                     : new Txn.CloseCrowdedSession(id, expired, delayed);
             Result result = edit.apply(close);
@@ -469,10 +475,10 @@ public final class Preparer {
             List<Integer> delayed = new ArrayList<>(0);
             for (int i = 0; i < paths.size(); i++) {
                 String path = paths.get(i);
-                ZNode node = LockDelay.ms(path) > 0 ? ahead.node(path) : null;
+                ZNode node = LockDelay.ms(path) > 0 ? speculativeTree.node(path) : null;
                 if (node != null
-                        && ahead.queue(ZPath.parent(path)).isGranted(ZPath.name(path))
-                        && ahead.node(LockDelay.tombstone(path)) == null) {
+                        && speculativeTree.queue(ZPath.parent(path)).isGranted(ZPath.name(path))
+                        && speculativeTree.node(LockDelay.tombstone(path)) == null) {
                     delayed.add(i);
                 }
             }
@@ -483,16 +489,16 @@ public final class Preparer {
          * Returns the transactions that write rules add for deleting these nodes, as if they were deleted one at a
          * time.
          */
-        private List<Txn> alsoOnDelete(List<String> paths) {
+        private List<Txn> additionsOnDelete(List<String> paths) {
             List<Txn> also = new ArrayList<>();
             if (rules.isEmpty()) {
                 return also;
             }
-            TreeEdit oneByOne = TreeEdit.next(ahead, context.zxid(), context.timeMs());
+            TreeEdit oneByOne = TreeEdit.next(speculativeTree, context.zxid(), context.timeMs());
             for (String path : paths) {
                 if (ZPath.isAtOrBelow(path, CONFIG)) {
                     Txn.Delete delete = new Txn.Delete(path);
-                    List<Txn> more = ask(oneByOne, delete);
+                    List<Txn> more = applyRules(oneByOne, delete);
                     oneByOne.apply(delete);
                     more.forEach(oneByOne::apply);
                     also.addAll(more);

@@ -96,19 +96,19 @@ final class QueueIndex {
     }
 
     /** A queue entry from a snapshot. */
-    record Loaded(String name, EntryName entry, long czxid) {
-        static @Nullable Loaded of(String name, NodeView node) {
+    record LoadedEntry(String name, EntryName entry, long czxid) {
+        static @Nullable LoadedEntry of(String name, NodeView node) {
             EntryName entry = EntryName.parse(name);
-            return entry == null ? null : new Loaded(name, entry, node.czxid());
+            return entry == null ? null : new LoadedEntry(name, entry, node.czxid());
         }
     }
 
     /** Adds all entries of one node. Sorts the given list so that they are added in creation order. */
-    QueueIndex loading(String parent, List<Loaded> entries) {
-        entries.sort(Comparator.comparingLong(Loaded::czxid));
+    QueueIndex loading(String parent, List<LoadedEntry> entries) {
+        entries.sort(Comparator.comparingLong(LoadedEntry::czxid));
         EntryQueue queue = EntryQueue.EMPTY;
         AttemptIndex all = attempts;
-        for (Loaded e : entries) {
+        for (LoadedEntry e : entries) {
             queue = queue.adding(e.name(), e.entry());
             all = all.adding(parent, e.name());
         }

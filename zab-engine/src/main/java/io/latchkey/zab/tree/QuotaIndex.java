@@ -80,7 +80,7 @@ final class QuotaIndex {
 
     /** Returns null if the node has no quota. */
     @Nullable
-    QuotaUse use(String path) {
+    QuotaUse usage(String path) {
         return byPath.get(path);
     }
 

@@ -92,13 +92,13 @@ public sealed interface Request {
             implements Request {
         /** Returns whether the permits would be granted now. */
         public boolean isFree(DataTree tree) {
-            Permits permits = Permits.withQueue(entry.queue());
-            return permits != null && permits.isFree(tree, count, initialMax);
+            Permits permits = Permits.ofQueue(entry.queue());
+            return permits != null && permits.isAvailable(tree, count, initialMax);
         }
 
         /** Returns the sorted paths of the permits that this request acquired for the session. Scans all permits. */
         public List<String> findHeld(DataTree tree, long sessionId) {
-            Permits permits = Permits.withQueue(entry.queue());
+            Permits permits = Permits.ofQueue(entry.queue());
             return permits == null ? List.of() : permits.held(tree, EntryName.permitPrefix(entry.prefix()), sessionId);
         }
     }

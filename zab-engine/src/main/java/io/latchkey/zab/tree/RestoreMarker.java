@@ -41,7 +41,7 @@ public final class RestoreMarker {
      *
      * @param held the zxid up to which the client has everything, or 0 or less for nothing
      */
-    public static boolean endsCopy(DataTree tree, long held) {
+    public static boolean invalidatesCache(DataTree tree, long held) {
         ZNode node = tree.node(PATH);
         boolean marked = node != null && held < node.stat().mzxid();
         // Earlier releases restore without a marker, but increase the epoch by the same amount.
@@ -52,13 +52,13 @@ public final class RestoreMarker {
      * Returns whether a client has seen a transaction that may not exist in this history, so that its session cannot
      * resume.
      */
-    public static boolean endsSession(DataTree tree, long seen) {
+    public static boolean invalidatesSession(DataTree tree, long seen) {
         ZNode node = tree.node(PATH);
         return node != null && seen < node.stat().mzxid() && seen > lastSeen(node);
     }
 
     /** Returns whether the tree was ever restored, in which case a key may have had the same version twice. */
-    public static boolean isIn(DataTree tree) {
+    public static boolean isPresentIn(DataTree tree) {
         return tree.node(PATH) != null;
     }
 

@@ -14,18 +14,18 @@ import java.nio.ByteOrder;
 public record Session(long id, long passwordBegin, long passwordEnd, int timeoutMs, long attachment) {
     static final int PASSWORD_BYTES = 16;
 
-    private static final VarHandle EIGHT = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG_VIEW = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** @param password 16 bytes */
     public Session(long id, byte[] password, int timeoutMs, long attachment) {
-        this(id, (long) EIGHT.get(password, 0), (long) EIGHT.get(password, Long.BYTES), timeoutMs, attachment);
+        this(id, (long) LONG_VIEW.get(password, 0), (long) LONG_VIEW.get(password, Long.BYTES), timeoutMs, attachment);
     }
 
     /** Returns the 16 random bytes that, together with the id, authorize attaching to the session. */
     public byte[] password() {
         byte[] password = new byte[PASSWORD_BYTES];
-        EIGHT.set(password, 0, passwordBegin);
-        EIGHT.set(password, Long.BYTES, passwordEnd);
+        LONG_VIEW.set(password, 0, passwordBegin);
+        LONG_VIEW.set(password, Long.BYTES, passwordEnd);
         return password;
     }
 }

@@ -14,7 +14,7 @@ final class StoredChildren implements Children {
      * With more blocks, no transient copy is made, because it would temporarily use more memory than retaining all of
      * them.
      */
-    private static final int PASSING_BLOCKS_MAX = 16;
+    private static final int TRANSIENT_BLOCKS_MAX = 16;
 
     /** In ascending name order. */
     private final PackedChildren[] blocks;
@@ -22,12 +22,12 @@ final class StoredChildren implements Children {
     /** The number of children in the blocks. */
     private final int inBlocks;
 
-    private final TrieChildren others;
+    private final TrieChildren unpacked;
 
-    private StoredChildren(PackedChildren[] blocks, int inBlocks, TrieChildren others) {
+    private StoredChildren(PackedChildren[] blocks, int inBlocks, TrieChildren unpacked) {
         this.blocks = blocks;
         this.inBlocks = inBlocks;
-        this.others = others;
+        this.unpacked = unpacked;
     }
 
     /** @param blocks in ascending name order */
@@ -44,7 +44,7 @@ final class StoredChildren implements Children {
     @Override
     public @Nullable ZNode get(String name) {
         int at = blockOf(name);
-        return at < 0 ? others.get(name) : blocks[at].get(name);
+        return at < 0 ? unpacked.get(name) : blocks[at].get(name);
     }
 
     @Override
@@ -54,19 +54,19 @@ final class StoredChildren implements Children {
 
     @Override
     public int size() {
-        return inBlocks + others.size();
+        return inBlocks + unpacked.size();
     }
 
     @Override
     public Collection<String> names() {
-        if (blocks.length == 1 && others.size() == 0) {
+        if (blocks.length == 1 && unpacked.size() == 0) {
             return Collections.unmodifiableList(blocks[0].names());
         }
         List<String> names = new ArrayList<>(size());
         for (PackedChildren block : blocks) {
             names.addAll(block.names());
         }
-        names.addAll(others.names());
+        names.addAll(unpacked.names());
         return Collections.unmodifiableList(names);
     }
 
@@ -74,8 +74,8 @@ final class StoredChildren implements Children {
     public Children putting(String name, ZNode child) {
         int at = blockOf(name);
         return at < 0
-                ? new StoredChildren(blocks, inBlocks, others.putting(name, child))
-                : without(at).putting(name, child);
+                ? new StoredChildren(blocks, inBlocks, unpacked.putting(name, child))
+                : unpackBlock(at).putting(name, child);
     }
 
     @Override
@@ -87,8 +87,8 @@ final class StoredChildren implements Children {
     public Children removing(String name) {
         int at = blockOf(name);
         return at < 0
-                ? new StoredChildren(blocks, inBlocks, others.removing(name))
-                : without(at).removing(name);
+                ? new StoredChildren(blocks, inBlocks, unpacked.removing(name))
+                : unpackBlock(at).removing(name);
     }
 
     @Override
@@ -96,22 +96,22 @@ final class StoredChildren implements Children {
         for (PackedChildren block : blocks) {
             block.forEachParent(action);
         }
-        others.forEachParent(action);
+        unpacked.forEachParent(action);
     }
 
     @Override
-    public Children passing() {
-        if (blocks.length > PASSING_BLOCKS_MAX) {
+    public Children transientView() {
+        if (blocks.length > TRANSIENT_BLOCKS_MAX) {
             return this;
         }
         PackedChildren[] copies = new PackedChildren[blocks.length];
-        Arrays.setAll(copies, i -> blocks[i].passing());
-        return new StoredChildren(copies, inBlocks, others);
+        Arrays.setAll(copies, i -> blocks[i].transientView());
+        return new StoredChildren(copies, inBlocks, unpacked);
     }
 
     /** Returns the same children with one block moved to the map. */
-    private Children without(int at) {
-        TrieChildren more = blocks[at].addedTo(others);
+    private Children unpackBlock(int at) {
+        TrieChildren more = blocks[at].addedTo(unpacked);
         if (blocks.length == 1) {
             return more;
         }

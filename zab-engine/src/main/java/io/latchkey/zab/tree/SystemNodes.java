@@ -28,7 +28,7 @@ final class SystemNodes {
     }
 
     /** Returns whether the node at this path cannot be deleted. */
-    static boolean isFixed(String path) {
+    static boolean isUndeletable(String path) {
         return switch (path) {
             case "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config", RESERVED, "/latchkey/history" -> true;
             default -> false;

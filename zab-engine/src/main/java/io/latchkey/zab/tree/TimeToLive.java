@@ -42,7 +42,7 @@ public final class TimeToLive {
     }
 
     /** Returns whether the leader should delete the node now. */
-    public static boolean isOver(ZNode node, long nowMs) {
+    public static boolean isExpired(ZNode node, long nowMs) {
         long ms = of(node.acl());
         return ms > 0 && node.childCount() == 0 && nowMs - node.mtime() > ms;
     }

@@ -17,7 +17,8 @@ public final class TreeDigest {
     private static final long PRIME = 0x100_0000_01b3L;
     private static final long NULL_DATA = 0x6c62_272e_07bb_0142L;
     private static final long SESSION = 0x2545_f491_4f6c_dd1dL;
-    private static final VarHandle EIGHT = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long OPEN_ACL = computeAcl(Acl.OPEN);
 
     private TreeDigest() {}
@@ -100,7 +101,7 @@ public final class TreeDigest {
         int end = from + length;
         int i = from;
         for (; i + 8 <= end; i += 8) {
-            h = mix(h, (long) EIGHT.get(b, i));
+            h = mix(h, (long) LONG_VIEW.get(b, i));
         }
         long rest = 0;
         for (; i < end; i++) {

@@ -32,7 +32,7 @@ final class TreeEdit {
     private PersistentSet<String> reapable;
     private PersistentSet<String> timeToLivePaths;
     /** The cached current tree, or null if it has not been requested since the last step. */
-    private @Nullable DataTree made;
+    private @Nullable DataTree cachedTree;
 
     TreeEdit(DataTree from, long zxid, long timeMs) {
         this.zxid = zxid;
@@ -50,7 +50,7 @@ final class TreeEdit {
         namespaces = from.indexes.namespaces();
         reapable = from.indexes.reapable();
         timeToLivePaths = from.indexes.timeToLivePaths();
-        made = from;
+        cachedTree = from;
     }
 
     /** Starts the edit of the next transaction. {@code zxid} must exceed the tree's. */
@@ -63,19 +63,19 @@ final class TreeEdit {
     }
 
     /** Like {@link #tree}, but returns the original tree, with its zxid, before the first step. */
-    DataTree soFar() {
-        return made == null ? tree() : made;
+    DataTree treeSoFar() {
+        return cachedTree == null ? tree() : cachedTree;
     }
 
     /** Returns the current tree, which later steps do not affect. */
     DataTree tree() {
-        DataTree tree = made;
+        DataTree tree = cachedTree;
         if (tree == null || tree.zxid() != zxid) {
             DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
             DataTree.Indexes indexes =
                     new DataTree.Indexes(ephemerals, queues, quotas, namespaces, reapable, timeToLivePaths);
             tree = new DataTree(zxid, root, totals, sessions, indexes);
-            made = tree;
+            cachedTree = tree;
         }
         return tree;
     }
@@ -96,7 +96,7 @@ final class TreeEdit {
 
     /** Applies {@code txn}, or throws {@link InconsistentStateException} if it is not applicable. */
     Result apply(Txn txn) {
-        made = null;
+        cachedTree = null;
         if (txn instanceof Txn.SetData t) {
             return setData(t);
         } else if (txn instanceof Txn.Create t) {
@@ -151,7 +151,7 @@ final class TreeEdit {
     private Result create(Txn.Create txn) {
         String path = txn.path();
         String parentPath = ZPath.parent(path);
-        Way way = Way.to(parentPath, root);
+        NodePath way = NodePath.to(parentPath, root);
         ZNode parent = way.node;
         String name = ZPath.name(path);
         if (parent.child(name) != null) {
@@ -161,10 +161,10 @@ final class TreeEdit {
         if (name.isEmpty() || !ZPath.isStorable(path) || owned != (txn.kind() == NodeKind.EPHEMERAL)) {
             throw new InconsistentStateException("cannot create " + path + " as " + txn.kind());
         }
-        if (!parent.kind().bearsChildren()) {
+        if (!parent.kind().allowsChildren()) {
             throw new InconsistentStateException("the parent cannot have children: " + path);
         }
-        ZNode node = ZNode.created(txn, shared(txn.acl(), parent), zxid, timeMs);
+        ZNode node = ZNode.created(txn, internAcl(txn.acl(), parent), zxid, timeMs);
         ZNode grown = parent.withCreated(name, node, zxid);
         replace(parentPath, way, grown);
         count(path, node);
@@ -180,12 +180,12 @@ final class TreeEdit {
     /** Adds a node outside of any transaction, without counting it as created. */
     void createSystemNode(Txn.Create txn) {
         String parentPath = ZPath.parent(txn.path());
-        Way way = Way.to(parentPath, root);
+        NodePath way = NodePath.to(parentPath, root);
         ZNode parent = way.node;
         ZNode node = ZNode.created(txn, txn.acl(), zxid, timeMs);
         replace(parentPath, way, parent.withChild(ZPath.name(txn.path()), node));
         count(txn.path(), node);
-        made = null;
+        cachedTree = null;
     }
 
     private void count(String path, ZNode node) {
@@ -220,7 +220,7 @@ final class TreeEdit {
             throw new InconsistentStateException("the root cannot be deleted");
         }
         String parentPath = ZPath.parent(path);
-        Way way = Way.to(parentPath, root);
+        NodePath way = NodePath.to(parentPath, root);
         ZNode parent = way.node;
         String name = ZPath.name(path);
         ZNode node = parent.child(name);
@@ -248,7 +248,7 @@ final class TreeEdit {
     }
 
     private Result setData(Txn.SetData txn) {
-        Way way = Way.to(txn.path(), root);
+        NodePath way = NodePath.to(txn.path(), root);
         ZNode node = way.node;
         ZNode next = node.withData(txn.data(), txn.version(), zxid, timeMs);
         replace(txn.path(), way, next);
@@ -261,9 +261,9 @@ final class TreeEdit {
     }
 
     private Result setAcl(Txn.SetAcl txn) {
-        Way way = Way.to(txn.path(), root);
+        NodePath way = NodePath.to(txn.path(), root);
         ZNode node = way.node;
-        ZNode next = node.withAcl(shared(txn.acl(), node), txn.version());
+        ZNode next = node.withAcl(internAcl(txn.acl(), node), txn.version());
         replace(txn.path(), way, next);
         timeToLivePaths = TimeToLive.of(next.acl()) > 0
                 ? timeToLivePaths.adding(txn.path())
@@ -297,14 +297,14 @@ final class TreeEdit {
         Session session = existingSession(txn.id());
         for (int i = 0, next = 0; i < txn.ephemerals().size(); i++) {
             String path = txn.ephemerals().get(i);
-            ZNode node = Way.to(path, root).node;
+            ZNode node = NodePath.to(path, root).node;
             delete(path);
             if (next < txn.delayed().size() && txn.delayed().get(next) == i) {
                 createTombstone(path, node);
                 next++;
             }
         }
-        if (ephemerals.has(txn.id())) {
+        if (ephemerals.contains(txn.id())) {
             throw new InconsistentStateException(
                     "closed session " + Long.toHexString(txn.id()) + " still has ephemerals");
         }
@@ -328,7 +328,7 @@ final class TreeEdit {
     }
 
     /** Deduplicates an ACL. Most nodes have the open ACL or their parent's. */
-    private static List<Acl> shared(List<Acl> acl, ZNode near) {
+    private static List<Acl> internAcl(List<Acl> acl, ZNode near) {
         if (acl.equals(Acl.OPEN)) {
             return Acl.OPEN;
         }
@@ -336,20 +336,20 @@ final class TreeEdit {
     }
 
     /** Replaces the node at the end of the path with {@code next}. */
-    private void replace(String path, Way way, ZNode next) {
+    private void replace(String path, NodePath way, ZNode next) {
         long pathHash = TreeDigest.path(path);
         digest += next.digest(pathHash) - way.node.digest(pathHash);
         root = way.rootWith(next);
     }
 
     /** The nodes from the root to a changed node, which are copied bottom up. */
-    private static final class Way {
+    private static final class NodePath {
         private final String path;
         private final PathPart part;
         private final ZNode[] above;
         final ZNode node;
 
-        private Way(String path, PathPart part, ZNode[] above, ZNode node) {
+        private NodePath(String path, PathPart part, ZNode[] above, ZNode node) {
             this.path = path;
             this.part = part;
             this.above = above;
@@ -357,7 +357,7 @@ final class TreeEdit {
         }
 
         /** @throws InconsistentStateException if there is no such node */
-        static Way to(String path, ZNode root) {
+        static NodePath to(String path, ZNode root) {
             if (!path.isEmpty() && path.charAt(0) != '/') {
                 throw missing(path);
             }
@@ -376,7 +376,7 @@ final class TreeEdit {
                 at = child;
                 from = to + 1;
             }
-            return new Way(path, part, above, at);
+            return new NodePath(path, part, above, at);
         }
 
         private static InconsistentStateException missing(String path) {

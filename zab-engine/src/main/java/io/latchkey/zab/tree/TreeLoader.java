@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeLoader {
     private final long zxid;
     private final StoredNodes source;
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final Deque<OpenNode> open = new ArrayDeque<>();
     private final PersistentMap.Builder<Long, Session> sessions =
             ExtensionsKt.<Long, Session>persistentHashMapOf().builder();
     private final PersistentSet.Builder<String> reapable =
@@ -55,7 +55,7 @@ public final class TreeLoader {
 
     /** Adds a childless node, which stays serialized until it or a neighbor is accessed. */
     public void leaf(StoredNode node) {
-        Open above = open.peek();
+        OpenNode above = open.peek();
         if (above == null) {
             node(node.name(), node);
             return;
@@ -63,7 +63,7 @@ public final class TreeLoader {
         above.checkNext(node.name());
         count(above, node.name(), node, NamespaceUse.NONE);
         above.children.leaf(node);
-        closeFull();
+        closeCompleted();
     }
 
     /** @param node a node whose {@code childCount} gives the number of children that follow */
@@ -71,25 +71,25 @@ public final class TreeLoader {
         if (node.childCount() < 0) {
             throw new IllegalArgumentException("negative child count");
         }
-        Open above = open.peek();
+        OpenNode above = open.peek();
         if (above != null) {
             above.checkNext(name);
         } else if (root != null || !name.isEmpty()) {
             throw new IllegalArgumentException("znode " + name + " has no parent");
         }
-        open.push(new Open(name, node, above));
-        closeFull();
+        open.push(new OpenNode(name, node, above));
+        closeCompleted();
     }
 
-    private void closeFull() {
+    private void closeCompleted() {
         while (!open.isEmpty() && open.element().missing == 0) {
             close(open.pop());
         }
     }
 
-    private void close(Open done) {
+    private void close(OpenNode done) {
         ZNode node = done.whole();
-        Open above = done.above;
+        OpenNode above = done.above;
         if (!done.entries.isEmpty()) {
             queues = queues.loading(done.path(), done.entries);
         }
@@ -105,7 +105,7 @@ public final class TreeLoader {
         }
     }
 
-    private void count(Open above, String name, NodeView node, NamespaceUse below) {
+    private void count(OpenNode above, String name, NodeView node, NamespaceUse below) {
         int pathLength = above.pathLength + 1 + name.length();
         long memory = count(TreeDigest.path(above.pathHash, name), pathLength, name, node);
         if (above.isInNamespace) {
@@ -122,7 +122,7 @@ public final class TreeLoader {
             ephemeral(above.pathOf(name), node);
         } else if (node.owner() != 0) {
             throw new IllegalArgumentException(above.pathOf(name) + " has an owner but is not ephemeral");
-        } else if (node.childCount() > 0 && !node.kind().bearsChildren()) {
+        } else if (node.childCount() > 0 && !node.kind().allowsChildren()) {
             throw new IllegalArgumentException(above.pathOf(name) + " has children, but its kind does not allow them");
         } else if (node.isReapable()) {
             reapable.add(above.pathOf(name));
@@ -174,13 +174,13 @@ public final class TreeLoader {
     }
 
     /** A node whose children are still being loaded. */
-    private final class Open {
+    private final class OpenNode {
         private final String name;
         private final ZNode bare;
-        private final @Nullable Open above;
+        private final @Nullable OpenNode above;
         private final long pathHash;
         private final int pathLength;
-        private final List<QueueIndex.Loaded> entries = new ArrayList<>(0);
+        private final List<QueueIndex.LoadedEntry> entries = new ArrayList<>(0);
         private final BlockBuilder children = new BlockBuilder(source);
         private final boolean isAboveNamespaces;
         private final boolean isInNamespace;
@@ -190,7 +190,7 @@ public final class TreeLoader {
 
         private int leases;
 
-        Open(String name, NodeView node, @Nullable Open above) {
+        OpenNode(String name, NodeView node, @Nullable OpenNode above) {
             this.name = name;
             this.above = above;
             bare = ZNode.restored(node);
@@ -198,8 +198,9 @@ public final class TreeLoader {
             pathLength = above == null ? 0 : above.pathLength + 1 + name.length();
             missing = node.childCount();
             isInNamespace = above != null && (above.isInNamespace || above.isAboveNamespaces);
-            isAboveNamespaces =
-                    !isInNamespace && pathLength <= NamespaceIndex.TOP_LENGTH_MAX && NamespaceIndex.isAbove(path());
+            isAboveNamespaces = !isInNamespace
+                    && pathLength <= NamespaceIndex.TOP_LENGTH_MAX
+                    && NamespaceIndex.isNamespaceParent(path());
         }
 
         /** Verifies that a child with this name may come next. */
@@ -216,7 +217,7 @@ public final class TreeLoader {
 
         /** Accounts for a child and its subtree. */
         void enter(String child, NodeView node) {
-            QueueIndex.Loaded entry = QueueIndex.Loaded.of(child, node);
+            QueueIndex.LoadedEntry entry = QueueIndex.LoadedEntry.of(child, node);
             if (entry != null) {
                 entries.add(entry);
             } else if (EntryName.isPermit(child)) {
@@ -236,7 +237,7 @@ public final class TreeLoader {
 
         private String path() {
             List<String> names = new ArrayList<>();
-            for (Open o = this; o != null && o.above != null; o = o.above) {
+            for (OpenNode o = this; o != null && o.above != null; o = o.above) {
                 names.add(0, o.name);
             }
             return ZPath.ROOT + String.join("/", names);
@@ -252,7 +253,7 @@ public final class TreeLoader {
         private static final int DATA_BYTES_MAX = 1 << 18;
 
         /** Runs of this few leaves are materialized, to reduce the number of blocks. */
-        private static final int FEW = 32;
+        private static final int SHORT_RUN_LEAVES = 32;
 
         private final StoredNodes source;
         private final List<PackedChildren> blocks = new ArrayList<>(1);
@@ -266,7 +267,7 @@ public final class TreeLoader {
 
         private String[] names = {};
         private ZNode[] nodes = {};
-        private int made;
+        private int materialized;
 
         BlockBuilder(StoredNodes source) {
             this.source = source;
@@ -278,7 +279,7 @@ public final class TreeLoader {
         }
 
         void leaf(StoredNode node) {
-            if (made > 0) {
+            if (materialized > 0) {
                 node(node.name(), ZNode.restored(node));
                 return;
             }
@@ -293,49 +294,49 @@ public final class TreeLoader {
             stored++;
             dataBytes += node.dataLength();
             if (stored == PackedChildren.SIZE_MAX || dataBytes >= DATA_BYTES_MAX) {
-                endStored();
+                finishSerializedBlock();
             }
         }
 
         void node(String name, ZNode node) {
-            if (stored >= FEW) {
-                endStored();
+            if (stored >= SHORT_RUN_LEAVES) {
+                finishSerializedBlock();
             } else if (stored > 0) {
                 source.read(chunks, offset, stored, leaf -> add(leaf.name(), ZNode.restored(leaf)));
                 forgetStored();
             }
             add(name, node);
             last = name;
-            if (made == PackedChildren.SIZE_MAX) {
-                endMade();
+            if (materialized == PackedChildren.SIZE_MAX) {
+                finishMaterializedBlock();
             }
         }
 
         Children finish() {
             if (stored > 0) {
-                endStored();
-            } else if (made > 0) {
-                endMade();
+                finishSerializedBlock();
+            } else if (materialized > 0) {
+                finishMaterializedBlock();
             }
             return StoredChildren.of(blocks);
         }
 
         private void add(String name, ZNode node) {
-            if (made == names.length) {
-                int room = Math.max(4, 2 * made);
+            if (materialized == names.length) {
+                int room = Math.max(4, 2 * materialized);
                 names = Arrays.copyOf(names, room);
                 nodes = Arrays.copyOf(nodes, room);
             }
-            names[made] = name;
-            nodes[made++] = node;
+            names[materialized] = name;
+            nodes[materialized++] = node;
         }
 
-        private void endMade() {
-            blocks.add(PackedChildren.of(Arrays.copyOf(names, made), Arrays.copyOf(nodes, made)));
-            made = 0;
+        private void finishMaterializedBlock() {
+            blocks.add(PackedChildren.of(Arrays.copyOf(names, materialized), Arrays.copyOf(nodes, materialized)));
+            materialized = 0;
         }
 
-        private void endStored() {
+        private void finishSerializedBlock() {
             blocks.add(PackedChildren.stored(first, last, stored, source, chunks, offset));
             forgetStored();
         }

@@ -76,7 +76,7 @@ final class TrieChildren implements Children {
     }
 
     @Override
-    public Children passing() {
+    public Children transientView() {
         return this;
     }
 }

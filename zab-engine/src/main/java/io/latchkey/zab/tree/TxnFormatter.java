@@ -12,13 +12,13 @@ public final class TxnFormatter {
 
     public static String of(Txn txn) {
         if (txn instanceof Txn.Create t) {
-            return "create " + cut(t.path());
+            return "create " + abbreviate(t.path());
         } else if (txn instanceof Txn.Delete t) {
-            return "delete " + cut(t.path());
+            return "delete " + abbreviate(t.path());
         } else if (txn instanceof Txn.SetData t) {
-            return "setData " + cut(t.path());
+            return "setData " + abbreviate(t.path());
         } else if (txn instanceof Txn.SetAcl t) {
-            return "setACL " + cut(t.path());
+            return "setACL " + abbreviate(t.path());
         } else if (txn instanceof Txn.Multi t) {
             return "multi " + all(t.ops());
         } else if (txn instanceof Txn.Extended t) {
@@ -46,7 +46,7 @@ public final class TxnFormatter {
         return "(" + shown + (txns.size() > OPS_MAX ? ", and " + (txns.size() - OPS_MAX) + " more)" : ")");
     }
 
-    private static String cut(String path) {
+    private static String abbreviate(String path) {
         return path.length() <= PATH_CHARS_MAX ? path : path.substring(0, PATH_CHARS_MAX) + "...";
     }
 }

@@ -18,16 +18,16 @@ public interface WriteRule {
      * @param op a Create, Delete, SetData, SetAcl or Check as the client sent it; its path may be malformed
      * @return null if the operation is allowed
      */
-    default @Nullable ErrorCode forbids(DataTree before, Request op, Context context) {
+    default @Nullable ErrorCode authorize(DataTree before, Request op, Context context) {
         return null;
     }
 
     /**
-     * Validates an operation. Called before {@link #also}, with the same arguments.
+     * Validates an operation. Called before {@link #additionalTxns}, with the same arguments.
      *
      * @return null if {@code op} is allowed
      */
-    default @Nullable ErrorCode refuses(DataTree before, Txn op, Context context) {
+    default @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         return null;
     }
 
@@ -37,7 +37,7 @@ public interface WriteRule {
      * @param after the tree after the whole request
      * @return null if the result is allowed
      */
-    default @Nullable ErrorCode forbidsResult(DataTree after, Request.Create made, Context context) {
+    default @Nullable ErrorCode authorizeResult(DataTree after, Request.Create made, Context context) {
         return null;
     }
 
@@ -49,7 +49,7 @@ public interface WriteRule {
      *     own tree
      * @return the transactions to apply right after {@code op}, possibly none
      */
-    default List<Txn> also(DataTree before, Txn op, Context context) {
+    default List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
         return List.of();
     }
 
@@ -61,7 +61,7 @@ public interface WriteRule {
      * @param changes the request's changes, in order
      * @return additional transactions, which must not touch anything that the request's operations touch
      */
-    default List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+    default List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         return List.of();
     }
 
@@ -73,7 +73,7 @@ public interface WriteRule {
      * @param changes the changes that lead to it, in order
      * @return null if the request is allowed
      */
-    default @Nullable ErrorCode refusesAll(DataTree before, DataTree after, List<Change> changes) {
+    default @Nullable ErrorCode validateRequest(DataTree before, DataTree after, List<Change> changes) {
         return null;
     }
 

@@ -126,7 +126,7 @@ public final class ZNode implements NodeView {
      * retained.
      */
     public ZNode passing() {
-        Children once = children.passing();
+        Children once = children.transientView();
         return once == children ? this : withChildren(once);
     }
 

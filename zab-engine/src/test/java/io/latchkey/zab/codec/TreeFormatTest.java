@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 class TreeFormatTest {
     /** Where the first chunk starts, behind its head. */
-    private static final int FIRST_CHUNK = 7 + ChunkWriter.HEAD_BYTES;
+    private static final int FIRST_CHUNK = 7 + ChunkWriter.HEADER_BYTES;
 
     private static byte[] write(DataTree tree) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -200,7 +200,7 @@ class TreeFormatTest {
         leader.submit(new Request.Create("/zeros", new byte[5_000], Acl.OPEN, CreateMode.PERSISTENT));
         byte[] bytes = write(leader.tree());
         int plain = ByteBuffer.wrap(bytes).getInt(11);
-        byte[] stored = Arrays.copyOfRange(bytes, FIRST_CHUNK, bytes.length - ChunkWriter.HEAD_BYTES);
+        byte[] stored = Arrays.copyOfRange(bytes, FIRST_CHUNK, bytes.length - ChunkWriter.HEADER_BYTES);
         assertThat(stored.length).isLessThan(plain);
         ByteCorrupter.each(stored, 20_000, damaged -> read(wrapped(damaged, plain)));
     }
@@ -212,7 +212,7 @@ class TreeFormatTest {
 
     /** One chunk, and the end. */
     private static byte[] wrapped(byte[] stored, int plain) {
-        return ByteBuffer.allocate(FIRST_CHUNK + stored.length + ChunkWriter.HEAD_BYTES)
+        return ByteBuffer.allocate(FIRST_CHUNK + stored.length + ChunkWriter.HEADER_BYTES)
                 .put(ChunkWriter.MAGIC)
                 .put((byte) ChunkWriter.VERSION)
                 .putInt(stored.length)

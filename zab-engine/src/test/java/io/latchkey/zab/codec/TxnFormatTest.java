@@ -96,7 +96,7 @@ class TxnFormatTest {
     }
 
     private static int changes(Txn txn) {
-        return TxnFormat.changes(TxnFormat.encode(record(txn)), 0);
+        return TxnFormat.estimateChanges(TxnFormat.encode(record(txn)), 0);
     }
 
     @Test

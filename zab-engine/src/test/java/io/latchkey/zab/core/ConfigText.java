@@ -50,7 +50,7 @@ final class ConfigText {
             int id = Integer.parseInt(observer ? weight[0].substring(0, weight[0].length() - 1) : weight[0]);
             members.add(new Member(
                     id,
-                    observer ? Member.Kind.OBSERVER : Member.Kind.VOTER,
+                    observer ? Member.MemberType.OBSERVER : Member.MemberType.VOTER,
                     observer ? 0 : weight.length > 1 ? Integer.parseInt(weight[1]) : 1,
                     disk.length > 1 ? Long.parseLong(disk[1]) : 0,
                     ""));

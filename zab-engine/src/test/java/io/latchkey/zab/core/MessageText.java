@@ -47,7 +47,7 @@ final class MessageText implements Message.Receiver {
             case "ACK" -> new Ack(w.number("bond"), w.zxid("zxid"));
             case "COMMIT" -> new Commit(w.number("bond"), w.zxid("zxid"));
             case "COMMITIFDURABLE" -> new CommitIfDurable(w.number("bond"), w.zxid("zxid"));
-            case "ABDICATE" -> new Abdicate(w.number("bond"), (int) w.optionalNumber("to", Abdicate.NOBODY));
+            case "ABDICATE" -> new Abdicate(w.number("bond"), (int) w.optionalNumber("to", Abdicate.NO_SUCCESSOR));
             case "PING" -> new Ping(w.number("bond"), w.optionalNumber("round", 0));
             default -> throw new IllegalArgumentException("no message is called " + name);
         };
@@ -91,70 +91,71 @@ final class MessageText implements Message.Receiver {
 
     @Override
     public void onFollowerInfo(int from, FollowerInfo m) {
-        text = "FOLLOWERINFO bond " + m.bond() + " accepted " + m.acceptedEpoch()
+        text = "FOLLOWERINFO bond " + m.followerSession() + " accepted " + m.acceptedEpoch()
                 + (m.disk() == 0 ? "" : " disk " + m.disk());
     }
 
     @Override
     public void onLeaderInfo(int from, LeaderInfo m) {
-        text = "LEADERINFO bond " + m.bond() + " epoch " + m.newEpoch();
+        text = "LEADERINFO bond " + m.followerSession() + " epoch " + m.newEpoch();
     }
 
     @Override
     public void onAckEpoch(int from, AckEpoch m) {
         String ends = m.epochEnds().stream().map(end -> " end " + zxid(end)).collect(Collectors.joining());
-        text = "ACKEPOCH bond " + m.bond() + " current " + m.currentEpoch() + " committed " + zxid(m.committed()) + ends
-                + (m.promised() ? " promised" : "");
+        text = "ACKEPOCH bond " + m.followerSession() + " current " + m.currentEpoch() + " committed "
+                + zxid(m.committed()) + ends + (m.promised() ? " promised" : "");
     }
 
     @Override
     public void onTrunc(int from, Trunc m) {
-        text = "TRUNC bond " + m.bond() + " to " + zxid(m.keepTo());
+        text = "TRUNC bond " + m.followerSession() + " to " + zxid(m.keepTo());
     }
 
     @Override
     public void onSnap(int from, Snap m) {
-        text = "SNAP bond " + m.bond() + " at " + zxid(m.zxid()) + ConfigText.of(m.config());
+        text = "SNAP bond " + m.followerSession() + " at " + zxid(m.zxid()) + ConfigText.of(m.config());
     }
 
     @Override
     public void onNewLeader(int from, NewLeader m) {
-        text = "NEWLEADER bond " + m.bond() + " epoch " + m.epoch();
+        text = "NEWLEADER bond " + m.followerSession() + " epoch " + m.epoch();
     }
 
     @Override
     public void onUpToDate(int from, UpToDate m) {
-        text = "UPTODATE bond " + m.bond() + " committed " + zxid(m.committed());
+        text = "UPTODATE bond " + m.followerSession() + " committed " + zxid(m.committed());
     }
 
     @Override
     public void onPropose(int from, Propose m) {
-        text = "PROPOSE bond " + m.bond() + " zxid " + zxid(m.proposal().zxid())
-                + ConfigText.of(m.proposal().config());
+        text = "PROPOSE bond " + m.followerSession() + " zxid "
+                + zxid(m.proposal().zxid()) + ConfigText.of(m.proposal().config());
     }
 
     @Override
     public void onAck(int from, Ack m) {
-        text = "ACK bond " + m.bond() + " zxid " + zxid(m.zxid());
+        text = "ACK bond " + m.followerSession() + " zxid " + zxid(m.zxid());
     }
 
     @Override
     public void onCommit(int from, Commit m) {
-        text = "COMMIT bond " + m.bond() + " zxid " + zxid(m.zxid());
+        text = "COMMIT bond " + m.followerSession() + " zxid " + zxid(m.zxid());
     }
 
     @Override
     public void onCommitIfDurable(int from, CommitIfDurable m) {
-        text = "COMMITIFDURABLE bond " + m.bond() + " zxid " + zxid(m.zxid());
+        text = "COMMITIFDURABLE bond " + m.followerSession() + " zxid " + zxid(m.zxid());
     }
 
     @Override
     public void onAbdicate(int from, Abdicate m) {
-        text = "ABDICATE bond " + m.bond() + (m.successor() == Abdicate.NOBODY ? "" : " to " + m.successor());
+        text = "ABDICATE bond " + m.followerSession()
+                + (m.successor() == Abdicate.NO_SUCCESSOR ? "" : " to " + m.successor());
     }
 
     @Override
     public void onPing(int from, Ping m) {
-        text = "PING bond " + m.bond() + (m.round() == 0 ? "" : " round " + m.round());
+        text = "PING bond " + m.followerSession() + (m.round() == 0 ? "" : " round " + m.round());
     }
 }

@@ -37,7 +37,7 @@ class PackedProposalsTest {
         packed.clear();
         plain.clear();
         assertThat(packed.size()).isZero();
-        assertThat(packed.upTo(5)).isZero();
+        assertThat(packed.countUpTo(5)).isZero();
         assertThat(packed.bytes(0, 0)).isZero();
         add(new Proposal(7, new byte[0]));
         add(new Proposal(9, new byte[20]));
@@ -50,12 +50,12 @@ class PackedProposalsTest {
             add(new Elsewhere(zxid, new byte[1 << 20], null));
         }
         assertThat(packed.memoryBytes()).isZero();
-        assertThat(packed.beyondMemory(0)).isZero();
+        assertThat(packed.countToEvict(0)).isZero();
         for (int zxid = 101; zxid <= 110; zxid++) {
             add(new Proposal(zxid, new byte[1 << 20]));
         }
         assertThat(packed.memoryBytes()).isEqualTo(10 << 20);
-        assertThat(packed.beyondMemory(4 << 20)).as("they go in order").isEqualTo(106);
+        assertThat(packed.countToEvict(4 << 20)).as("they go in order").isEqualTo(106);
         drop(106);
         assertThat(packed.memoryBytes()).isEqualTo(4 << 20);
         compare(new Random(1));
@@ -85,7 +85,7 @@ class PackedProposalsTest {
         }
 
         @Override
-        public boolean isElsewhere() {
+        public boolean isExternal() {
             return true;
         }
     }
@@ -118,7 +118,7 @@ class PackedProposalsTest {
         assertThat(packed.bytes(within, end)).isLessThanOrEqualTo(bytes);
         assertThat(within == 0 || packed.bytes(within - 1, end) > bytes).isTrue();
         long zxid = random.nextInt(25_000);
-        assertThat(packed.upTo(zxid))
+        assertThat(packed.countUpTo(zxid))
                 .isEqualTo((int) plain.stream().filter(p -> p.zxid() <= zxid).count());
     }
 }

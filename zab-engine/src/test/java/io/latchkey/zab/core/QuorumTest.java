@@ -43,7 +43,7 @@ class QuorumTest {
         QuorumConfig weighted = QuorumConfig.of(List.of(
                 Member.voter(1, ""),
                 Member.voter(2, ""),
-                new Member(3, Member.Kind.VOTER, 3, 0, ""),
+                new Member(3, Member.MemberType.VOTER, 3, 0, ""),
                 Member.observer(4, "")));
         assertThat(weighted.isQuorum(m -> m.id() == 3)).as("3 of 5").isTrue();
         assertThat(weighted.isQuorum(m -> m.id() != 3)).as("2 of 5").isFalse();
@@ -52,7 +52,7 @@ class QuorumTest {
 
     @Test
     void a_quorum_of_a_joint_configuration_is_one_of_each_side() {
-        QuorumConfig joint = three.towards(List.of(Member.voter(1, ""), Member.voter(2, ""), Member.voter(3, "")));
+        QuorumConfig joint = three.jointWith(List.of(Member.voter(1, ""), Member.voter(2, ""), Member.voter(3, "")));
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.isQuorum(m -> m.id() <= 2))
                 .as("only one of the outgoing")
@@ -65,7 +65,7 @@ class QuorumTest {
         assertThat(joint.reachedByQuorum(m -> m.id())).isEqualTo(2);
         assertThat(joint.settled().isJoint()).isFalse();
         assertThat(joint.settled().ids()).containsExactly(1, 2, 3);
-        assertThatThrownBy(() -> joint.towards(three.members()))
+        assertThatThrownBy(() -> joint.jointWith(three.members()))
                 .isInstanceOf(InvariantViolationError.class)
                 .hasMessage("only one membership change is in progress");
     }
@@ -91,17 +91,17 @@ class QuorumTest {
     @Test
     void acks_are_cumulative_and_each_voter_counts_once() {
         CommitTracker tracker = new CommitTracker(three);
-        assertThat(tracker.point()).isNegative();
+        assertThat(tracker.commitPoint()).isNegative();
         assertThat(tracker.ack(2, 0, 5)).isFalse();
         assertThat(tracker.ack(2, 0, 7)).as("the same voter again").isFalse();
         assertThat(tracker.ack(200, 0, 6)).isTrue();
-        assertThat(tracker.point()).isEqualTo(6);
+        assertThat(tracker.commitPoint()).isEqualTo(6);
         assertThat(tracker.ack(200, 0, 6)).isFalse();
         assertThat(tracker.ack(200, 0, 4)).as("a late one").isFalse();
         assertThat(tracker.acked(200)).isEqualTo(6);
         assertThat(tracker.ack(7, 0, 3)).as("below what is committed").isFalse();
         assertThat(tracker.ack(7, 0, 7)).isTrue();
-        assertThat(tracker.point()).isEqualTo(7);
+        assertThat(tracker.commitPoint()).isEqualTo(7);
     }
 
     @Test
@@ -110,10 +110,10 @@ class QuorumTest {
         tracker.ack(2, 0, 5);
         tracker.ack(7, 0, 5);
         tracker.forget(7);
-        assertThat(tracker.point()).isEqualTo(5);
+        assertThat(tracker.commitPoint()).isEqualTo(5);
         assertThat(tracker.ack(2, 0, 9)).isFalse();
         assertThat(tracker.ack(200, 0, 8)).isTrue();
-        assertThat(tracker.point()).isEqualTo(8);
+        assertThat(tracker.commitPoint()).isEqualTo(8);
     }
 
     @Test
@@ -126,7 +126,7 @@ class QuorumTest {
         assertThat(tracker.ack(7, 0, 4))
                 .as("the right disk: what the other had is forgotten")
                 .isTrue();
-        assertThat(tracker.point()).isEqualTo(4);
+        assertThat(tracker.commitPoint()).isEqualTo(4);
     }
 
     @Test
@@ -134,11 +134,11 @@ class QuorumTest {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
         tracker.ack(7, 0, 5);
-        tracker.changeTo(three.towards(QuorumConfig.majorityOf(1, 2, 3).members()));
+        tracker.changeTo(three.jointWith(QuorumConfig.majorityOf(1, 2, 3).members()));
         assertThat(tracker.ack(2, 0, 6)).isFalse();
         assertThat(tracker.ack(7, 0, 6)).as("a quorum of the outgoing").isFalse();
         assertThat(tracker.ack(3, 0, 6)).as("and of the new").isTrue();
-        assertThat(tracker.point()).isEqualTo(6);
+        assertThat(tracker.commitPoint()).isEqualTo(6);
     }
 
     @Test

@@ -139,7 +139,8 @@ final class Transcript {
 
     /** To the members given, or whatever is due. */
     private void reconfigure(TranscriptTokens w) {
-        QuorumConfig next = w.isEmpty() ? zab.nextConfig() : zab.towards(ConfigText.parseMembers(w.after("to")));
+        QuorumConfig next =
+                w.isEmpty() ? zab.nextConfig() : zab.nextConfigTowards(ConfigText.parseMembers(w.after("to")));
         if (next == null || !zab.onPropose(new byte[0], 0, next)) {
             effects.note("refused");
         }

@@ -29,8 +29,8 @@ final class UnsyncedStorage implements Storage {
     }
 
     @Override
-    public void setAside(String why) throws IOException {
-        storage.setAside(why);
+    public void quarantine(String why) throws IOException {
+        storage.quarantine(why);
     }
 
     @Override

@@ -18,7 +18,7 @@ class RetryingFileOpsTest {
 
     /** Somebody has the file open so many times that it is tried. */
     private void free(Platform platform, int after, FileSystemException otherwise) throws IOException {
-        RetryingFileOps.repeat(platform, FILE, () -> {
+        RetryingFileOps.retry(platform, FILE, () -> {
             if (tries.incrementAndGet() <= after) {
                 throw otherwise;
             }

@@ -84,7 +84,7 @@ class BlockWriterTest {
             for (int i = 0; i < 1_000; i++) {
                 byte[] piece = new byte[1 + random.nextInt(6_000)];
                 random.nextBytes(piece);
-                assertThat(writer.takesAtOnce(piece.length)).isTrue();
+                assertThat(writer.canAppendWithoutBlocking(piece.length)).isTrue();
                 writer.write(ByteBuffer.wrap(piece));
                 System.arraycopy(piece, 0, expected, position, piece.length);
                 position += piece.length;
@@ -96,12 +96,14 @@ class BlockWriterTest {
                 }
                 assertThat(writer.position()).isEqualTo(position);
             }
-            assertThat(writer.takesAtOnce(FILE_BYTES)).isFalse();
+            assertThat(writer.canAppendWithoutBlocking(FILE_BYTES)).isFalse();
         }
         assertThat(Arrays.mismatch(Files.readAllBytes(path), expected)).isEqualTo(-1);
         try (BlockWriter buffered = BlockWriter.open(path, position, StandardOpenOption.WRITE)) {
             buffered.lendTo(loop);
-            assertThat(buffered.takesAtOnce(1)).as("only past the page cache").isFalse();
+            assertThat(buffered.canAppendWithoutBlocking(1))
+                    .as("only past the page cache")
+                    .isFalse();
         }
     }
 
@@ -110,9 +112,11 @@ class BlockWriterTest {
         Path path = Files.write(dir.resolve("file"), new byte[FILE_BYTES]);
         try (BlockWriter writer = BlockWriter.open(path, 0, ExtendedOpenOption.DIRECT)) {
             writer.lendTo(AsyncDiskIo.NONE);
-            assertThat(writer.takesAtOnce(1)).isFalse();
+            assertThat(writer.canAppendWithoutBlocking(1)).isFalse();
             writer.lendTo(new StepwiseLoop());
-            assertThat(writer.takesAtOnce(1)).as("it is not tried again").isFalse();
+            assertThat(writer.canAppendWithoutBlocking(1))
+                    .as("it is not tried again")
+                    .isFalse();
             writer.write(ByteBuffer.wrap(new byte[] {7}));
             writer.force();
         }

@@ -71,7 +71,7 @@ class ChronicleJournalTest {
                 ExcerptTailer tailer = queue.createTailer()) {
             Bytes<?> record = Bytes.allocateElasticOnHeap();
             while (tailer.readBytes(record.clear())) {
-                lengths.add((int) record.readRemaining() - JournalCodec.HEAD_BYTES);
+                lengths.add((int) record.readRemaining() - JournalCodec.HEADER_BYTES);
             }
         }
         assertThat(lengths.subList(1, 301))

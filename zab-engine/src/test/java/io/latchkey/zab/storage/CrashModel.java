@@ -99,7 +99,7 @@ final class CrashModel {
     private void append(JournalRecord record) throws IOException {
         disk.journal().append(record);
         unforced.add(record);
-        assertThat(history.whyRefused(record)).isNull();
+        assertThat(history.rejectionReason(record)).isNull();
         history.apply(record);
         if (power.rolled()) {
             force();

@@ -106,14 +106,14 @@ class DataQuarantineTest {
         for (int i = 1; i <= DataQuarantine.KEPT_MAX; i++) {
             try (DiskStorage storage = Disk.openOneOfMany(dir)) {
                 storage.recover();
-                storage.setAside("round " + i);
+                storage.quarantine("round " + i);
             }
             assertThat(dir.resolve("damaged-" + i + "/reason.txt")).hasContent(i + "\nround " + i);
         }
         try (DiskStorage storage = Disk.openOneOfMany(dir)) {
             storage.recover();
             assertThatIOException()
-                    .isThrownBy(() -> storage.setAside("the last straw"))
+                    .isThrownBy(() -> storage.quarantine("the last straw"))
                     .withMessageContaining("the last straw")
                     .withMessageContaining("already holds 8 quarantine directories; replace the disk");
         }
@@ -124,7 +124,7 @@ class DataQuarantineTest {
         try (DiskStorage storage = Disk.open(dir)) {
             assertThat(storage.recover().snapshotZxid()).isEqualTo(z(500));
             Journal old = storage.journal();
-            storage.setAside("its digest is another one");
+            storage.quarantine("its digest is another one");
             assertThatIOException().isThrownBy(old::force).withMessageContaining("is closed");
             assertEmpty(storage.recover());
             append(storage.journal(), 1, 3, 100);
@@ -142,7 +142,7 @@ class DataQuarantineTest {
         try (DiskStorage storage = DiskStorage.open(config)) {
             storage.recover();
             append(storage.journal(), 1, 3, 100);
-            storage.setAside("why not");
+            storage.quarantine("why not");
             assertEmpty(storage.recover());
         }
         assertThat(logs.resolve("damaged-1/journal/segment-00100001.cq4")).exists();

@@ -115,7 +115,7 @@ final class Disk {
     static long offsetOf(Path file, long zxid) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        for (int at = JournalCodec.HEAD_BYTES; at + Long.BYTES <= bytes.length; at += 4) {
+        for (int at = JournalCodec.HEADER_BYTES; at + Long.BYTES <= bytes.length; at += 4) {
             // The zxid stands at the end of the head, and again at the start of the transaction.
             if (buffer.getLong(at) == zxid && buffer.getLong(at - Long.BYTES) == zxid) {
                 return at;

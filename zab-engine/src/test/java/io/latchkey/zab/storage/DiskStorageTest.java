@@ -39,8 +39,8 @@ class DiskStorageTest {
     @Test
     void a_file_system_that_tells_no_size_is_not_taken_for_a_full_disk() {
         assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
-        assertThat(DiskStorage.free(Path.of("/proc"))).isEqualTo(Long.MAX_VALUE);
-        assertThat(DiskStorage.free(Path.of("target"))).isBetween(1L, Long.MAX_VALUE - 1);
+        assertThat(DiskStorage.freeBytes(Path.of("/proc"))).isEqualTo(Long.MAX_VALUE);
+        assertThat(DiskStorage.freeBytes(Path.of("target"))).isBetween(1L, Long.MAX_VALUE - 1);
     }
 
     @Test

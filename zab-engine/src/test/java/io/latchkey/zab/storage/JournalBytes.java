@@ -327,7 +327,7 @@ public final class JournalBytes {
         for (SegmentBytes segment : segments) {
             SegmentBytes.Scan scan = segment.scan(program, Mistake.NONE);
             ByteBuffer record = scan.next();
-            if (record != null && JournalCodec.isHead(record)) {
+            if (record != null && JournalCodec.isSegmentHeader(record)) {
                 heads.add(JournalCodec.head(record));
                 continue;
             }
@@ -347,7 +347,7 @@ public final class JournalBytes {
         if (step == null) {
             throw scan.damage("it says nothing that is known");
         }
-        String whyRefused = fold.whyRefused(step);
+        String whyRefused = fold.rejectionReason(step);
         if (whyRefused != null) {
             throw scan.damage(whyRefused);
         }

@@ -23,7 +23,7 @@ class JournalCodecTest {
                 new JournalRecord.Epochs(8, 7, 0));
         for (JournalRecord record : records) {
             ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(PLACE, record));
-            assertThat(JournalCodec.isWhole(bytes, 100_001)).isTrue();
+            assertThat(JournalCodec.isIntact(bytes, 100_001)).isTrue();
             assertThat(JournalCodec.ordinal(bytes)).isEqualTo(7);
             assertThat(JournalCodec.forced(bytes)).isEqualTo(5);
             assertThat(JournalCodec.decode(bytes)).isEqualTo(record);
@@ -34,7 +34,7 @@ class JournalCodecTest {
     void a_transaction_with_a_configuration_comes_back_with_it() {
         QuorumConfig config = QuorumConfig.of(
                         List.of(Member.voter(1, "a:1"), Member.voter(2, "b:2").withDisk(99)))
-                .towards(List.of(Member.voter(3, "c:3")));
+                .jointWith(List.of(Member.voter(3, "c:3")));
         Proposal proposal = new Proposal(Zxid.of(2, 3), new byte[] {1, 2, 3}, config);
         JournalRecord append = new JournalRecord.Append(proposal);
         byte[] encoded = JournalCodec.encode(PLACE, append);
@@ -67,7 +67,7 @@ class JournalCodecTest {
         assertThat(JournalCodec.decode(sealed(fresh))).isEqualTo(JournalRecord.Epochs.NONE);
         ByteBuffer head =
                 versionOne(1, 20, Zxid.of(8, 9)).putInt(32, 12).putLong(36, 8).putLong(44, 7);
-        assertThat(JournalCodec.isHead(sealed(head))).isTrue();
+        assertThat(JournalCodec.isSegmentHeader(sealed(head))).isTrue();
         assertThat(JournalCodec.head(head))
                 .isEqualTo(new SegmentHeader(12, Zxid.of(8, 9), new JournalRecord.Epochs(8, 7, 0)));
         ByteBuffer append = versionOne(2, 3, Zxid.of(8, 10)).put(33, (byte) 5);
@@ -78,12 +78,12 @@ class JournalCodecTest {
     }
 
     private static ByteBuffer versionOne(int type, int payload, long zxid) {
-        return ByteBuffer.allocate(JournalCodec.HEAD_BYTES + payload)
+        return ByteBuffer.allocate(JournalCodec.HEADER_BYTES + payload)
                 .putShort(4, (short) 0x4c4a)
                 .put(6, (byte) 1)
                 .put(7, (byte) type)
                 .putInt(8, 100_001)
-                .putInt(12, JournalCodec.HEAD_BYTES + payload)
+                .putInt(12, JournalCodec.HEADER_BYTES + payload)
                 .putInt(16, 7)
                 .putInt(20, 5)
                 .putLong(24, zxid);
@@ -93,7 +93,7 @@ class JournalCodecTest {
         CRC32C crc = new CRC32C();
         crc.update(record.array(), 4, record.limit() - 4);
         record.putInt(0, (int) crc.getValue());
-        assertThat(JournalCodec.isWhole(record, 100_001)).isTrue();
+        assertThat(JournalCodec.isIntact(record, 100_001)).isTrue();
         return record;
     }
 
@@ -114,17 +114,17 @@ class JournalCodecTest {
     void heads_come_back() {
         SegmentHeader head = new SegmentHeader(12, Zxid.of(4, 5), new JournalRecord.Epochs(6, 5, 77));
         ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(PLACE, head));
-        assertThat(JournalCodec.isHead(bytes)).isTrue();
+        assertThat(JournalCodec.isSegmentHeader(bytes)).isTrue();
         assertThat(JournalCodec.head(bytes)).isEqualTo(head);
     }
 
     @Test
     void every_flipped_bit_and_every_other_segment_is_seen() {
         byte[] bytes = JournalCodec.encode(PLACE, new JournalRecord.Append(Disk.proposal(Disk.z(3), 50)));
-        assertThat(JournalCodec.isWhole(ByteBuffer.wrap(bytes), 100_002)).isFalse();
+        assertThat(JournalCodec.isIntact(ByteBuffer.wrap(bytes), 100_002)).isFalse();
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
-            assertThat(JournalCodec.isWhole(ByteBuffer.wrap(bytes), 100_001))
+            assertThat(JournalCodec.isIntact(ByteBuffer.wrap(bytes), 100_001))
                     .as("bit %d", bit)
                     .isFalse();
             bytes[bit / 8] ^= (byte) (1 << bit % 8);

@@ -113,11 +113,11 @@ class JournalLossAnalyzerTest {
             uncertain++;
             return null;
         }
-        if (recovery.losses.damage() == null) {
+        if (recovery.losses.firstCorruption() == null) {
             return recovery.fold();
         }
         repaired++;
-        Long snapshot = recovery.fold().newestFitting(snapshots);
+        Long snapshot = recovery.fold().newestMatching(snapshots);
         JournalRepair repair = new JournalRepair(recovery, usesSnapshot && snapshot != null ? snapshot : Zxid.NONE);
         repair.repair(
                 repair.needed().stream().map(JournalLossAnalyzerTest::proposal).toList(), new SegmentRepair(files));

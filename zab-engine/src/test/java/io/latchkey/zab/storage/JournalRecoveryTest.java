@@ -42,7 +42,7 @@ class JournalRecoveryTest {
         server.killAfter(1, 10);
         Path file = active(dir);
         long end = Disk.offsetOf(file, z(10)) + BYTES;
-        long start = end - BYTES - JournalCodec.HEAD_BYTES - 4;
+        long start = end - BYTES - JournalCodec.HEADER_BYTES - 4;
         byte[] whole = Files.readAllBytes(file);
         for (long cut = start; cut < end; cut++) {
             byte[] torn = whole.clone();
@@ -128,8 +128,8 @@ class JournalRecoveryTest {
     void a_length_that_leads_past_a_record_does_not_hide_it() throws IOException {
         server.stopAfter(1, 10);
         Path file = active(dir);
-        long fifth = Disk.offsetOf(file, z(5)) - JournalCodec.HEAD_BYTES - 4;
-        long sixth = Disk.offsetOf(file, z(6)) - JournalCodec.HEAD_BYTES - 4;
+        long fifth = Disk.offsetOf(file, z(5)) - JournalCodec.HEADER_BYTES - 4;
+        long sixth = Disk.offsetOf(file, z(6)) - JournalCodec.HEADER_BYTES - 4;
         int asIfChronicles = 0x4000_0000 | (int) (sixth - fifth - 4);
         byte[] header = ByteBuffer.allocate(4)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -184,7 +184,7 @@ class JournalRecoveryTest {
         try (SegmentPreallocator preparer = preparer(files, geometry)) {
             preparer.finish();
         }
-        byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHead());
+        byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHeader());
         SegmentWriter.begin(files, 100_002, geometry, head, 1).close();
         Files.move(files.active(100_002), files.precreated(100_002));
         reopenAndAppend(dir, 11, 12);
@@ -207,7 +207,7 @@ class JournalRecoveryTest {
         Disk.copy(dir, prepared);
         assertThat(Disk.stateOf(prepared).log()).hasSize(10);
         JournalRecovery recovery = JournalRecovery.of(files);
-        byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHead());
+        byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHeader());
         SegmentWriter.begin(files, 100_002, geometry, head, 1).close();
         assertThat(Disk.stateOf(dir).log()).hasSize(10);
     }

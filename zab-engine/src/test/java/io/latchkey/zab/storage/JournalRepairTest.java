@@ -50,8 +50,10 @@ class JournalRepairTest {
         damage(590);
         MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(590));
-        assertThat(missing.what()).contains("the journal is corrupt: in ").contains("wrong checksum");
-        assertThat(missing.left().stream().map(Proposal::zxid))
+        assertThat(missing.description())
+                .contains("the journal is corrupt: in ")
+                .contains("wrong checksum");
+        assertThat(missing.surviving().stream().map(Proposal::zxid))
                 .containsExactlyElementsOf(LongStream.rangeClosed(1, LAST)
                         .filter(i -> i != 590)
                         .mapToObj(Disk::z)
@@ -89,7 +91,7 @@ class JournalRepairTest {
     @Test
     void damage_between_two_records_costs_nothing() throws IOException {
         Path file = segmentOf(590);
-        Disk.overwrite(file, Disk.offsetOf(file, z(590)) - JournalCodec.HEAD_BYTES - 4, new byte[] {1, 2, 3, 4});
+        Disk.overwrite(file, Disk.offsetOf(file, z(590)) - JournalCodec.HEADER_BYTES - 4, new byte[] {1, 2, 3, 4});
         assertWhole(dir);
     }
 
@@ -135,8 +137,8 @@ class JournalRepairTest {
             append(storage.journal(), LAST + 1, LAST + 9, BYTES);
         }
         Path file = segmentOf(LAST + 1);
-        long epochs = Disk.offsetOf(file, z(LAST + 1)) - JournalCodec.HEAD_BYTES - 2 * SegmentSalt.ALIGNMENT;
-        Disk.flipBit(file, epochs + JournalCodec.HEAD_BYTES);
+        long epochs = Disk.offsetOf(file, z(LAST + 1)) - JournalCodec.HEADER_BYTES - 2 * SegmentSalt.ALIGNMENT;
+        Disk.flipBit(file, epochs + JournalCodec.HEADER_BYTES);
         assertStartsEmpty();
     }
 
@@ -187,7 +189,7 @@ class JournalRepairTest {
     /** The two records before that proposal. */
     private void wipeBefore(long counter) throws IOException {
         Path file = segmentOf(counter);
-        long next = Disk.offsetOf(file, z(counter)) - JournalCodec.HEAD_BYTES;
+        long next = Disk.offsetOf(file, z(counter)) - JournalCodec.HEADER_BYTES;
         int records = 3 * SegmentSalt.ALIGNMENT;
         Disk.overwrite(file, next - records, new byte[records - SegmentSalt.TO_RECORD_BYTES]);
     }

@@ -46,7 +46,7 @@ class JournalVersionsTest {
     void a_record_of_a_later_version_is_neither_torn_nor_damaged() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
-        long at = Disk.offsetOf(file, z(10)) - JournalCodec.HEAD_BYTES;
+        long at = Disk.offsetOf(file, z(10)) - JournalCodec.HEADER_BYTES;
         rewrite(file, at, 6, 3);
         assertLaterFormat(dir)
                 .withMessageContaining("record 10 in " + file)
@@ -58,7 +58,7 @@ class JournalVersionsTest {
     void nor_is_one_behind_a_hole() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
-        rewrite(file, Disk.offsetOf(file, z(10)) - JournalCodec.HEAD_BYTES, 6, 3);
+        rewrite(file, Disk.offsetOf(file, z(10)) - JournalCodec.HEADER_BYTES, 6, 3);
         Disk.flipBit(file, Disk.offsetOf(file, z(9)) + 20);
         assertLaterFormat(dir).withMessageContaining("record 10 in " + file);
     }
@@ -67,7 +67,7 @@ class JournalVersionsTest {
     void nor_is_one_of_a_type_that_is_not_known() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
-        rewrite(file, Disk.offsetOf(file, z(4)) - JournalCodec.HEAD_BYTES, 7, 77);
+        rewrite(file, Disk.offsetOf(file, z(4)) - JournalCodec.HEADER_BYTES, 7, 77);
         assertLaterFormat(dir)
                 .withMessageContaining("record 4 in " + file)
                 .withMessageContaining("unknown record type");

@@ -54,11 +54,11 @@ final class SegmentBytes {
 
     /** Of the record in the document there; 0 if none can be there. */
     private static int lengthAt(byte[] bytes, int at) {
-        if (at + PREFIX_BYTES + JournalCodec.HEAD_BYTES > bytes.length) {
+        if (at + PREFIX_BYTES + JournalCodec.HEADER_BYTES > bytes.length) {
             return 0;
         }
         int length = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(at + Long.BYTES);
-        return length < JournalCodec.HEAD_BYTES || length > bytes.length - at - PREFIX_BYTES ? 0 : length;
+        return length < JournalCodec.HEADER_BYTES || length > bytes.length - at - PREFIX_BYTES ? 0 : length;
     }
 
     /** Makes what lies there as if nothing had been written from {@code start} on. */
@@ -267,7 +267,7 @@ final class SegmentBytes {
         ByteBuffer next() throws IOException {
             ByteBuffer record = wholeAt(position);
             if (record == null && mistake == JournalBytes.Mistake.HOLES_SKIPPED) {
-                for (int at = position + 4; record == null && at < bytes.length - JournalCodec.HEAD_BYTES; at += 4) {
+                for (int at = position + 4; record == null && at < bytes.length - JournalCodec.HEADER_BYTES; at += 4) {
                     record = wholeAt(at);
                     position = record == null ? position : at;
                 }
@@ -291,7 +291,7 @@ final class SegmentBytes {
         }
 
         private @Nullable ByteBuffer whole(ByteBuffer record) throws IOException {
-            if (!JournalCodec.isWhole(record, number) || !isMarked(record.position() - PREFIX_BYTES)) {
+            if (!JournalCodec.isIntact(record, number) || !isMarked(record.position() - PREFIX_BYTES)) {
                 return null;
             }
             int version = JournalCodec.version(record);
@@ -313,8 +313,8 @@ final class SegmentBytes {
 
         /** That nothing is missing that was durable. */
         void checkEnd() throws IOException {
-            for (int at = position; at + JournalCodec.HEAD_BYTES <= bytes.length; at += 4) {
-                int claimed = JournalCodec.claimedBytes(ByteBuffer.wrap(bytes, at, JournalCodec.HEAD_BYTES));
+            for (int at = position; at + JournalCodec.HEADER_BYTES <= bytes.length; at += 4) {
+                int claimed = JournalCodec.declaredLength(ByteBuffer.wrap(bytes, at, JournalCodec.HEADER_BYTES));
                 ByteBuffer record =
                         claimed < 0 || claimed > bytes.length - at ? null : whole(ByteBuffer.wrap(bytes, at, claimed));
                 if (record != null && JournalCodec.forced(record) > records) {

@@ -82,7 +82,7 @@ class SegmentPoolTest {
     void nor_are_records_that_stood_in_a_transaction() throws IOException {
         live(counter -> {
             ByteBuffer txn = ByteBuffer.allocate(2000);
-            for (int number = SegmentFiles.FIRST_NUMBER + 1; txn.remaining() > JournalCodec.HEAD_BYTES; number++) {
+            for (int number = SegmentFiles.FIRST_NUMBER + 1; txn.remaining() > JournalCodec.HEADER_BYTES; number++) {
                 JournalCodec.Position place = new JournalCodec.Position(number, 3, 1_000_000);
                 txn.put(JournalCodec.encode(place, new JournalRecord.Truncate(1)));
             }

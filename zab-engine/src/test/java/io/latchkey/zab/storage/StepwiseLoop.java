@@ -18,14 +18,14 @@ public final class StepwiseLoop implements AsyncDiskIo {
     private record Write(FileChannel file, ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended) {}
 
     @Override
-    public boolean isHere() {
+    public boolean isCurrentThread() {
         return Thread.currentThread() == thread;
     }
 
     @Override
-    public File open(Path path) throws IOException {
+    public AsyncFile open(Path path) throws IOException {
         FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE);
-        return new File() {
+        return new AsyncFile() {
             @Override
             public void write(ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended) {
                 begun.add(new Write(file, blocks, position, ended));

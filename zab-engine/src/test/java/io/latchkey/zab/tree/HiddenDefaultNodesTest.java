@@ -40,7 +40,7 @@ class HiddenDefaultNodesTest {
         assertThat(leader.submit(create))
                 .as("by a server of before")
                 .isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
-        leader.as(HiddenDefaultNodes.withAnswerInParts(CLIENT, create));
+        leader.as(HiddenDefaultNodes.withMultipartResult(CLIENT, create));
         assertThat(leader.submit(create)).isInstanceOf(Result.Multi.class);
         ZNode made = leader.tree().node("/locks");
         assertThat(made.kind()).isEqualTo(NodeKind.CONTAINER);
@@ -52,7 +52,7 @@ class HiddenDefaultNodesTest {
     @Test
     void the_servers_own_node_can_not_be_made() {
         Request create = new Request.Create("/latchkey", null, Acl.OPEN, CreateMode.PERSISTENT);
-        leader.as(HiddenDefaultNodes.withAnswerInParts(CLIENT, create));
+        leader.as(HiddenDefaultNodes.withMultipartResult(CLIENT, create));
         assertThat(leader.submit(create)).isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
     }
 }

@@ -29,7 +29,7 @@ public final class Leader {
     @FunctionalInterface
     public interface Adding extends WriteRule {
         @Override
-        List<Txn> also(DataTree before, Txn op, Context context);
+        List<Txn> additionalTxns(DataTree before, Txn op, Context context);
     }
 
     public Leader(WriteRule... rules) {

@@ -62,12 +62,12 @@ class QuotasTest {
     void rules_may_refuse_an_op_and_with_it_the_whole_multi() {
         Leader strict = new Leader(new WriteRule() {
             @Override
-            public List<Txn> also(DataTree before, Txn op, Context context) {
+            public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
                 return List.of();
             }
 
             @Override
-            public ErrorCode refuses(DataTree before, Txn op, Context context) {
+            public ErrorCode validateOp(DataTree before, Txn op, Context context) {
                 return op instanceof Txn.Create c && c.path().equals("/no") ? ErrorCode.QUOTA_EXCEEDED : null;
             }
         });

@@ -110,7 +110,7 @@ class RestoreMarkerTest {
                 tree = new RestoredTreeFactory(List.of()).of(old.tree(), Zxid.of(epoch, 1), List.of());
             }
             epoch = 1 + (mistake == Mistake.TIMELESS ? epoch : RestoreMarker.epoch(epoch, nowMs));
-            if (mistake == Mistake.NOT_MARKED && RestoreMarker.isIn(tree)) {
+            if (mistake == Mistake.NOT_MARKED && RestoreMarker.isPresentIn(tree)) {
                 write(new Request.Delete("/latchkey/" + RestoreMarker.NAME, Request.ANY_VERSION));
             }
             Request first = RestoreMarker.firstRequest(tree);
@@ -122,14 +122,15 @@ class RestoreMarkerTest {
 
         void check() {
             for (Copy copy : copies) {
-                boolean ends = RestoreMarker.endsCopy(tree, copy.zxid());
+                boolean ends = RestoreMarker.invalidatesCache(tree, copy.zxid());
                 if (!Objects.equals(copy.last(), transactions.get(copy.zxid()))) {
                     assertThat(ends || copy.zxid() > tree.zxid())
                             .as("%s is noticed at %s", copy, Zxid.toString(tree.zxid()))
                             .isTrue();
                 } else if (copy.beginning() == beginnings) {
                     assertThat(ends).as("%s goes on", copy).isFalse();
-                    assertThat(RestoreMarker.endsSession(tree, copy.zxid())).isFalse();
+                    assertThat(RestoreMarker.invalidatesSession(tree, copy.zxid()))
+                            .isFalse();
                 }
             }
         }
@@ -183,13 +184,13 @@ class RestoreMarkerTest {
                 .prepare(imported, Zxid.of(9, 1), 1, 1, 1, Submission.ofServer(first))
                 .applied()
                 .tree();
-        assertThat(RestoreMarker.endsSession(tree, known)).isFalse();
-        assertThat(RestoreMarker.endsSession(tree, known + 1)).isTrue();
-        assertThat(RestoreMarker.endsSession(tree, Zxid.of(9, 1))).isFalse();
-        assertThat(RestoreMarker.endsCopy(tree, known))
+        assertThat(RestoreMarker.invalidatesSession(tree, known)).isFalse();
+        assertThat(RestoreMarker.invalidatesSession(tree, known + 1)).isTrue();
+        assertThat(RestoreMarker.invalidatesSession(tree, Zxid.of(9, 1))).isFalse();
+        assertThat(RestoreMarker.invalidatesCache(tree, known))
                 .as("of another Latchkey")
                 .isTrue();
-        assertThat(RestoreMarker.endsCopy(tree, 0)).as("of nothing").isFalse();
+        assertThat(RestoreMarker.invalidatesCache(tree, 0)).as("of nothing").isFalse();
     }
 
     @Test
@@ -203,7 +204,7 @@ class RestoreMarkerTest {
                     .prepare(tree, Zxid.of(epoch, 1), 1, 1, 1, Submission.ofServer(new Request.Sync()))
                     .applied()
                     .tree();
-            assertThat(RestoreMarker.endsCopy(tree, held)).isEqualTo(epoch > 4);
+            assertThat(RestoreMarker.invalidatesCache(tree, held)).isEqualTo(epoch > 4);
         }
     }
 }

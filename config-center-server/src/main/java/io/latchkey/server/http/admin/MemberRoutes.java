@@ -313,10 +313,10 @@ public record MemberRoutes(HttpLoopContext loop) {
     }
 
     private static boolean observer(@Nullable Object kind) {
-        if (kind == null || kind.equals(Member.Kind.VOTER.name())) {
+        if (kind == null || kind.equals(Member.MemberType.VOTER.name())) {
             return false;
         }
-        if (kind.equals(Member.Kind.OBSERVER.name())) {
+        if (kind.equals(Member.MemberType.OBSERVER.name())) {
             return true;
         }
         throw ProblemException.badRequest("\"kind\" must be VOTER or OBSERVER");

@@ -283,7 +283,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
             }
             String tag = EntityTag.of(entry.newest().version());
             // After a restore, the client may hold a different value with the same version.
-            return EntityTag.matchesIfNoneMatch(known, tag) && !RestoreMarker.isIn(tree)
+            return EntityTag.matchesIfNoneMatch(known, tag) && !RestoreMarker.isPresentIn(tree)
                     ? ApiResponse.notModified(tag)
                     : raw
                             ? ApiResponse.value(tag, entry.value())

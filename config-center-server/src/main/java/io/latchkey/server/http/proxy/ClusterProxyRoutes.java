@@ -237,7 +237,7 @@ public final class ClusterProxyRoutes {
 
         ProblemException unreachable(Throwable why) {
             String reason = why instanceof SSLException
-                    ? "TLS handshake failed: " + TlsHandshakeDiagnostics.why(why)
+                    ? "TLS handshake failed: " + TlsHandshakeDiagnostics.describe(why)
                             + "; set http.otherClustersAuthority to the CA certificate of that cluster"
                     : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
             return ProblemException.fromRemoteCluster(

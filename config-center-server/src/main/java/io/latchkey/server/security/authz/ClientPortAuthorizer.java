@@ -71,7 +71,7 @@ public final class ClientPortAuthorizer implements WriteRule {
     }
 
     @Override
-    public @Nullable ErrorCode forbids(DataTree before, Request op, Context context) {
+    public @Nullable ErrorCode authorize(DataTree before, Request op, Context context) {
         String path = path(op);
         AccessPolicy policy = access.of(before);
         if (path == null || isAclOnly(policy, context.caller())) {
@@ -93,7 +93,7 @@ public final class ClientPortAuthorizer implements WriteRule {
      * key.
      */
     @Override
-    public @Nullable ErrorCode forbidsResult(DataTree after, Request.Create create, Context context) {
+    public @Nullable ErrorCode authorizeResult(DataTree after, Request.Create create, Context context) {
         if (!isNamespace(create.path())) {
             return null;
         }

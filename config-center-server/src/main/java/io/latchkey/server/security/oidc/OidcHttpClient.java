@@ -54,7 +54,7 @@ final class OidcHttpClient implements ResourceRetriever {
             return send(request);
         } catch (SSLException e) {
             throw OidcSignInException.unreachable(
-                    "TLS handshake with " + address.getHost() + " failed: " + TlsHandshakeDiagnostics.why(e)
+                    "TLS handshake with " + address.getHost() + " failed: " + TlsHandshakeDiagnostics.describe(e)
                             + "; set http.oidcAuthority to the CA that signed its certificate",
                     e);
         } catch (IOException e) {

@@ -127,7 +127,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     private static LoadedAuthorities load(KeyStoreSource file, Map<Path, String> contents) throws IOException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(file.authorities(contents));
+            factory.init(file.trustStore(contents));
             for (TrustManager manager : factory.getTrustManagers()) {
                 if (manager instanceof X509ExtendedTrustManager trust && trust.getAcceptedIssuers().length > 0) {
                     return new LoadedAuthorities(trust, contents);

@@ -13,7 +13,7 @@ public final class TlsErrorFormatter {
      * password.
      */
     public static String describe(Throwable failure) {
-        return isPlaintext(failure) ? "the peer is not using TLS" : TlsHandshakeDiagnostics.why(failure);
+        return isPlaintext(failure) ? "the peer is not using TLS" : TlsHandshakeDiagnostics.describe(failure);
     }
 
     /** Returns the message with advice appended if the peer does not use TLS or is not trusted. */

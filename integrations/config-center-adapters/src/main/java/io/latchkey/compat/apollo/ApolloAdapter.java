@@ -337,8 +337,9 @@ public final class ApolloAdapter implements CompatAdapter {
                     .max()
                     .orElse(0);
             // The data may have been replaced since the client last saw it.
-            boolean anew =
-                    since <= 0 ? last > 0 : last < since || (last != since && RestoreMarker.endsCopy(tree, since));
+            boolean anew = since <= 0
+                    ? last > 0
+                    : last < since || (last != since && RestoreMarker.invalidatesCache(tree, since));
             String name = ApolloNameResolver.stripExtension(requested);
             Predicate<CandidateNamespace> concerned = place -> contents.hasChanged(
                     tree,

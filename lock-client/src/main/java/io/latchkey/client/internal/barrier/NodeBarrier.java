@@ -27,11 +27,11 @@ public final class NodeBarrier implements DBarrier {
         return at.name();
     }
 
-    private CompletableFuture<Void> make() {
-        return at.make(core, "barrier " + name());
+    private CompletableFuture<Void> createNode() {
+        return at.create(core, "barrier " + name());
     }
 
-    private CompletableFuture<Void> unmake() {
+    private CompletableFuture<Void> deleteNode() {
         return at.remove(core, "barrier " + name());
     }
 
@@ -41,12 +41,12 @@ public final class NodeBarrier implements DBarrier {
 
     @Override
     public CompletionStage<Void> setAsync() {
-        return core.callbacks().publish(make());
+        return core.callbacks().publish(createNode());
     }
 
     @Override
     public CompletionStage<Void> removeAsync() {
-        return core.callbacks().publish(unmake());
+        return core.callbacks().publish(deleteNode());
     }
 
     @Override
@@ -56,12 +56,12 @@ public final class NodeBarrier implements DBarrier {
 
     @Override
     public void set() throws InterruptedException {
-        Void unused = core.await(this::make);
+        Void unused = core.await(this::createNode);
     }
 
     @Override
     public void remove() throws InterruptedException {
-        Void unused = core.await(this::unmake);
+        Void unused = core.await(this::deleteNode);
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
     private static final int MEMBERS_MAX = 1_000;
 
     private final NodeWatches watches;
-    private final RecipePath at;
+    private final RecipePath recipePath;
     private final int members;
 
     public NodeDoubleBarrier(SharedClientState core, NodeWatches watches, String name, int members) {
@@ -57,13 +57,13 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                     "the number of barrier members must be between 1 and " + MEMBERS_MAX + ", but is " + members);
         }
         this.watches = watches;
-        this.at = new RecipePath(core.options().lockRoot(), "_double_barriers", name);
+        this.recipePath = new RecipePath(core.options().lockRoot(), "_double_barriers", name);
         this.members = members;
     }
 
     @Override
     public String name() {
-        return at.name();
+        return recipePath.name();
     }
 
     @Override
@@ -73,12 +73,12 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
     @Override
     public CompletionStage<Optional<Attendance>> enterAsync(Duration wait) {
-        return new EnterAttempt(watches, at, members, wait).async();
+        return new EnterAttempt(watches, recipePath, members, wait).async();
     }
 
     @Override
     public Optional<Attendance> enter(Duration wait) throws InterruptedException {
-        return new EnterAttempt(watches, at, members, wait).await();
+        return new EnterAttempt(watches, recipePath, members, wait).await();
     }
 
     @Override
@@ -97,34 +97,34 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         private final int members;
         /** The creation zxid of this member's node, or 0 until it has been observed. */
-        private long since;
+        private long ownCzxid;
 
-        EnterAttempt(NodeWatches watches, RecipePath at, int members, Duration atMost) {
+        EnterAttempt(NodeWatches watches, RecipePath recipePath, int members, Duration atMost) {
             super(
                     watches,
-                    "double barrier " + at.name(),
-                    at,
+                    "double barrier " + recipePath.name(),
+                    recipePath,
                     List.of(watches.core().newId().toString(), READY),
                     Optional.empty());
             this.members = members;
-            limit(millis(atMost));
+            setTimeout(millis(atMost));
         }
 
         @Override
-        protected Step<Optional<Attendance>> next(Folder seen) {
+        protected Step<Optional<Attendance>> next(ObservedState seen) {
             long created = seen.czxid(own);
-            if (created == 0 && since != 0) {
+            if (created == 0 && ownCzxid != 0) {
                 throw new LatchkeyException(what + ": the member's znode has been removed");
             } else if (created == 0) {
-                return seen.late()
+                return seen.timedOut()
                         ? new Leave<>(Optional.empty())
-                        : new Write<>(ZkRequest.createNode(path(own), owner(), ZkRequest.Mode.EPHEMERAL));
+                        : new Write<>(ZkRequest.createNode(path(own), owner(), ZkRequest.NodeMode.EPHEMERAL));
             }
-            since = created;
+            ownCzxid = created;
             long ready = seen.czxid(READY);
-            if (ready > since) {
+            if (ready > ownCzxid) {
                 return new Done<>(Optional.of(enter(ready)));
-            } else if (seen.version(own) > 0 || seen.unwanted()) {
+            } else if (seen.version(own) > 0 || seen.cancelled()) {
                 return new Leave<>(
                         Optional.empty()); // It was marked before being counted, or the attempt was cancelled.
             }
@@ -132,23 +132,23 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             others.removeAll(List.of(own, READY));
             if (others.size() + 1 >= members) {
                 if (!seen.children().keySet().containsAll(others)) {
-                    return new Look<>(others);
+                    return new ReadChildren<>(others);
                 }
                 List<String> counted = others.stream()
                         .filter(name -> isCounted(seen.children().get(name)))
                         .toList();
                 if (counted.size() + 1 >= members) {
-                    return letIn(seen, counted.subList(0, members - 1));
+                    return admit(seen, counted.subList(0, members - 1));
                 }
             }
-            if (seen.late()) {
+            if (seen.timedOut()) {
                 return new Write<>(
                         ZkRequest.writeNode(path(own), owner(), -1)); // Mark the node so that it is no longer counted.
             } else if (ready != 0 && others.isEmpty()) {
                 // Left by crashed members. Curator clients would assume that members are inside.
-                return new Write<>(List.of(unchanged(seen), ZkRequest.deleteNode(path(READY), -1)));
+                return new Write<>(List.of(checkUnchanged(seen), ZkRequest.deleteNode(path(READY), -1)));
             }
-            return new Until<>(READY, ready); // The next member to arrive recounts.
+            return new AwaitChange<>(READY, ready); // The next member to arrive recounts.
         }
 
         /** Returns false for children that are not members or are about to leave. */
@@ -156,15 +156,15 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
             return child != null && child.ephemeralOwner() != 0 && child.version() == 0;
         }
 
-        private Step<Optional<Attendance>> letIn(Folder seen, List<String> others) {
+        private Step<Optional<Attendance>> admit(ObservedState seen, List<String> others) {
             List<ZkRequest<?>> parts = new ArrayList<>(members + 3);
-            parts.add(changing(seen));
+            parts.add(bumpVersion(seen));
             parts.add(ZkRequest.checkNode(path(own), 0));
             others.forEach(name -> parts.add(ZkRequest.checkNode(path(name), 0)));
             if (seen.czxid(READY) != 0) {
                 parts.add(ZkRequest.deleteNode(path(READY), -1));
             }
-            parts.add(ZkRequest.createNode(path(READY), null, ZkRequest.Mode.PERSISTENT));
+            parts.add(ZkRequest.createNode(path(READY), null, ZkRequest.NodeMode.PERSISTENT));
             return new Write<>(parts);
         }
 
@@ -174,12 +174,12 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                 throw ClientExceptions.of(core, what, ResultCode.SESSION_EXPIRED);
             }
             EnteredMember entered = new EnteredMember(watches, at, own, session, ready);
-            entered.listen();
+            entered.startWatching();
             return entered;
         }
 
         @Override
-        protected void giveBack(Optional<Attendance> result) {
+        protected void releaseUnclaimed(Optional<Attendance> result) {
             result.ifPresent(Attendance::close);
         }
     }
@@ -197,13 +197,14 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         private final ServerSession session;
         /** The creation zxids of the members' nodes. Names are never reused, so each is read only once. */
-        private final Map<String, Long> ages = new HashMap<>();
+        private final Map<String, Long> czxids = new HashMap<>();
 
         private long ready;
         private boolean begun;
 
-        LeaveAttempt(NodeWatches watches, RecipePath at, String own, ServerSession session, long ready) {
-            super(watches, "double barrier " + at.name(), at, List.of(own, READY), false);
+        LeaveAttempt(
+                NodeWatches watches, RecipePath recipePath, String ownNodeName, ServerSession session, long ready) {
+            super(watches, "double barrier " + recipePath.name(), recipePath, List.of(ownNodeName, READY), false);
             this.session = session;
             this.home = session;
             this.ready = ready;
@@ -219,7 +220,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         }
 
         @Override
-        protected Step<Boolean> next(Folder seen) {
+        protected Step<Boolean> next(ObservedState seen) {
             boolean there = seen.czxid(own) != 0 && session.alive();
             if (!begun && !there) {
                 throw wasLost();
@@ -227,7 +228,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                 begun = true;
                 ready = Math.max(ready, seen.czxid(READY));
             }
-            seen.children().forEach((name, stat) -> ages.put(name, age(stat)));
+            seen.children().forEach((name, stat) -> czxids.put(name, czxidOf(stat)));
             List<String> others = new ArrayList<>(seen.names());
             others.removeAll(List.of(own, READY));
             int before = there ? -1 - Collections.binarySearch(others, own) : others.size();
@@ -238,21 +239,21 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
                 other = findOlder(others.subList(0, others.size() - before));
             }
             if (other == null) {
-                return goLast(seen, there, others);
-            } else if (!ages.containsKey(other)) {
-                return new Look<>(List.of(other));
-            } else if (there && (!first || seen.late())) {
+                return leaveLast(seen, there, others);
+            } else if (!czxids.containsKey(other)) {
+                return new ReadChildren<>(List.of(other));
+            } else if (there && (!first || seen.timedOut())) {
                 return new Write<>(ZkRequest.deleteNode(path(own), -1));
-            } else if (seen.late()) {
+            } else if (seen.timedOut()) {
                 return new Done<>(false);
             } else if (first && seen.version(own) == 0) {
                 return new Write<>(ZkRequest.writeNode(
                         path(own), owner(), -1)); // Mark the node so that it is not counted as arriving.
             }
-            return new Until<>(other, ages.get(other));
+            return new AwaitChange<>(other, czxids.get(other));
         }
 
-        private static long age(@Nullable NodeStat child) {
+        private static long czxidOf(@Nullable NodeStat child) {
             return child == null || child.ephemeralOwner() == 0 ? NO_MEMBER : child.czxid();
         }
 
@@ -261,7 +262,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
          */
         private @Nullable String findOlder(List<String> names) {
             return names.stream()
-                    .filter(name -> ages.getOrDefault(name, 0L) < ready)
+                    .filter(name -> czxids.getOrDefault(name, 0L) < ready)
                     .findFirst()
                     .orElse(null);
         }
@@ -270,21 +271,21 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
          * Leaves as the last member, deleting {@code ready} unless other members entered through it. It may also be
          * left behind if two members leave concurrently and each assumes that the other is last.
          */
-        private Step<Boolean> goLast(Folder seen, boolean there, List<String> others) {
+        private Step<Boolean> leaveLast(ObservedState seen, boolean there, List<String> others) {
             long present = seen.czxid(READY);
             List<ZkRequest<?>> parts = new ArrayList<>(3);
-            parts.add(unchanged(seen));
+            parts.add(checkUnchanged(seen));
             if (there) {
                 parts.add(ZkRequest.deleteNode(path(own), -1));
             }
-            if (present != 0 && others.stream().allMatch(name -> ages.getOrDefault(name, 0L) > present)) {
+            if (present != 0 && others.stream().allMatch(name -> czxids.getOrDefault(name, 0L) > present)) {
                 parts.add(ZkRequest.deleteNode(path(READY), -1));
             }
             return parts.size() == 1 ? new Done<>(true) : new Write<>(parts);
         }
 
         @Override
-        protected void giveBack(Boolean allLeft) {
+        protected void releaseUnclaimed(Boolean allLeft) {
             // Nothing to release.
         }
     }
@@ -299,46 +300,51 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         private final SharedClientState core;
         private final NodeWatches watches;
-        private final RecipePath at;
-        private final String own;
-        private final ServerSession home;
+        private final RecipePath recipePath;
+        private final String ownNodeName;
+        private final ServerSession ownerSession;
         private final AtomicReference<State> state = new AtomicReference<>(State.IN);
         private final CompletableFuture<LossReason> lost = new CompletableFuture<>();
         private final LeaveAttempt leaving;
-        private final Consumer<NodeState> sightListener = this::onSight;
+        private final Consumer<NodeState> nodeListener = this::onNodeState;
         private final SessionListener sessionListener = this::onSession;
 
         /** Wraps a member that is known to have entered. */
-        EnteredMember(NodeWatches watches, RecipePath at, String own, ServerSession home, long ready) {
+        EnteredMember(
+                NodeWatches watches,
+                RecipePath recipePath,
+                String ownNodeName,
+                ServerSession ownerSession,
+                long ready) {
             this.core = watches.core();
             this.watches = watches;
-            this.at = at;
-            this.own = own;
-            this.home = home;
-            this.leaving = new LeaveAttempt(watches, at, own, home, ready);
+            this.recipePath = recipePath;
+            this.ownNodeName = ownNodeName;
+            this.ownerSession = ownerSession;
+            this.leaving = new LeaveAttempt(watches, recipePath, ownNodeName, ownerSession, ready);
         }
 
         // Event loop methods.
 
         /** Starts watching for the node's deletion. */
-        void listen() {
+        void startWatching() {
             core.session().addListener(sessionListener);
-            watches.add(at.path() + "/" + own, sightListener);
+            watches.add(recipePath.path() + "/" + ownNodeName, nodeListener);
         }
 
         private void forget() {
             core.session().removeListener(sessionListener);
-            watches.remove(at.path() + "/" + own, sightListener);
+            watches.remove(recipePath.path() + "/" + ownNodeName, nodeListener);
         }
 
-        private void onSight(NodeState sight) {
+        private void onNodeState(NodeState sight) {
             if (sight.absent()) {
                 lose(LossReason.ENTRY_REMOVED);
             }
         }
 
         private void onSession(ConnectionState now, @Nullable ServerSession serverSession) {
-            if (now == ConnectionState.EXPIRED && serverSession == home) {
+            if (now == ConnectionState.EXPIRED && serverSession == ownerSession) {
                 lose(LossReason.SESSION_EXPIRED);
             } else if (now == ConnectionState.CLOSED) {
                 lose(LossReason.CLIENT_CLOSED);
@@ -357,7 +363,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         @Override
         public boolean isValid() {
-            return state.get() == State.IN && home.alive();
+            return state.get() == State.IN && ownerSession.alive();
         }
 
         @Override
@@ -369,16 +375,17 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
         public void onLost(Consumer<LossReason> callback, Executor executor) {
             Objects.requireNonNull(callback, "callback");
             Objects.requireNonNull(executor, "executor");
-            var unused = lost.thenAccept(reason -> core.callbacks().handOver(executor, () -> callback.accept(reason)));
+            var unused =
+                    lost.thenAccept(reason -> core.callbacks().dispatchTo(executor, () -> callback.accept(reason)));
         }
 
         private LeaveAttempt leaving(long millis) {
-            if (state.get() == State.IN && !home.alive()) {
+            if (state.get() == State.IN && !ownerSession.alive()) {
                 core.onLoop(() -> lose(LossReason.SESSION_EXPIRED)); // The event loop has not processed the expiry yet.
             } else if (state.compareAndSet(State.IN, State.LEAVING)) {
                 core.onLoop(() -> {
                     forget();
-                    leaving.limit(millis);
+                    leaving.setTimeout(millis);
                 });
             }
             return leaving;
@@ -403,7 +410,7 @@ public final class NodeDoubleBarrier implements DDoubleBarrier {
 
         @Override
         public String toString() {
-            return "Attendance[" + at.name() + ", " + own + (isValid() ? ", in]" : ", not in]");
+            return "Attendance[" + recipePath.name() + ", " + ownNodeName + (isValid() ? ", in]" : ", not in]");
         }
     }
 }

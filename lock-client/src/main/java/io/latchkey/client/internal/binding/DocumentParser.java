@@ -34,7 +34,8 @@ public enum DocumentParser {
             }
             PropertyTree tree = new PropertyTree("");
             all.stringPropertyNames()
-                    .forEach(name -> tree.at(PropertyTree.levels(name), name).set(all.getProperty(name)));
+                    .forEach(name ->
+                            tree.getOrCreate(PropertyTree.levels(name), name).set(all.getProperty(name)));
             return tree;
         }
     },
@@ -108,12 +109,12 @@ public enum DocumentParser {
      */
     private static final class YamlText {
         /** Limits the expansion of aliases. */
-        private static final int PLACES_MAX = 1_000_000;
+        private static final int NODES_MAX = 1_000_000;
 
-        private final IdentityHashMap<Node, Part> done = new IdentityHashMap<>();
+        private final IdentityHashMap<Node, Subtree> done = new IdentityHashMap<>();
 
-        /** @param places the number of nodes in the tree, or 0 while it is being built */
-        private record Part(PropertyTree tree, int places) {}
+        /** @param nodeCount the number of nodes in the tree, or 0 while it is being built */
+        private record Subtree(PropertyTree tree, int nodeCount) {}
 
         PropertyTree parse(String text) throws ValueConversionException {
             LoaderOptions options = new LoaderOptions();
@@ -136,35 +137,35 @@ public enum DocumentParser {
             return root == null ? new PropertyTree("") : part(root, "").tree();
         }
 
-        private Part part(Node node, String path) throws ValueConversionException {
-            Part known = done.get(node);
-            if (known != null && known.places() == 0) {
+        private Subtree part(Node node, String path) throws ValueConversionException {
+            Subtree known = done.get(node);
+            if (known != null && known.nodeCount() == 0) {
                 throw new ValueConversionException("", "contains a recursive alias" + line(node));
             }
             if (known != null) {
                 return known;
             }
             PropertyTree tree = new PropertyTree(path + line(node));
-            done.put(node, new Part(tree, 0));
-            int places = 1;
+            done.put(node, new Subtree(tree, 0));
+            int nodeCount = 1;
             if (node instanceof ScalarNode scalar && !scalar.getTag().equals(Tag.NULL)) {
                 tree.set(scalar.getValue());
             } else if (node instanceof SequenceNode sequence) {
                 List<Node> items = sequence.getValue();
                 for (int i = 0; i < items.size(); i++) {
-                    places = add(tree, String.valueOf(i), part(items.get(i), path + "[" + i + "]"), places);
+                    nodeCount = add(tree, String.valueOf(i), part(items.get(i), path + "[" + i + "]"), nodeCount);
                 }
             } else if (node instanceof MappingNode mapping) {
-                places = fill(tree, mapping, path, places);
+                nodeCount = fill(tree, mapping, path, nodeCount);
             }
-            Part made = new Part(tree, places);
+            Subtree made = new Subtree(tree, nodeCount);
             done.put(node, made);
             return made;
         }
 
         private int fill(PropertyTree tree, MappingNode mapping, String path, int before)
                 throws ValueConversionException {
-            int places = before;
+            int nodeCount = before;
             for (NodeTuple each : mapping.getValue()) {
                 if (!(each.getKeyNode() instanceof ScalarNode name)) {
                     throw new ValueConversionException(
@@ -173,50 +174,50 @@ public enum DocumentParser {
                 if (name.getTag().equals(Tag.MERGE)) {
                     continue;
                 }
-                if (tree.below.containsKey(name.getValue())) {
+                if (tree.children.containsKey(name.getValue())) {
                     throw new ValueConversionException(
                             "", "contains the duplicate key " + name.getValue() + line(name));
                 }
                 String below = path.isEmpty() ? name.getValue() : path + "." + name.getValue();
-                places = add(tree, name.getValue(), part(each.getValueNode(), below), places);
+                nodeCount = add(tree, name.getValue(), part(each.getValueNode(), below), nodeCount);
             }
             for (NodeTuple each : mapping.getValue()) {
                 if (each.getKeyNode().getTag().equals(Tag.MERGE)) {
-                    places = merge(tree, each.getValueNode(), path, places);
+                    nodeCount = merge(tree, each.getValueNode(), path, nodeCount);
                 }
             }
-            return places;
+            return nodeCount;
         }
 
         /** Merges the target of {@code <<}. Existing names take precedence. */
         private int merge(PropertyTree tree, Node from, String path, int before) throws ValueConversionException {
-            int places = before;
+            int nodeCount = before;
             if (from instanceof SequenceNode several) {
                 for (Node each : several.getValue()) {
-                    places = merge(tree, each, path, places);
+                    nodeCount = merge(tree, each, path, nodeCount);
                 }
-                return places;
+                return nodeCount;
             }
-            Part part = part(from, path);
-            for (Map.Entry<String, PropertyTree> each : part.tree().below.entrySet()) {
-                if (!tree.below.containsKey(each.getKey())) {
-                    tree.below.put(each.getKey(), each.getValue());
+            Subtree part = part(from, path);
+            for (Map.Entry<String, PropertyTree> each : part.tree().children.entrySet()) {
+                if (!tree.children.containsKey(each.getKey())) {
+                    tree.children.put(each.getKey(), each.getValue());
                 }
             }
-            return bounded(places, part.places());
+            return bounded(nodeCount, part.nodeCount());
         }
 
-        private static int add(PropertyTree tree, String name, Part part, int places) throws ValueConversionException {
-            tree.below.put(name, part.tree());
-            return bounded(places, part.places());
+        private static int add(PropertyTree tree, String name, Subtree part, int nodeCount)
+                throws ValueConversionException {
+            tree.children.put(name, part.tree());
+            return bounded(nodeCount, part.nodeCount());
         }
 
-        private static int bounded(int places, int more) throws ValueConversionException {
-            if (places + more > PLACES_MAX) {
-                throw new ValueConversionException(
-                        "", "expands to more than " + PLACES_MAX + " values through aliases");
+        private static int bounded(int nodeCount, int more) throws ValueConversionException {
+            if (nodeCount + more > NODES_MAX) {
+                throw new ValueConversionException("", "expands to more than " + NODES_MAX + " values through aliases");
             }
-            return places + more;
+            return nodeCount + more;
         }
 
         private static String line(@Nullable Node node) {

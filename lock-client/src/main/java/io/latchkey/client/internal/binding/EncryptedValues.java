@@ -7,7 +7,7 @@ import io.latchkey.client.ConfigCipher;
 public final class EncryptedValues {
     private EncryptedValues() {}
 
-    public static boolean is(String text) {
+    public static boolean isEncrypted(String text) {
         return text.startsWith(AesCipher.PREFIX);
     }
 

@@ -20,7 +20,7 @@ public final class Placeholders {
     private static final int CHARACTERS_MAX = 1_000_000;
 
     private final Function<String, @Nullable Source> sources;
-    private final Map<String, Filled> done = new HashMap<>();
+    private final Map<String, Resolved> done = new HashMap<>();
 
     /**
      * The value of a key.
@@ -36,21 +36,21 @@ public final class Placeholders {
      * @param text null if resolution failed
      * @param fault the reason, or null on success
      * @param secret whether the result contains a secret
-     * @param uses the keys that it depends on, whether or not they exist
+     * @param dependencies the keys that it depends on, whether or not they exist
      */
-    public record Filled(@Nullable String text, @Nullable String fault, boolean secret, Set<String> uses) {}
+    public record Resolved(@Nullable String text, @Nullable String fault, boolean secret, Set<String> dependencies) {}
 
     /** Thrown when a text cannot be resolved. */
-    private static final class FaultException extends Exception {
+    private static final class ResolutionException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        FaultException(String message) {
+        ResolutionException(String message) {
             super(message, null, false, false);
         }
     }
 
     /** The state of one resolution. */
-    private record Work(List<String> path, Set<String> uses, boolean[] secret) {}
+    private record ResolutionContext(List<String> path, Set<String> dependencies, boolean[] secret) {}
 
     /** @param sources returns null for a key that does not exist */
     public Placeholders(Function<String, @Nullable Source> sources) {
@@ -58,25 +58,25 @@ public final class Placeholders {
     }
 
     /** Returns whether the text contains a placeholder. */
-    public static boolean isIn(@Nullable String text) {
+    public static boolean containsPlaceholder(@Nullable String text) {
         return text != null && text.contains(OPEN);
     }
 
     /** Returns the resolved value of a key. */
-    public Filled fill(String key) {
-        Work work = new Work(new ArrayList<>(), new HashSet<>(), new boolean[1]);
+    public Resolved resolve(String key) {
+        ResolutionContext work = new ResolutionContext(new ArrayList<>(), new HashSet<>(), new boolean[1]);
         try {
-            return new Filled(valueOf(key, work), null, work.secret()[0], work.uses());
-        } catch (FaultException e) {
-            return new Filled(null, e.getMessage(), work.secret()[0], work.uses());
+            return new Resolved(valueOf(key, work), null, work.secret()[0], work.dependencies());
+        } catch (ResolutionException e) {
+            return new Resolved(null, e.getMessage(), work.secret()[0], work.dependencies());
         }
     }
 
     /** @return null if the key does not exist */
-    private @Nullable String valueOf(String key, Work work) throws FaultException {
-        work.uses().add(key);
+    private @Nullable String valueOf(String key, ResolutionContext work) throws ResolutionException {
+        work.dependencies().add(key);
         if (work.path().contains(key)) {
-            throw new FaultException("has circular placeholders: "
+            throw new ResolutionException("has circular placeholders: "
                     + String.join(
                             " -> ",
                             work.path()
@@ -84,9 +84,9 @@ public final class Placeholders {
                                             work.path().indexOf(key),
                                             work.path().size())) + " -> " + key);
         }
-        Filled known = done.get(key);
+        Resolved known = done.get(key);
         if (known != null) {
-            work.uses().addAll(known.uses());
+            work.dependencies().addAll(known.dependencies());
             work.secret()[0] |= known.secret();
             return known.text();
         }
@@ -95,22 +95,23 @@ public final class Placeholders {
             return null;
         }
         if (source.text() == null) {
-            throw new FaultException("has a placeholder for " + key + ", which cannot be read");
+            throw new ResolutionException("has a placeholder for " + key + ", which cannot be read");
         }
-        Work below = new Work(work.path(), new HashSet<>(Set.of(key)), new boolean[] {source.secret()});
+        ResolutionContext below =
+                new ResolutionContext(work.path(), new HashSet<>(Set.of(key)), new boolean[] {source.secret()});
         work.path().add(key);
         try {
-            String text = source.secret() ? source.text() : filled(source.text(), below);
-            done.put(key, new Filled(text, null, below.secret()[0], below.uses()));
+            String text = source.secret() ? source.text() : resolveText(source.text(), below);
+            done.put(key, new Resolved(text, null, below.secret()[0], below.dependencies()));
             return text;
         } finally {
             work.path().remove(work.path().size() - 1);
-            work.uses().addAll(below.uses());
+            work.dependencies().addAll(below.dependencies());
             work.secret()[0] |= below.secret()[0];
         }
     }
 
-    private String filled(String text, Work work) throws FaultException {
+    private String resolveText(String text, ResolutionContext work) throws ResolutionException {
         StringBuilder out = new StringBuilder();
         int at = 0;
         for (int open = text.indexOf(OPEN); open >= 0; open = text.indexOf(OPEN, at)) {
@@ -125,17 +126,17 @@ public final class Placeholders {
                 at = open + OPEN.length();
                 continue;
             }
-            int close = end(text, open);
+            int close = findEnd(text, open);
             out.append(placeholder(text.substring(open + OPEN.length(), close), work));
             if (out.length() > CHARACTERS_MAX) {
-                throw new FaultException("exceeds " + CHARACTERS_MAX + " characters after resolving placeholders");
+                throw new ResolutionException("exceeds " + CHARACTERS_MAX + " characters after resolving placeholders");
             }
             at = close + 1;
         }
         return out.append(text, at, text.length()).toString();
     }
 
-    private String placeholder(String inner, Work work) throws FaultException {
+    private String placeholder(String inner, ResolutionContext work) throws ResolutionException {
         int colon = inner.indexOf(':');
         String key = (colon < 0 ? inner : inner.substring(0, colon)).strip();
         String value = valueOf(key, work);
@@ -143,13 +144,13 @@ public final class Placeholders {
             return value;
         }
         if (colon < 0) {
-            throw new FaultException("has a placeholder for " + key + ", which does not exist");
+            throw new ResolutionException("has a placeholder for " + key + ", which does not exist");
         }
-        return filled(inner.substring(colon + 1), work);
+        return resolveText(inner.substring(colon + 1), work);
     }
 
     /** Returns the end of the placeholder that starts at {@code open}. Its default may contain nested placeholders. */
-    private static int end(String text, int open) throws FaultException {
+    private static int findEnd(String text, int open) throws ResolutionException {
         int depth = 0;
         for (int i = open; i < text.length(); i++) {
             if (text.startsWith(OPEN, i)) {
@@ -159,6 +160,6 @@ public final class Placeholders {
                 return i;
             }
         }
-        throw new FaultException("has an unclosed ${; to use it literally, write \\${");
+        throw new ResolutionException("has an unclosed ${; to use it literally, write \\${");
     }
 }

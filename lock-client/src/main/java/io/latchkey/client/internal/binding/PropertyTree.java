@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 public final class PropertyTree {
     private static final Pattern LEVELS = Pattern.compile("[./\\[\\]]+");
 
-    private final String place;
+    private final String location;
     /** The children, by their original names. */
-    final Map<String, PropertyTree> below = new LinkedHashMap<>();
+    final Map<String, PropertyTree> children = new LinkedHashMap<>();
 
     private @Nullable String text;
     private @Nullable String fault;
     private boolean secret;
 
-    /** @param place the location for error messages */
-    public PropertyTree(String place) {
-        this.place = place;
+    /** @param location the location for error messages */
+    public PropertyTree(String location) {
+        this.location = location;
     }
 
     /** Splits a key into levels. {@code servers[0].host} has three. */
@@ -40,17 +40,17 @@ public final class PropertyTree {
     }
 
     /** Normalizes a level name. */
-    static String uniform(String level) {
+    static String normalize(String level) {
         return level.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether the levels start with the prefix. */
-    public static boolean isBelow(List<String> levels, List<String> prefix) {
+    public static boolean startsWith(List<String> levels, List<String> prefix) {
         if (levels.size() < prefix.size()) {
             return false;
         }
         for (int i = 0; i < prefix.size(); i++) {
-            if (!uniform(levels.get(i)).equals(uniform(prefix.get(i)))) {
+            if (!normalize(levels.get(i)).equals(normalize(prefix.get(i)))) {
                 return false;
             }
         }
@@ -58,15 +58,15 @@ public final class PropertyTree {
     }
 
     /** Returns the named child, creating it if necessary. */
-    public PropertyTree at(String level, String itsPlace) {
-        return below.computeIfAbsent(level, name -> new PropertyTree(itsPlace));
+    public PropertyTree getOrCreate(String level, String itsPlace) {
+        return children.computeIfAbsent(level, name -> new PropertyTree(itsPlace));
     }
 
     /** Returns the descendant at the given levels, creating it if necessary. */
-    public PropertyTree at(List<String> levels, String itsPlace) {
+    public PropertyTree getOrCreate(List<String> levels, String itsPlace) {
         PropertyTree found = this;
         for (String level : levels) {
-            found = found.at(level, itsPlace);
+            found = found.getOrCreate(level, itsPlace);
         }
         return found;
     }
@@ -77,7 +77,7 @@ public final class PropertyTree {
     }
 
     /** Omits the text from messages. */
-    public void hide() {
+    public void markSecret() {
         secret = true;
     }
 
@@ -87,9 +87,9 @@ public final class PropertyTree {
 
     /** Decrypts the encrypted values in this subtree. */
     public void decrypt(ConfigCipher cipher) {
-        eachText((name, leaf) -> {
+        forEachText((name, leaf) -> {
             String encrypted = leaf.text;
-            if (encrypted == null || leaf.secret || !EncryptedValues.is(encrypted)) {
+            if (encrypted == null || leaf.secret || !EncryptedValues.isEncrypted(encrypted)) {
                 return;
             }
             leaf.secret = true;
@@ -102,19 +102,19 @@ public final class PropertyTree {
     }
 
     /** Records why this node has no text. */
-    public void spoil(String reason) {
+    public void markInvalid(String reason) {
         fault = reason;
     }
 
     /** Returns the location for error messages. */
-    public String place() {
-        return place;
+    public String location() {
+        return location;
     }
 
     /** Returns the text, or null if this node has none. Descendants may still have one. */
     public @Nullable String text() throws ValueConversionException {
         if (fault != null) {
-            throw new ValueConversionException(place, fault);
+            throw new ValueConversionException(location, fault);
         }
         return text;
     }
@@ -124,20 +124,20 @@ public final class PropertyTree {
     }
 
     boolean isMissing() {
-        return text == null && fault == null && below.isEmpty();
+        return text == null && fault == null && children.isEmpty();
     }
 
-    boolean hasBelow() {
-        return !below.isEmpty();
+    boolean hasChildren() {
+        return !children.isEmpty();
     }
 
     /** Returns the children in index order. */
     Collection<PropertyTree> items() throws ValueConversionException {
         Map<Integer, PropertyTree> byNumber = new TreeMap<>();
-        for (Map.Entry<String, PropertyTree> each : below.entrySet()) {
+        for (Map.Entry<String, PropertyTree> each : children.entrySet()) {
             if (!(ScalarConverter.parse(each.getKey(), Integer.class) instanceof Integer number)) {
                 throw new ValueConversionException(
-                        each.getValue().place, "is not a list item; list indexes must be numbers");
+                        each.getValue().location, "is not a list item; list indexes must be numbers");
             }
             byNumber.put(number, each.getValue());
         }
@@ -151,16 +151,16 @@ public final class PropertyTree {
      * @throws ValueConversionException if the name is ambiguous
      */
     public @Nullable PropertyTree find(String level) throws ValueConversionException {
-        String wanted = uniform(level);
+        String wanted = normalize(level);
         PropertyTree found = null;
-        for (Map.Entry<String, PropertyTree> each : below.entrySet()) {
-            if (!uniform(each.getKey()).equals(wanted)) {
+        for (Map.Entry<String, PropertyTree> each : children.entrySet()) {
+            if (!normalize(each.getKey()).equals(wanted)) {
                 continue;
             }
             if (found != null) {
                 throw new ValueConversionException(
-                        each.getValue().place,
-                        "conflicts with " + found.place + ", which binds to the same property; remove one");
+                        each.getValue().location,
+                        "conflicts with " + found.location + ", which binds to the same property; remove one");
             }
             found = each.getValue();
         }
@@ -168,12 +168,12 @@ public final class PropertyTree {
     }
 
     /** Visits all texts with their relative paths, joined by dots. */
-    public void eachText(BiConsumer<String, PropertyTree> visitor) {
-        below.forEach((name, child) -> {
+    public void forEachText(BiConsumer<String, PropertyTree> visitor) {
+        children.forEach((name, child) -> {
             if (child.text != null || child.fault != null) {
                 visitor.accept(name, child);
             }
-            child.eachText((rest, leaf) -> visitor.accept(name + "." + rest, leaf));
+            child.forEachText((rest, leaf) -> visitor.accept(name + "." + rest, leaf));
         });
     }
 }

@@ -49,7 +49,7 @@ public final class RecordBinder {
     }
 
     /** Returns the key name for a component, such as {@code max-size} for {@code maxSize}. */
-    static String dashed(String component) {
+    static String toKebabCase(String component) {
         return INNER_CAPITAL.matcher(component).replaceAll("-").toLowerCase(Locale.ROOT);
     }
 
@@ -76,18 +76,18 @@ public final class RecordBinder {
         if (!(type instanceof Class<?> known)) {
             throw new IllegalArgumentException(path + ": cannot convert to " + type.getTypeName());
         }
-        if (known.isRecord() && !(tree != null && tree.text() != null && ScalarConverter.knows(known))) {
+        if (known.isRecord() && !(tree != null && tree.text() != null && ScalarConverter.supports(known))) {
             return tree == null && fallback != null ? fallback : record(known, tree, path, fallback);
         }
         String text = tree == null ? null : tree.text();
-        return text == null || tree == null ? fallback : scalar(known, text, tree.place());
+        return text == null || tree == null ? fallback : scalar(known, text, tree.location());
     }
 
     private static Object scalar(Class<?> type, String text, String place) throws ValueConversionException {
         Class<?> boxed = ScalarConverter.boxed(type);
         Object value = ScalarConverter.parse(text, boxed);
         if (value == null) {
-            throw new ValueConversionException(place, "is not " + ScalarConverter.wanted(boxed));
+            throw new ValueConversionException(place, "is not " + ScalarConverter.expectedFormat(boxed));
         }
         return value;
     }
@@ -119,13 +119,13 @@ public final class RecordBinder {
         if (tree == null) {
             return items;
         }
-        String text = tree.hasBelow() ? null : tree.text();
+        String text = tree.hasChildren() ? null : tree.text();
         if (text != null) {
             for (String part : split(text)) {
-                PropertyTree item = new PropertyTree(tree.place());
+                PropertyTree item = new PropertyTree(tree.location());
                 item.set(part);
                 if (tree.isSecret()) {
-                    item.hide();
+                    item.markSecret();
                 }
                 items.add(bind(type, item, path));
             }
@@ -147,13 +147,15 @@ public final class RecordBinder {
         }
         Map<String, PropertyTree> values = new LinkedHashMap<>();
         if (types[1] instanceof Class<?> valueType && !valueType.isRecord()) {
-            tree.eachText(values::put); // Dots are part of the name here.
+            tree.forEachText(values::put); // Dots are part of the name here.
         } else {
-            values.putAll(tree.below);
+            values.putAll(tree.children);
         }
         for (Map.Entry<String, PropertyTree> each : values.entrySet()) {
             PropertyTree value = each.getValue();
-            map.put(scalar(keyType, each.getKey(), value.place()), bind(types[1], value, path + "." + each.getKey()));
+            map.put(
+                    scalar(keyType, each.getKey(), value.location()),
+                    bind(types[1], value, path + "." + each.getKey()));
         }
         return Collections.unmodifiableMap(map);
     }
@@ -166,7 +168,8 @@ public final class RecordBinder {
         @Nullable Object[] values = new @Nullable Object[components.length];
         for (int i = 0; i < components.length; i++) {
             RecordComponent component = components[i];
-            String below = path.isEmpty() ? dashed(component.getName()) : path + "." + dashed(component.getName());
+            String below =
+                    path.isEmpty() ? toKebabCase(component.getName()) : path + "." + toKebabCase(component.getName());
             PropertyTree found = tree == null ? null : tree.find(component.getName());
             Object other = defaultOf(component, defaults, below);
             boolean absent = found == null && other == null && isNullable(component);
@@ -239,14 +242,15 @@ public final class RecordBinder {
             constructor.setAccessible(true);
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {
-            throw new ValueConversionException("", (path.isEmpty() ? "" : path + ": ") + refusal(e.getCause(), tree));
+            throw new ValueConversionException(
+                    "", (path.isEmpty() ? "" : path + ": ") + redactedMessage(e.getCause(), tree));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("cannot instantiate " + type.getName(), e);
         }
     }
 
     /** Returns the message of the record constructor's exception, with the values redacted. */
-    private static String refusal(@Nullable Throwable cause, @Nullable PropertyTree tree) {
+    private static String redactedMessage(@Nullable Throwable cause, @Nullable PropertyTree tree) {
         String message = cause == null ? null : cause.getMessage();
         if (message == null || tree == null) {
             return "rejected by the record's constructor: "
@@ -254,7 +258,7 @@ public final class RecordBinder {
         }
         List<String> hidden = new ArrayList<>();
         boolean[] secret = new boolean[1];
-        tree.eachText((name, leaf) -> {
+        tree.forEachText((name, leaf) -> {
             hidden.add(leaf.textOrNothing());
             secret[0] |= leaf.isSecret();
         });

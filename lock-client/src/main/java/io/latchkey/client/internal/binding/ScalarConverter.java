@@ -31,7 +31,7 @@ public final class ScalarConverter {
             ByteSize.class, ByteSize::of,
             Path.class, text -> Path.of(text.strip()),
             URI.class, text -> URI.create(text.strip()));
-    private static final Map<Class<?>, String> WANTED = Map.of(
+    private static final Map<Class<?>, String> EXPECTED_FORMATS = Map.of(
             Integer.class, "a 32-bit integer",
             Long.class, "a 64-bit integer",
             Double.class, "a number",
@@ -50,7 +50,7 @@ public final class ScalarConverter {
     }
 
     /** Returns whether the type is a supported scalar type. */
-    public static boolean knows(Class<?> type) {
+    public static boolean supports(Class<?> type) {
         return PARSERS.containsKey(boxed(type)) || type.isEnum() || factory(type) != null;
     }
 
@@ -87,21 +87,21 @@ public final class ScalarConverter {
     }
 
     /**
-     * Converts to a type that {@link #knows} accepts, or to a {@link ListParser}. Returns null if the text is invalid.
+     * Converts to a type that {@link #supports} accepts, or to a {@link ListParser}. Returns null if the text is invalid.
      */
     public static @Nullable Object parse(String text, Type type) {
         return type instanceof ListParser list ? list.parse(text) : parse(text, boxed((Class<?>) type));
     }
 
     /** Describes the expected format, for messages. */
-    public static String wanted(Type type) {
+    public static String expectedFormat(Type type) {
         if (!(type instanceof Class<?> known)) {
             return type.toString();
         }
         Class<?> boxed = boxed(known);
         return boxed.isEnum()
                 ? "one of " + Arrays.toString(boxed.getEnumConstants())
-                : WANTED.getOrDefault(boxed, "a " + boxed.getSimpleName());
+                : EXPECTED_FORMATS.getOrDefault(boxed, "a " + boxed.getSimpleName());
     }
 
     /** Returns a short type name for messages. */

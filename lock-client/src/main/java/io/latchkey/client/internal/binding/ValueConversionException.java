@@ -10,15 +10,15 @@ public final class ValueConversionException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final String place;
+    private final String location;
 
     /**
-     * @param place the key or document path, or "" if there is no single one
+     * @param location the key or document path, or "" if there is no single one
      * @param reason the problem, such as {@code is not a number}
      */
-    public ValueConversionException(String place, String reason) {
-        super(place.isEmpty() ? reason : place + " " + reason);
-        this.place = place;
+    public ValueConversionException(String location, String reason) {
+        super(location.isEmpty() ? reason : location + " " + reason);
+        this.location = location;
     }
 
     /** Returns the message, which is never null. */
@@ -28,7 +28,7 @@ public final class ValueConversionException extends Exception {
     }
 
     /** Returns the key or document path, or "" if there is no single one. */
-    public String place() {
-        return place;
+    public String location() {
+        return location;
     }
 }

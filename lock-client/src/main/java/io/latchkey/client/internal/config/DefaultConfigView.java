@@ -57,20 +57,20 @@ public final class DefaultConfigView implements ConfigView {
     private final SharedClientState core;
     private final KeyPath prefix;
     private final ViewOptions options;
-    private final Map<String, String> fixed;
+    private final Map<String, String> overrides;
     private final @Nullable ConfigCipher cipher;
     private final @Nullable SnapshotPersister snapshots;
-    private final KeyCache mirror;
+    private final KeyCache cache;
     private final LocalKeyTable store;
     private final ValueResolver layers;
     /** The values rejected by each part of the application. */
-    final RejectedValues refusals = new RejectedValues(this::present, this::refusalsChanged);
+    final RejectedValues rejections = new RejectedValues(this::currentValue, this::rejectionsChanged);
 
     // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
-    private final RejectedValues unconfirmed = new RejectedValues(this::present, this::refusalsChanged);
-    private final RejectedValues unread = new RejectedValues(this::present, this::refusalsChanged);
+    private final RejectedValues unconfirmed = new RejectedValues(this::currentValue, this::rejectionsChanged);
+    private final RejectedValues unread = new RejectedValues(this::currentValue, this::rejectionsChanged);
 
-    private final KeyTypeRegistry uses = new KeyTypeRegistry(refusals);
+    private final KeyTypeRegistry keyTypes = new KeyTypeRegistry(rejections);
 
     /** The bound records, which stay live as long as the view. */
     private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();
@@ -82,9 +82,9 @@ public final class DefaultConfigView implements ConfigView {
     private final List<ListenerDispatcher> listeners = new CopyOnWriteArrayList<>();
     private final SerialExecutor turns;
     /** Keys with non-text values, each with the last value that was logged. */
-    private final Map<String, Long> leftOut = new ConcurrentHashMap<>();
+    private final Map<String, Long> omittedKeys = new ConcurrentHashMap<>();
 
-    private Loop.@Nullable Timer looking; // Confined to the event loop.
+    private Loop.@Nullable Timer stuckCheckTimer; // Confined to the event loop.
     /** The zxid up to which the copy is complete. Confined to the event loop. */
     private long completed;
 
@@ -93,13 +93,13 @@ public final class DefaultConfigView implements ConfigView {
         this.options = options;
         this.prefix = prefix;
         Path failover = core.options().failoverFile();
-        this.fixed = failover == null ? Map.of() : FailoverFile.read(failover, prefix.key());
+        this.overrides = failover == null ? Map.of() : FailoverFile.read(failover, prefix.key());
         this.cipher = options.cipher() == null ? core.options().cipher() : options.cipher();
-        this.layers = new ValueResolver(fixed, cipher, options.placeholders());
-        this.store = new LocalKeyTable(layers, this::tell, this::keep);
+        this.layers = new ValueResolver(overrides, cipher, options.placeholders());
+        this.store = new LocalKeyTable(layers, this::notifyListeners, this::persistSnapshot);
         Path dir = core.options().snapshotDir();
         this.snapshots = dir == null ? null : new SnapshotPersister(core, dir, prefix, store::published);
-        this.mirror = new KeyCache(core, trees, prefix, store, this::refusedNow, this::complete);
+        this.cache = new KeyCache(core, trees, prefix, store, this::currentRejections, this::complete);
         this.turns = new SerialExecutor(core.callbacks());
     }
 
@@ -126,44 +126,44 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     private void begin() {
-        if (!fixed.isEmpty()) {
+        if (!overrides.isEmpty()) {
             LOG.warn(
                     "{}: the failover file {} overrides {}; published values of these keys are ignored",
                     prefix.key(),
                     core.options().failoverFile(),
-                    fixed.keySet());
+                    overrides.keySet());
         }
-        var unused = store.ready.thenRun(this::judge);
+        var unused = store.ready.thenRun(this::onInitialLoad);
         core.onLoop(this::start);
     }
 
     /** Handles the completion of the initial load. */
-    private void judge() {
+    private void onInitialLoad() {
         String reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
-        fixed.keySet().forEach(key -> refuse(fixed, key, reason));
-        store.entries.forEach(uses::changed);
+        overrides.keySet().forEach(key -> refuse(overrides, key, reason));
+        store.entries.forEach(keyTypes::changed);
     }
 
     private void start() {
-        mirror.start();
+        cache.start();
         if (snapshots != null && core.session().state() == ConnectionState.CONNECTING) {
-            core.callbacks().execute(this::load); // No server has ever responded to this client.
+            core.callbacks().execute(this::loadSnapshot); // No server has ever responded to this client.
         }
     }
 
     /** Returns the published value of a key, ignoring overrides, or null if it is not published. */
     private @Nullable StoredValue published(String key) {
-        return fixed.containsKey(key) ? layers.hidden(key) : present(key);
+        return overrides.containsKey(key) ? layers.shadowed(key) : currentValue(key);
     }
 
-    private void keep() {
+    private void persistSnapshot() {
         if (snapshots != null) {
             snapshots.changed();
         }
     }
 
     /** Serves the snapshot until a server responds. Returns whether a snapshot exists. */
-    private boolean load() {
+    private boolean loadSnapshot() {
         ConfigSnapshotFile.Contents saved = snapshots == null ? null : snapshots.read();
         if (saved != null) {
             core.onLoop(() -> {
@@ -186,7 +186,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Set<String> overridden() {
-        return new TreeSet<>(fixed.keySet());
+        return new TreeSet<>(overrides.keySet());
     }
 
     @Override
@@ -206,14 +206,14 @@ public final class DefaultConfigView implements ConfigView {
         try {
             core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RuntimeException e) {
-            if (e.getCause() instanceof TimeoutException && load()) {
+            if (e.getCause() instanceof TimeoutException && loadSnapshot()) {
                 core.await(store.ready.copy());
                 return this;
             }
             if (e.getCause() instanceof TimeoutException) {
                 throw new ServiceUnavailableException(
                         "configuration " + prefix() + " could not be read within " + atMost.toMillis()
-                                + " ms; last error: " + core.session().lastTrouble());
+                                + " ms; last error: " + core.session().lastError());
             }
             throw e;
         }
@@ -227,42 +227,42 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Optional<String> get(String key) {
-        StoredValue value = present(key);
+        StoredValue value = currentValue(key);
         if (value != null && options.lastGood() && value.text == null) {
-            String before = usable(key, value, String.class, "");
-            return value.good() == null ? Optional.empty() : Optional.of(before);
+            String before = convertOrLastGood(key, value, String.class, "");
+            return value.lastGood() == null ? Optional.empty() : Optional.of(before);
         }
-        return value == null ? Optional.empty() : value.found(prefix(), key);
+        return value == null ? Optional.empty() : value.requireText(prefix(), key);
     }
 
     @Override
     public Optional<ConfigEntry> entry(String key) {
-        return Optional.ofNullable(present(key)).map(value -> value.entry(prefix() + "/" + key));
+        return Optional.ofNullable(currentValue(key)).map(value -> value.entry(prefix() + "/" + key));
     }
 
     @Override
     public Optional<byte[]> getBytes(String key) {
-        return Optional.ofNullable(present(key)).map(StoredValue::toBytes);
+        return Optional.ofNullable(currentValue(key)).map(StoredValue::toBytes);
     }
 
     @Nullable
-    StoredValue present(String key) {
+    StoredValue currentValue(String key) {
         return store.entries.get(key);
     }
 
     @Override
     public Map<String, String> snapshot() {
-        Map<String, StoredValue> all = store.consistently(stamp -> new TreeMap<>(store.entries));
+        Map<String, StoredValue> all = store.readConsistently(stamp -> new TreeMap<>(store.entries));
         Map<String, String> values = new TreeMap<>();
         all.forEach((key, value) -> {
-            StoredValue good = value.text == null && options.lastGood() ? value.good() : value;
+            StoredValue good = value.text == null && options.lastGood() ? value.lastGood() : value;
             if (good != null && good.text != null) {
                 values.put(key, good.text);
-            } else if (!Objects.equals(leftOut.put(key, value.zxid), value.zxid)) {
-                LOG.warn("skipping a key: {}", value.whyNoText(prefix() + "/" + key));
+            } else if (!Objects.equals(omittedKeys.put(key, value.zxid), value.zxid)) {
+                LOG.warn("skipping a key: {}", value.notTextMessage(prefix() + "/" + key));
             }
         });
-        leftOut.keySet().retainAll(all.keySet());
+        omittedKeys.keySet().retainAll(all.keySet());
         return values;
     }
 
@@ -284,29 +284,30 @@ public final class DefaultConfigView implements ConfigView {
     /** @param type the type of the fallback */
     @SuppressWarnings("unchecked")
     private <T extends @Nullable Object> T read(String key, Type type, T fallback) {
-        StoredValue value = present(key);
+        StoredValue value = currentValue(key);
         if (value == null) {
             return fallback;
         }
-        Object known = value.known(type); // Fast path for most reads, without allocation.
+        Object known = value.cachedConversion(type); // Fast path for most reads, without allocation.
         if (known != null) {
             return (T) known;
         }
         if (options.lastGood()) {
-            return usable(key, value, type, fallback);
+            return convertOrLastGood(key, value, type, fallback);
         }
-        Object converted = uses.convert(key, value, type);
+        Object converted = keyTypes.convert(key, value, type);
         if (converted == null) {
-            throw unfit(key, value, type);
+            throw conversionError(key, value, type);
         }
         return (T) converted;
     }
 
-    private ConfigFormatException unfit(String key, StoredValue value, Type type) {
+    private ConfigFormatException conversionError(String key, StoredValue value, Type type) {
         String name = prefix() + "/" + key;
         String text = value.entry(name).value();
         String shown = value.secret ? "the value" : "'" + shortened(text) + "'";
-        return new ConfigFormatException("key " + name + ": " + shown + " is not " + ScalarConverter.wanted(type));
+        return new ConfigFormatException(
+                "key " + name + ": " + shown + " is not " + ScalarConverter.expectedFormat(type));
     }
 
     private static String shortened(String text) {
@@ -319,12 +320,12 @@ public final class DefaultConfigView implements ConfigView {
      * @param otherwise the result if no valid value is known
      */
     @SuppressWarnings("unchecked")
-    <T extends @Nullable Object> T usable(String key, StoredValue value, Type type, T otherwise) {
-        Object converted = uses.convert(key, value, type);
+    <T extends @Nullable Object> T convertOrLastGood(String key, StoredValue value, Type type, T otherwise) {
+        Object converted = keyTypes.convert(key, value, type);
         if (converted != null) {
             return (T) converted;
         }
-        if (value.isNews()) {
+        if (value.markReported()) {
             // Omit the value, which may be a secret published by mistake.
             LOG.warn(
                     "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
@@ -332,13 +333,13 @@ public final class DefaultConfigView implements ConfigView {
                     this,
                     ScalarConverter.nameOf(type));
         }
-        Object before = uses.lastGood(key, value, type);
+        Object before = keyTypes.lastGood(key, value, type);
         return before == null ? otherwise : (T) before;
     }
 
     @Override
     public <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback) {
-        uses.note(key, type); // From now on, values that cannot be converted to this type are rejected.
+        keyTypes.register(key, type); // From now on, values that cannot be converted to this type are rejected.
         LiveValue<T> value = new LiveValue<>(this, key, type, fallback);
         value.get();
         return value;
@@ -353,7 +354,7 @@ public final class DefaultConfigView implements ConfigView {
     public <T> ConfigValue<T> bind(String below, Class<T> type) {
         LiveRecord<?> record = records.computeIfAbsent(new Binding(below, type), binding -> {
             LiveRecord<T> made = new LiveRecord<>(this, store, below, type);
-            onChange(new Following(made::get));
+            onChange(new EagerRefresh(made::get));
             made.get();
             return made;
         });
@@ -365,35 +366,39 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public Registration onChange(ConfigListener listener) {
         Objects.requireNonNull(listener, "listener");
-        return register(listener, new ListenerDispatcher(prefix(), listener, turns, true, new Hearing(listener)));
+        return register(
+                listener,
+                new ListenerDispatcher(prefix(), listener, turns, true, new ListenerOutcomeHandler(listener)));
     }
 
     @Override
     public Registration onChange(ConfigListener listener, Executor executor) {
         Objects.requireNonNull(listener, "listener");
         Objects.requireNonNull(executor, "executor");
-        Executor theirs = task -> core.callbacks().handOver(executor, task);
-        return register(listener, new ListenerDispatcher(prefix(), listener, theirs, false, new Hearing(listener)));
+        Executor theirs = task -> core.callbacks().dispatchTo(executor, task);
+        return register(
+                listener,
+                new ListenerDispatcher(prefix(), listener, theirs, false, new ListenerOutcomeHandler(listener)));
     }
 
     /** Evaluates a live value eagerly, so that the servers learn whether it is usable. */
-    record Following(Runnable look) implements ConfigListener {
+    record EagerRefresh(Runnable refresh) implements ConfigListener {
         @Override
         public void onReady(ConfigView view) {
-            look.run();
+            refresh.run();
         }
 
         @Override
         public void onChange(ConfigChange change) {
-            look.run();
+            refresh.run();
         }
     }
 
     /** Handles the outcome of a listener call. */
-    private final class Hearing implements ListenerDispatcher.Outcome {
+    private final class ListenerOutcomeHandler implements ListenerDispatcher.DispatchCallback {
         private final ConfigListener listener;
 
-        Hearing(ConfigListener listener) {
+        ListenerOutcomeHandler(ConfigListener listener) {
             this.listener = listener;
         }
 
@@ -408,18 +413,18 @@ public final class DefaultConfigView implements ConfigView {
             if (on == null) {
                 keys().forEach(key -> refuse(listener, key, reason));
             } else {
-                StoredValue now = present(on.key());
+                StoredValue now = currentValue(on.key());
                 if (on.version()
                         == (now == null
-                                ? LocalKeyTable.GONE
+                                ? LocalKeyTable.ABSENT
                                 : now.version)) { // Otherwise the listener will receive a later change.
-                    refusals.refuse(listener, on.key(), now, reason);
+                    rejections.reject(listener, on.key(), now, reason);
                 }
             }
         }
 
         @Override
-        public void heard() {
+        public void processedZxid() {
             DefaultConfigView.this.heard();
         }
     }
@@ -428,43 +433,44 @@ public final class DefaultConfigView implements ConfigView {
         listeners.add(added);
         var unused = store.ready.thenRun(added::ready);
         core.onLoop(() -> {
-            if (looking == null && state() != State.CLOSED) {
-                looking = core.loop().every(TimeUnit.SECONDS.toMillis(LISTENER_SECONDS), this::lookForStuckListeners);
+            if (stuckCheckTimer == null && state() != State.CLOSED) {
+                stuckCheckTimer =
+                        core.loop().every(TimeUnit.SECONDS.toMillis(LISTENER_SECONDS), this::checkStuckListeners);
             }
         });
         return () -> {
             listeners.remove(added);
-            refusals.acceptAll(listener);
+            rejections.acceptAll(listener);
             heard();
         };
     }
 
     /** Detects stuck listeners, so that the others stop waiting for them. */
-    private void lookForStuckListeners() {
+    private void checkStuckListeners() {
         for (ListenerDispatcher listener : listeners) {
-            if (listener.turnsOutStuck(LISTENER_SECONDS) && listener.inTurn) {
-                turns.passOn();
+            if (listener.detectStuck(LISTENER_SECONDS) && listener.serialized) {
+                turns.skipCurrent();
             }
         }
     }
 
-    private void refusalsChanged() {
-        core.onLoop(mirror::refusalsChanged);
+    private void rejectionsChanged() {
+        core.onLoop(cache::rejectionsChanged);
     }
 
     /** Records that the copy is complete up to the zxid. It is acknowledged once all listeners have returned. */
     private void complete(long zxid) {
         completed = zxid;
         if (listeners.isEmpty()) {
-            mirror.taken(zxid);
+            cache.acknowledge(zxid);
         } else {
             listeners.forEach(listener -> listener.mark(zxid));
         }
     }
 
     private void heard() {
-        core.onLoop(() -> mirror.taken(
-                listeners.stream().mapToLong(ListenerDispatcher::heard).reduce(completed, Math::min)));
+        core.onLoop(() -> cache.acknowledge(
+                listeners.stream().mapToLong(ListenerDispatcher::processedZxid).reduce(completed, Math::min)));
     }
 
     @Override
@@ -476,15 +482,15 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public void markUnconfirmed(String key, String reason) {
-        unconfirmed.refuse(this, key, present(key), reason);
-        refusals.accept(this, key);
+        unconfirmed.reject(this, key, currentValue(key), reason);
+        rejections.accept(this, key);
         unread.accept(this, key);
     }
 
     @Override
     public void markUnread(String key, String reason) {
-        unread.refuse(this, key, present(key), reason);
-        refusals.accept(this, key);
+        unread.reject(this, key, currentValue(key), reason);
+        rejections.accept(this, key);
         unconfirmed.accept(this, key);
     }
 
@@ -495,41 +501,43 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public void accept(String key) {
-        refusals.accept(this, key);
+        rejections.accept(this, key);
         unconfirmed.accept(this, key);
         unread.accept(this, key);
     }
 
     /** Records that a part of the application rejects the current value of a key. */
     void refuse(Object who, String key, String reason) {
-        refusals.refuse(who, key, present(key), reason);
+        rejections.reject(who, key, currentValue(key), reason);
     }
 
     /**
      * Builds the entries of an acknowledgment. The list is truncated, so the newest values come first, and warnings,
      * which do not affect the delivery status, come last.
      */
-    private List<SubscribeRequest.Refused> refusedNow() {
-        Comparator<SubscribeRequest.Refused> newestFirst = Comparator.comparingLong(entry -> -zxidOf(entry.key()));
-        List<SubscribeRequest.Refused> entries = new ArrayList<>();
-        refused().forEach((key, reason) -> entries.add(new SubscribeRequest.Refused(key, versionOf(key), reason)));
+    private List<SubscribeRequest.RejectedValue> currentRejections() {
+        Comparator<SubscribeRequest.RejectedValue> newestFirst =
+                Comparator.comparingLong(entry -> -zxidOf(entry.key()));
+        List<SubscribeRequest.RejectedValue> entries = new ArrayList<>();
+        refused()
+                .forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
         entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmed));
         entries.sort(newestFirst);
         notes(DeliveryRemark.UNREAD, unread).stream().sorted(newestFirst).forEach(entries::add);
         return entries.stream().limit(REFUSED_MAX).toList();
     }
 
-    private List<SubscribeRequest.Refused> notes(DeliveryRemark kind, RejectedValues source) {
-        List<SubscribeRequest.Refused> notes = new ArrayList<>();
+    private List<SubscribeRequest.RejectedValue> notes(DeliveryRemark kind, RejectedValues source) {
+        List<SubscribeRequest.RejectedValue> notes = new ArrayList<>();
         source.reasons()
-                .forEach((key, text) -> notes.add(
-                        new SubscribeRequest.Refused(key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
+                .forEach((key, text) -> notes.add(new SubscribeRequest.RejectedValue(
+                        key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
         return notes;
     }
 
     private int versionOf(String key) {
         StoredValue value = published(key);
-        return value == null ? LocalKeyTable.GONE : value.version;
+        return value == null ? LocalKeyTable.ABSENT : value.version;
     }
 
     private long zxidOf(String key) {
@@ -544,14 +552,14 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Map<String, String> refused() {
-        Map<String, String> reasons = refusals.reasons();
-        reasons.keySet().removeIf(key -> fixed.containsKey(key) && layers.hidden(key) == null);
+        Map<String, String> reasons = rejections.reasons();
+        reasons.keySet().removeIf(key -> overrides.containsKey(key) && layers.shadowed(key) == null);
         return reasons;
     }
 
-    private void tell(List<ConfigChange> changes) {
+    private void notifyListeners(List<ConfigChange> changes) {
         for (ConfigChange change : changes) {
-            uses.changed(change.key(), present(change.key()));
+            keyTypes.changed(change.key(), currentValue(change.key()));
         }
         for (ConfigChange change : changes) {
             listeners.forEach(listener -> listener.add(change));
@@ -561,9 +569,9 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public void close() {
         core.onLoop(() -> {
-            mirror.stop();
-            if (looking != null) {
-                looking.cancel();
+            cache.stop();
+            if (stuckCheckTimer != null) {
+                stuckCheckTimer.cancel();
             }
         });
     }

@@ -33,77 +33,77 @@ final class KeyCache {
     private final String name;
     private final ZkSession session;
     private final LocalKeyTable store;
-    private final PushedMirror pushed;
+    private final PushBasedKeyCache pushed;
     private final WatchBasedKeyCache watched;
     private final SessionListener listener = this::onState;
-    private final Supplier<CompletableFuture<?>> goodbye = this::sayGoodbye;
-    private final ShutdownNotifier farewell;
+    private final Supplier<CompletableFuture<?>> shutdownCallback = this::notifyShutdown;
+    private final ShutdownNotifier shutdownNotifier;
     private boolean watching;
-    private boolean ending;
+    private boolean shuttingDown;
 
     /**
      * @param store the local copy
-     * @param refused supplies the values that the application rejects
+     * @param rejected supplies the values that the application rejects
      * @param onComplete called with the zxid up to which the copy is complete, if the server tracks delivery; {@link
-     *     #taken} acknowledges it
+     *     #acknowledge} acknowledges it
      */
     KeyCache(
             SharedClientState core,
             TreeWatches trees,
             KeyPath prefix,
             LocalKeyTable store,
-            Supplier<List<SubscribeRequest.Refused>> refused,
+            Supplier<List<SubscribeRequest.RejectedValue>> rejected,
             LongConsumer onComplete) {
         this.core = core;
         this.name = "configuration " + prefix.key();
         this.session = core.session();
-        this.farewell = core.farewell();
+        this.shutdownNotifier = core.shutdownNotifier();
         this.store = store;
-        this.pushed = new PushedMirror(core, prefix, store, refused, this::watch, onComplete);
+        this.pushed = new PushBasedKeyCache(core, prefix, store, rejected, this::watch, onComplete);
         this.watched = new WatchBasedKeyCache(core, trees, prefix.path(), store);
     }
 
-    void taken(long zxid) {
-        pushed.taken(zxid);
+    void acknowledge(long zxid) {
+        pushed.acknowledge(zxid);
     }
 
     /** Reports that the set of rejected values has changed. */
-    void refusalsChanged() {
-        pushed.report();
+    void rejectionsChanged() {
+        pushed.sendAck();
     }
 
     void start() {
         session.addListener(listener);
-        farewell.add(goodbye);
+        shutdownNotifier.add(shutdownCallback);
         onState(session.state(), session.serverSession());
     }
 
     void stop() {
         session.removeListener(listener);
-        farewell.remove(goodbye);
-        var unused = pushed.leave();
+        shutdownNotifier.remove(shutdownCallback);
+        var unused = pushed.unsubscribe();
         stopWatching();
         store.close(new ServiceUnavailableException(name + ": the view has been closed"));
     }
 
     /** Notifies the server that the process is shutting down, though possibly not immediately. */
-    private CompletableFuture<?> sayGoodbye() {
+    private CompletableFuture<?> notifyShutdown() {
         if (watching) {
             return CompletableFuture.completedFuture(false); // Servers do not track watch-based clients.
         }
-        ending = true;
-        store.outdated();
-        return pushed.leave();
+        shuttingDown = true;
+        store.markStale();
+        return pushed.unsubscribe();
     }
 
     private void onState(ConnectionState now, @Nullable ServerSession current) {
         if (now == ConnectionState.CONNECTED && current != null) {
-            if (ending) {
+            if (shuttingDown) {
                 return;
             }
-            if (session.isPushedTo()) {
+            if (session.supportsPush()) {
                 stopWatching();
-                pushed.follow(current);
+                pushed.subscribe(current);
             } else {
                 watch();
             }
@@ -111,15 +111,15 @@ final class KeyCache {
         }
         pushed.stop();
         if (now == ConnectionState.CLOSED) {
-            farewell.remove(goodbye);
-            store.close(ClientExceptions.noAnswer(core, name, ResultCode.CLOSED));
+            shutdownNotifier.remove(shutdownCallback);
+            store.close(ClientExceptions.unavailable(core, name, ResultCode.CLOSED));
         } else {
-            store.outdated();
+            store.markStale();
         }
     }
 
     private void watch() {
-        pushed.forget();
+        pushed.resetPosition();
         if (!watching) {
             watching = true;
             watched.start();
@@ -137,74 +137,74 @@ final class KeyCache {
      * Fills the copy from server pushes: first all values, then each change. After a reconnect it sends its position
      * and receives only what it missed. Confined to the event loop.
      */
-    private static final class PushedMirror {
-        private static final Logger LOG = LoggerFactory.getLogger(PushedMirror.class);
+    private static final class PushBasedKeyCache {
+        private static final Logger LOG = LoggerFactory.getLogger(PushBasedKeyCache.class);
 
         private final ZkSession session;
         private final LocalKeyTable store;
         private final KeyPath prefix;
         private final SharedClientState core;
         /** The key prefix on the servers, such as {@code db/}. */
-        private final String below;
+        private final String keyPrefix;
 
-        private final Supplier<List<SubscribeRequest.Refused>> refused;
-        private final Runnable onUnknown;
+        private final Supplier<List<SubscribeRequest.RejectedValue>> rejected;
+        private final Runnable onPushUnsupported;
         private final LongConsumer onComplete;
         private final List<LocalKeyTable.Update> parts = new ArrayList<>();
         private boolean restarting;
-        private long held = -1;
+        private long heldZxid = -1;
         /** The subscription id, which is the same on all connections. */
         private int id;
 
         private long client;
-        private @Nullable ServerSession following;
+        private @Nullable ServerSession subscribed;
         private long taken = -1;
-        private boolean reporting;
-        private boolean toReport;
+        private boolean ackInFlight;
+        private boolean ackPending;
 
         /**
-         * @param refused supplies the rejected values, with keys relative to the view
-         * @param onUnknown called if the server does not support push, or not for this path
+         * @param rejected supplies the rejected values, with keys relative to the view
+         * @param onPushUnsupported called if the server does not support push, or not for this path
          * @param onComplete called with the zxid up to which the copy is complete; followed by {@link #taken}
          */
-        PushedMirror(
+        PushBasedKeyCache(
                 SharedClientState core,
                 KeyPath prefix,
                 LocalKeyTable store,
-                Supplier<List<SubscribeRequest.Refused>> refused,
-                Runnable onUnknown,
+                Supplier<List<SubscribeRequest.RejectedValue>> rejected,
+                Runnable onPushUnsupported,
                 LongConsumer onComplete) {
             this.core = core;
             this.session = core.session();
             this.prefix = prefix;
             this.store = store;
-            this.refused = refused;
-            this.onUnknown = onUnknown;
+            this.rejected = rejected;
+            this.onPushUnsupported = onPushUnsupported;
             this.onComplete = onComplete;
-            this.below = prefix.key().contains("/")
+            this.keyPrefix = prefix.key().contains("/")
                     ? prefix.key().substring(prefix.key().indexOf('/') + 1) + "/"
                     : "";
         }
 
         /** Subscribes on a new connection. */
-        void follow(ServerSession current) {
+        void subscribe(ServerSession current) {
             if (id == 0) {
                 id = session.pushes().add(this::onPush);
                 client = current.id();
             }
             parts.clear();
             restarting = false;
-            reporting = false;
-            following = current;
-            SubscribeRequest.Who who =
-                    new SubscribeRequest.Who(client, core.application(), core.owner(), core.labels());
-            session.submit(SubscribeRequest.follow(id, prefix.path(), held, who), current, outcome -> {
+            ackInFlight = false;
+            subscribed = current;
+            SubscribeRequest.SubscriberIdentity who =
+                    new SubscribeRequest.SubscriberIdentity(client, core.application(), core.owner(), core.labels());
+            session.submit(SubscribeRequest.subscribe(id, prefix.path(), heldZxid, who), current, outcome -> {
                 if (outcome.ok()) {
-                    report(); // The server may not know this client's status yet.
-                } else if (following == current && !isLost(outcome.code())) {
+                    sendAck(); // The server may not know this client's status yet.
+                } else if (subscribed == current && !isLost(outcome.code())) {
                     LOG.debug("the server does not push {}: {}", prefix.key(), outcome.code());
-                    following = null;
-                    onUnknown.run();
+                    subscribed = null;
+                    onPushUnsupported.run();
                 }
             });
         }
@@ -216,72 +216,72 @@ final class KeyCache {
         }
 
         /** Discards the position, because another source now fills the copy. */
-        void forget() {
-            held = -1;
+        void resetPosition() {
+            heldZxid = -1;
         }
 
         /** Handles a lost connection. */
         void stop() {
-            following = null;
+            subscribed = null;
         }
 
         /** Unsubscribes. Completes when the server has been notified. */
-        CompletableFuture<?> leave() {
-            ServerSession last = following;
-            following = null;
+        CompletableFuture<?> unsubscribe() {
+            ServerSession last = subscribed;
+            subscribed = null;
             if (id != 0) {
                 session.pushes().remove(id);
             }
-            CompletableFuture<Boolean> told = new CompletableFuture<>();
+            CompletableFuture<Boolean> notified = new CompletableFuture<>();
             if (last == null) {
-                told.complete(false);
+                notified.complete(false);
             } else {
-                session.submit(SubscribeRequest.unfollow(id), last, outcome -> told.complete(outcome.ok()));
+                session.submit(SubscribeRequest.unsubscribe(id), last, outcome -> notified.complete(outcome.ok()));
             }
-            return told;
+            return notified;
         }
 
         /** Acknowledges that the application has applied everything up to the zxid, except the rejected values. */
-        void taken(long zxid) {
+        void acknowledge(long zxid) {
             taken = Math.max(taken, zxid);
-            report();
+            sendAck();
         }
 
         /** Sends an acknowledgment. Only one is in flight, and more may be applied in the meantime. */
-        void report() {
-            ServerSession current = following;
+        void sendAck() {
+            ServerSession current = subscribed;
             if (current == null || taken < 0) {
                 return;
             }
-            if (reporting) {
-                toReport = true;
+            if (ackInFlight) {
+                ackPending = true;
                 return;
             }
-            reporting = true;
-            toReport = false;
+            ackInFlight = true;
+            ackPending = false;
             session.submit(
-                    SubscribeRequest.taken(
+                    SubscribeRequest.acknowledge(
                             id,
                             taken,
-                            refused.get().stream().map(this::inNamespace).toList()),
+                            rejected.get().stream().map(this::inNamespace).toList()),
                     current,
                     outcome -> {
-                        if (following == current) {
-                            reporting = false;
-                            if (toReport) {
-                                report();
+                        if (subscribed == current) {
+                            ackInFlight = false;
+                            if (ackPending) {
+                                sendAck();
                             }
                         }
                     });
         }
 
-        private SubscribeRequest.Refused inNamespace(SubscribeRequest.Refused each) {
-            String key = each.key().isEmpty() ? trimmed() : below + each.key();
-            return new SubscribeRequest.Refused(key, each.version(), each.reason());
+        private SubscribeRequest.RejectedValue inNamespace(SubscribeRequest.RejectedValue each) {
+            String key = each.key().isEmpty() ? trimmed() : keyPrefix + each.key();
+            return new SubscribeRequest.RejectedValue(key, each.version(), each.reason());
         }
 
         private void onPush(PushedKeys pushed) {
-            if (following == null) {
+            if (subscribed == null) {
                 return;
             }
             if (pushed.replaced()) {
@@ -291,10 +291,10 @@ final class KeyCache {
             }
             if (pushed.first()) {
                 restarting = true;
-                held = -1;
+                heldZxid = -1;
                 parts.clear();
             }
-            for (PushedKeys.Key key : pushed.keys()) {
+            for (PushedKeys.PushedKey key : pushed.keys()) {
                 byte[] value = key.value();
                 parts.add(new LocalKeyTable.Update(
                         name(key.name()),
@@ -319,18 +319,18 @@ final class KeyCache {
                     }
                 }
             }
-            held = zxid;
+            heldZxid = zxid;
             store.apply(all);
-            store.live();
+            store.markLive();
             onComplete.accept(zxid);
         }
 
         private String trimmed() {
-            return below.isEmpty() ? "" : below.substring(0, below.length() - 1);
+            return keyPrefix.isEmpty() ? "" : keyPrefix.substring(0, keyPrefix.length() - 1);
         }
 
         private String name(String key) {
-            return key.length() <= below.length() ? "" : key.substring(below.length());
+            return key.length() <= keyPrefix.length() ? "" : key.substring(keyPrefix.length());
         }
     }
 }

@@ -28,9 +28,9 @@ final class KeyReader {
      * @param version the key's version
      * @param zxid the zxid of the server's tree
      */
-    record Read(ResultCode code, ZkRequest.@Nullable NodeData node, int version, long zxid) {}
+    record ReadResult(ResultCode code, ZkRequest.@Nullable NodeData node, int version, long zxid) {}
 
-    void read(String path, @Nullable ServerSession scope, Consumer<Read> then) {
+    void read(String path, @Nullable ServerSession scope, Consumer<ReadResult> then) {
         String history = KeyHistoryNode.of(core, path);
         if (history == null) {
             readNode(path, scope, then);
@@ -41,20 +41,21 @@ final class KeyReader {
                 readNode(path, scope, then);
             } else if (outcome.ok()) {
                 Transaction.KeyReply reply = outcome.get();
-                then.accept(new Read(reply.code(), reply.key(), version(reply.key(), reply.history()), outcome.zxid()));
+                then.accept(new ReadResult(
+                        reply.code(), reply.key(), version(reply.key(), reply.history()), outcome.zxid()));
             } else {
-                then.accept(new Read(outcome.code(), null, 0, outcome.zxid()));
+                then.accept(new ReadResult(outcome.code(), null, 0, outcome.zxid()));
             }
         });
     }
 
-    private void readNode(String path, @Nullable ServerSession scope, Consumer<Read> then) {
+    private void readNode(String path, @Nullable ServerSession scope, Consumer<ReadResult> then) {
         core.session().submit(ZkRequest.readNode(path, null), scope, outcome -> then.accept(plain(outcome)));
     }
 
-    private static Read plain(RequestResult<ZkRequest.NodeData> outcome) {
+    private static ReadResult plain(RequestResult<ZkRequest.NodeData> outcome) {
         ZkRequest.NodeData node = outcome.ok() ? outcome.get() : null;
-        return new Read(outcome.code(), node, version(node, null), outcome.zxid());
+        return new ReadResult(outcome.code(), node, version(node, null), outcome.zxid());
     }
 
     private static int version(ZkRequest.@Nullable NodeData node, @Nullable NodeStat history) {

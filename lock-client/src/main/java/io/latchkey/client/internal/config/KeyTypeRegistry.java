@@ -18,16 +18,16 @@ final class KeyTypeRegistry {
     /** The rejection source for values that are invalid for every type. */
     private static final Object ANY = new Object();
 
-    private final RejectedValues refusals;
+    private final RejectedValues rejections;
     /** The last valid value per key and type. */
     private final Map<String, Map<Type, Object>> byKey = new ConcurrentHashMap<>();
 
-    KeyTypeRegistry(RejectedValues refusals) {
-        this.refusals = refusals;
+    KeyTypeRegistry(RejectedValues rejections) {
+        this.rejections = rejections;
     }
 
     /** Registers a type. Values that cannot be converted to it are rejected from now on. */
-    void note(String key, Type type) {
+    void register(String key, Type type) {
         goodOf(key).putIfAbsent(type, NONE);
     }
 
@@ -38,12 +38,12 @@ final class KeyTypeRegistry {
     /** Converts the value, or reports it to the servers and returns null if it is not text or is invalid. */
     @Nullable
     Object convert(String key, StoredValue value, Type type) {
-        Object converted = value.as(type);
-        note(key, type);
+        Object converted = value.convertTo(type);
+        register(key, type);
         if (converted == null) {
             String fault = value.fault;
             String reason = fault != null ? fault : "cannot be converted to " + ScalarConverter.nameOf(type);
-            refusals.refuse(type, key, value, reason);
+            rejections.reject(type, key, value, reason);
         }
         return converted;
     }
@@ -55,8 +55,8 @@ final class KeyTypeRegistry {
         if (!NONE.equals(known)) {
             return known;
         }
-        StoredValue good = value.good(); // It arrived before the key was first read as this type.
-        return good == null ? null : good.as(type);
+        StoredValue good = value.lastGood(); // It arrived before the key was first read as this type.
+        return good == null ? null : good.convertTo(type);
     }
 
     /** Handles a changed or deleted key. Must be called for one change at a time, in order. */
@@ -66,16 +66,16 @@ final class KeyTypeRegistry {
         for (Type type : List.copyOf(uses.keySet())) {
             Object converted = value == null ? null : convert(key, value, type);
             if (value == null || converted != null) {
-                refusals.accept(type, key);
+                rejections.accept(type, key);
                 uses.put(type, converted == null ? NONE : converted);
             }
             good &= converted != null;
         }
         String fault = value == null ? null : value.fault;
         if (value != null && fault != null) {
-            refusals.refuse(ANY, key, value, fault);
+            rejections.reject(ANY, key, value, fault);
         } else {
-            refusals.accept(ANY, key);
+            rejections.accept(ANY, key);
         }
         if (value != null && fault == null && good) {
             value.accept();

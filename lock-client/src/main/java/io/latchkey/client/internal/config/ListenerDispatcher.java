@@ -27,18 +27,18 @@ final class ListenerDispatcher {
     private final String prefix;
     private final ConfigListener listener;
     private final Backlog backlog;
-    final boolean inTurn;
-    private final Outcome outcome;
-    private volatile long heard = Long.MAX_VALUE;
+    final boolean serialized;
+    private final DispatchCallback outcome;
+    private volatile long processedZxid = Long.MAX_VALUE;
     /** The change currently being dispatched. */
-    private volatile @Nullable ConfigChange hearing;
+    private volatile @Nullable ConfigChange currentChange;
 
     private final AtomicInteger calls = new AtomicInteger();
     private int callsSeen;
     private boolean stuck;
 
     /** Receives the outcome of each dispatch, on the listener's executor. */
-    interface Outcome {
+    interface DispatchCallback {
         /** Called after the initial load. */
         void ready();
 
@@ -49,16 +49,17 @@ final class ListenerDispatcher {
          */
         void failed(@Nullable ConfigChange on, Throwable problem);
 
-        /** Called when {@link #heard} has changed. */
-        void heard();
+        /** Called when {@link #processedZxid} has changed. */
+        void processedZxid();
     }
 
-    /** @param inTurn whether other listeners wait for this one to return */
-    ListenerDispatcher(String prefix, ConfigListener listener, Executor executor, boolean inTurn, Outcome outcome) {
+    /** @param serialized whether other listeners wait for this one to return */
+    ListenerDispatcher(
+            String prefix, ConfigListener listener, Executor executor, boolean serialized, DispatchCallback outcome) {
         this.outcome = outcome;
         this.prefix = prefix;
         this.listener = listener;
-        this.inTurn = inTurn;
+        this.serialized = serialized;
         this.backlog = new Backlog(executor, this::call);
     }
 
@@ -73,25 +74,25 @@ final class ListenerDispatcher {
 
     /** Marks that all changes up to this zxid have been queued. */
     void mark(long zxid) {
-        if (heard == Long.MAX_VALUE) {
-            heard = 0;
+        if (processedZxid == Long.MAX_VALUE) {
+            processedZxid = 0;
         }
         backlog.add(new ConfigChange(MARK, null, null, 0, zxid));
     }
 
     /** Returns the last marker that the listener has passed, or the maximum value if there was none. */
-    long heard() {
-        return heard;
+    long processedZxid() {
+        return processedZxid;
     }
 
     private void call(ConfigChange change) {
         if (change.key().equals(MARK)) {
-            heard = change.zxid();
-            outcome.heard();
+            processedZxid = change.zxid();
+            outcome.processedZxid();
             return;
         }
         calls.incrementAndGet();
-        hearing = change;
+        currentChange = change;
         try {
             if (change.key().equals(READY)) {
                 outcome.ready();
@@ -105,7 +106,7 @@ final class ListenerDispatcher {
             failed(change, e);
             throw e;
         } finally {
-            hearing = null;
+            currentChange = null;
         }
     }
 
@@ -122,9 +123,9 @@ final class ListenerDispatcher {
      *
      * @return true if this is the first check that finds it stuck
      */
-    boolean turnsOutStuck(long seconds) {
+    boolean detectStuck(long seconds) {
         int call = calls.get();
-        ConfigChange now = hearing;
+        ConfigChange now = currentChange;
         boolean same = now != null && call == callsSeen;
         boolean news = same && !stuck;
         if (news && now != null) {
@@ -146,14 +147,14 @@ final class ListenerDispatcher {
      * coalesced, which bounds the queue at about one change per key. Thread-safe and non-blocking.
      */
     static final class Backlog {
-        static final int APART_MAX = 1_000;
+        static final int UNCOALESCED_MAX = 1_000;
 
         private final SerialTaskRunner<ConfigChange> changes;
-        private int foldAbove = APART_MAX;
+        private int coalesceThreshold = UNCOALESCED_MAX;
 
         /** Calls the listener on the executor, one call at a time. */
         Backlog(Executor executor, Consumer<ConfigChange> listener) {
-            changes = new SerialTaskRunner<>(executor, listener, this::fold);
+            changes = new SerialTaskRunner<>(executor, listener, this::coalesce);
         }
 
         void add(ConfigChange change) {
@@ -161,15 +162,15 @@ final class ListenerDispatcher {
         }
 
         /** Coalesces the changes of each key at the position of its newest change. */
-        private void fold(Deque<ConfigChange> waiting) {
-            if (waiting.size() <= foldAbove) {
+        private void coalesce(Deque<ConfigChange> waiting) {
+            if (waiting.size() <= coalesceThreshold) {
                 return;
             }
             Map<String, ConfigChange> folded = new LinkedHashMap<>();
             for (ConfigChange change : waiting) {
                 ConfigChange earlier = folded.remove(change.key());
                 String before = earlier == null ? change.before() : earlier.before();
-                if (earlier == null || !isUndone(before, change)) {
+                if (earlier == null || !cancelsOut(before, change)) {
                     folded.put(
                             change.key(),
                             new ConfigChange(change.key(), before, change.after(), change.version(), change.zxid()));
@@ -178,12 +179,12 @@ final class ListenerDispatcher {
             waiting.clear();
             waiting.addAll(folded.values());
             // Coalescing again only pays off after about as many new changes.
-            foldAbove = Math.max(APART_MAX, 2 * waiting.size());
+            coalesceThreshold = Math.max(UNCOALESCED_MAX, 2 * waiting.size());
         }
 
         /** Returns whether a key's changes cancel out. This cannot be determined here for non-text values. */
-        private static boolean isUndone(@Nullable String before, ConfigChange last) {
-            return Objects.equals(before, last.after()) && (before != null || last.version() == LocalKeyTable.GONE);
+        private static boolean cancelsOut(@Nullable String before, ConfigChange last) {
+            return Objects.equals(before, last.after()) && (before != null || last.version() == LocalKeyTable.ABSENT);
         }
     }
 }

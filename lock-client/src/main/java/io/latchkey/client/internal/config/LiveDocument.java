@@ -25,17 +25,17 @@ final class LiveDocument implements ConfigDocument {
     private final String key;
     private final DocumentParser form;
     private final @Nullable ConfigCipher cipher;
-    private final Map<Place, Part<?>> parts = new ConcurrentHashMap<>();
+    private final Map<EntryKey, DocumentEntry<?>> parts = new ConcurrentHashMap<>();
     /** Held while parsing or binding, so that an error is reported only once. */
-    private final ReentrantLock reading = new ReentrantLock();
+    private final ReentrantLock parseLock = new ReentrantLock();
 
-    private volatile Seen last = new Seen(null, new PropertyTree(""));
+    private volatile ParsedDocument last = new ParsedDocument(null, new PropertyTree(""));
 
-    private record Place(
+    private record EntryKey(
             String path, Class<?> type, @Nullable Object fallback) {}
 
     /** @param tree the tree of the last valid value */
-    private record Seen(@Nullable StoredValue stored, PropertyTree tree) {}
+    private record ParsedDocument(@Nullable StoredValue stored, PropertyTree tree) {}
 
     /** @throws IllegalArgumentException if the key has no supported file extension */
     LiveDocument(DefaultConfigView view, String key, @Nullable ConfigCipher cipher) {
@@ -43,7 +43,7 @@ final class LiveDocument implements ConfigDocument {
         this.view = view;
         this.key = key;
         this.form = DocumentParser.of(key);
-        view.onChange(new DefaultConfigView.Following(() -> parts.values().forEach(Part::get)));
+        view.onChange(new DefaultConfigView.EagerRefresh(() -> parts.values().forEach(DocumentEntry::get)));
     }
 
     @Override
@@ -52,27 +52,27 @@ final class LiveDocument implements ConfigDocument {
     }
 
     private PropertyTree tree() {
-        Seen seen = last;
-        return seen.stored() == view.present(key) ? seen.tree() : readAgain();
+        ParsedDocument seen = last;
+        return seen.stored() == view.currentValue(key) ? seen.tree() : reparse();
     }
 
-    private PropertyTree readAgain() {
-        reading.lock();
+    private PropertyTree reparse() {
+        parseLock.lock();
         try {
-            Seen seen = last;
-            StoredValue stored = view.present(key);
+            ParsedDocument seen = last;
+            StoredValue stored = view.currentValue(key);
             if (seen.stored() != stored) {
-                last = new Seen(stored, read(stored, seen.tree()));
+                last = new ParsedDocument(stored, read(stored, seen.tree()));
             }
             return last.tree();
         } finally {
-            reading.unlock();
+            parseLock.unlock();
         }
     }
 
     private PropertyTree read(@Nullable StoredValue stored, PropertyTree lastGood) {
         if (stored == null) {
-            view.refusals.accept(this, key);
+            view.rejections.accept(this, key);
             return new PropertyTree("");
         }
         String text = stored.text;
@@ -85,12 +85,12 @@ final class LiveDocument implements ConfigDocument {
                 tree.decrypt(cipher);
             }
             if (stored.secret) {
-                tree.eachText((name, leaf) -> leaf.hide());
+                tree.forEachText((name, leaf) -> leaf.markSecret());
             }
-            view.refusals.accept(this, key);
+            view.rejections.accept(this, key);
             return tree;
         } catch (ValueConversionException e) {
-            refuse(this, e);
+            reject(this, e);
             return lastGood;
         }
     }
@@ -104,34 +104,34 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    private void refuse(Object who, ValueConversionException why) {
-        LOG.warn("{} of {}: {}; keeping the last valid value", key, view, why.getMessage());
-        view.refuse(who, key, why.getMessage());
+    private void reject(Object who, ValueConversionException reason) {
+        LOG.warn("{} of {}: {}; keeping the last valid value", key, view, reason.getMessage());
+        view.refuse(who, key, reason.getMessage());
     }
 
     @Override
     public <T extends @Nullable Object> ConfigValue<T> at(String path, Class<T> type, T fallback) {
         @SuppressWarnings("unchecked") // It has the type that it was created for.
-        ConfigValue<T> part = (ConfigValue<T>)
-                parts.computeIfAbsent(new Place(path, type, fallback), place -> new Part<>(path, type, fallback));
+        ConfigValue<T> part = (ConfigValue<T>) parts.computeIfAbsent(
+                new EntryKey(path, type, fallback), place -> new DocumentEntry<>(path, type, fallback));
         part.get(); // Evaluate now, so that an unusable value is reported to the servers.
         return part;
     }
 
     /** The live value at one path in the document. */
-    private final class Part<T extends @Nullable Object> implements ConfigValue<T> {
+    private final class DocumentEntry<T extends @Nullable Object> implements ConfigValue<T> {
         private final String path;
         private final List<String> levels;
         private final Class<T> type;
         private final T fallback;
-        private volatile Bound<T> bound;
+        private volatile BoundValue<T> bound;
 
-        Part(String path, Class<T> type, T fallback) {
+        DocumentEntry(String path, Class<T> type, T fallback) {
             this.path = path;
             this.levels = PropertyTree.levels(path);
             this.type = type;
             this.fallback = fallback;
-            this.bound = new Bound<>(null, fallback);
+            this.bound = new BoundValue<>(null, fallback);
         }
 
         @Override
@@ -141,20 +141,20 @@ final class LiveDocument implements ConfigDocument {
 
         @Override
         public T get() {
-            Bound<T> before = bound;
-            return before.tree() == tree() ? before.value() : bindAgain();
+            BoundValue<T> before = bound;
+            return before.tree() == tree() ? before.value() : rebind();
         }
 
-        private T bindAgain() {
-            reading.lock();
+        private T rebind() {
+            parseLock.lock();
             try {
                 PropertyTree tree = tree();
                 if (bound.tree() != tree) {
-                    bound = new Bound<>(tree, bind(tree, bound.value()));
+                    bound = new BoundValue<>(tree, bind(tree, bound.value()));
                 }
                 return bound.value();
             } finally {
-                reading.unlock();
+                parseLock.unlock();
             }
         }
 
@@ -166,21 +166,21 @@ final class LiveDocument implements ConfigDocument {
                     found = found == null ? null : found.find(level);
                 }
                 T value = found == null ? fallback : (T) RecordBinder.bind(type, found, path);
-                view.refusals.accept(this, key);
+                view.rejections.accept(this, key);
                 return value;
             } catch (ValueConversionException e) {
-                refuse(this, e);
+                reject(this, e);
                 return lastGood;
             }
         }
 
         @Override
         public Registration onChange(BiConsumer<T, T> listener) {
-            return view.onChange(new ValueListener<>(view.refusals, this, key::equals, listener));
+            return view.onChange(new ValueListener<>(view.rejections, this, key::equals, listener));
         }
     }
 
     /** @param tree the tree that was last bound, successfully or not */
-    private record Bound<T extends @Nullable Object>(
+    private record BoundValue<T extends @Nullable Object>(
             @Nullable PropertyTree tree, T value) {}
 }

@@ -30,11 +30,11 @@ final class LiveRecord<T> implements ConfigValue<T> {
     private final List<String> levels;
     private final Class<T> type;
     /** The identity under which it rejects keys, which is stable across retries. */
-    private final Object who;
+    private final Object rejectionSource;
 
-    private final ReentrantLock making = new ReentrantLock();
+    private final ReentrantLock bindLock = new ReentrantLock();
 
-    private volatile Seen<T> last;
+    private volatile BindingState<T> last;
 
     /**
      * The last observed state.
@@ -44,7 +44,8 @@ final class LiveRecord<T> implements ConfigValue<T> {
      * @param bound the values that the record was built from, which differ from {@code keys} if those could not be
      *     bound
      */
-    private record Seen<T>(long stamp, Map<String, StoredValue> keys, Map<String, StoredValue> bound, T value) {}
+    private record BindingState<T>(
+            long stamp, Map<String, StoredValue> keys, Map<String, StoredValue> bound, T value) {}
 
     /** @throws ConfigFormatException if the current values cannot be bound */
     LiveRecord(DefaultConfigView view, LocalKeyTable store, String prefix, Class<T> type) {
@@ -53,13 +54,13 @@ final class LiveRecord<T> implements ConfigValue<T> {
         this.prefix = prefix;
         this.levels = PropertyTree.levels(prefix);
         this.type = type;
-        this.who = List.of(prefix, type);
-        Seen<T> first = keysNow();
+        this.rejectionSource = List.of(prefix, type);
+        BindingState<T> first = currentKeys();
         try {
-            this.last = new Seen<>(first.stamp(), first.keys(), first.keys(), make(first.keys()));
-            view.refusals.acceptAll(who);
+            this.last = new BindingState<>(first.stamp(), first.keys(), first.keys(), bindRecord(first.keys()));
+            view.rejections.acceptAll(rejectionSource);
         } catch (ValueConversionException e) {
-            refuse(e, Map.of(), first.keys());
+            reject(e, Map.of(), first.keys());
             throw new ConfigFormatException("cannot bind " + view.prefix() + "/" + prefix + " to "
                     + type.getSimpleName() + ": " + e.getMessage()
                     + (view.state() == ConfigView.State.LOADING ? "; the keys have not been loaded yet" : ""));
@@ -73,35 +74,35 @@ final class LiveRecord<T> implements ConfigValue<T> {
 
     @Override
     public T get() {
-        Seen<T> seen = last;
-        return seen.stamp() == store.stamp() ? seen.value() : look();
+        BindingState<T> seen = last;
+        return seen.stamp() == store.stamp() ? seen.value() : refresh();
     }
 
-    private T look() {
-        making.lock();
+    private T refresh() {
+        bindLock.lock();
         try {
-            Seen<T> before = last;
-            Seen<T> now = keysNow();
+            BindingState<T> before = last;
+            BindingState<T> now = currentKeys();
             if (now.keys().equals(before.keys())) {
-                last = new Seen<>(now.stamp(), now.keys(), before.bound(), before.value());
+                last = new BindingState<>(now.stamp(), now.keys(), before.bound(), before.value());
             } else {
-                last = remake(before, now);
+                last = rebind(before, now);
             }
             return last.value();
         } finally {
-            making.unlock();
+            bindLock.unlock();
         }
     }
 
-    private Seen<T> remake(Seen<T> before, Seen<T> now) {
+    private BindingState<T> rebind(BindingState<T> before, BindingState<T> now) {
         try {
-            T value = make(now.keys());
-            view.refusals.acceptAll(who);
-            return new Seen<>(now.stamp(), now.keys(), now.keys(), value);
+            T value = bindRecord(now.keys());
+            view.rejections.acceptAll(rejectionSource);
+            return new BindingState<>(now.stamp(), now.keys(), now.keys(), value);
         } catch (ValueConversionException e) {
             LOG.warn("{} of {} keeps its last valid values: {}", prefix, view, e.getMessage());
-            refuse(e, before.bound(), now.keys());
-            return new Seen<>(now.stamp(), now.keys(), before.bound(), before.value());
+            reject(e, before.bound(), now.keys());
+            return new BindingState<>(now.stamp(), now.keys(), before.bound(), before.value());
         }
     }
 
@@ -109,56 +110,56 @@ final class LiveRecord<T> implements ConfigValue<T> {
      * Rejects every key that changed or was deleted since the last successful binding, because the record keeps all its
      * old values. The offending key may be an old or a missing one.
      */
-    private void refuse(ValueConversionException why, Map<String, StoredValue> bound, Map<String, StoredValue> now) {
+    private void reject(ValueConversionException reason, Map<String, StoredValue> bound, Map<String, StoredValue> now) {
         Set<String> keys = new HashSet<>(bound.keySet());
         keys.removeAll(now.keySet());
         // A missing entry is named after the record component, which may differ from the key's spelling.
-        List<String> place = PropertyTree.levels(why.place());
+        List<String> place = PropertyTree.levels(reason.location());
         if (!place.isEmpty()
-                && keys.stream().noneMatch(gone -> PropertyTree.isBelow(PropertyTree.levels(gone), place))) {
-            keys.add(why.place());
+                && keys.stream().noneMatch(gone -> PropertyTree.startsWith(PropertyTree.levels(gone), place))) {
+            keys.add(reason.location());
         }
         now.forEach((key, value) -> {
             StoredValue used = bound.get(key);
-            if (used == null || !used.holdsTheSameAs(value)) {
+            if (used == null || !used.hasSameContent(value)) {
                 keys.add(key);
             }
         });
-        view.refusals.acceptAllBut(who, keys);
-        keys.forEach(key -> view.refuse(who, key, why.getMessage()));
+        view.rejections.acceptAllExcept(rejectionSource, keys);
+        keys.forEach(key -> view.refuse(rejectionSource, key, reason.getMessage()));
     }
 
     @SuppressWarnings("NullAway") // The record is set below.
-    private Seen<T> keysNow() {
-        return store.consistently(stamp -> {
+    private BindingState<T> currentKeys() {
+        return store.readConsistently(stamp -> {
             Map<String, StoredValue> found = new TreeMap<>();
             store.entries.forEach((key, value) -> {
-                if (isMine(key)) {
+                if (isUnderPrefix(key)) {
                     found.put(key, value);
                 }
             });
-            return new Seen<>(stamp, found, Map.of(), null);
+            return new BindingState<>(stamp, found, Map.of(), null);
         });
     }
 
-    private boolean isMine(String key) {
+    private boolean isUnderPrefix(String key) {
         boolean may = prefix.isEmpty() // Most keys differ in the first character.
                 || (!key.isEmpty() && Character.toLowerCase(key.charAt(0)) == Character.toLowerCase(prefix.charAt(0)));
-        return may && PropertyTree.isBelow(PropertyTree.levels(key), levels);
+        return may && PropertyTree.startsWith(PropertyTree.levels(key), levels);
     }
 
-    private T make(Map<String, StoredValue> keys) throws ValueConversionException {
+    private T bindRecord(Map<String, StoredValue> keys) throws ValueConversionException {
         PropertyTree tree = new PropertyTree(prefix);
         keys.forEach((key, value) -> {
             List<String> all = PropertyTree.levels(key);
-            PropertyTree place = tree.at(all.subList(levels.size(), all.size()), key);
+            PropertyTree place = tree.getOrCreate(all.subList(levels.size(), all.size()), key);
             if (value.secret) {
-                place.hide();
+                place.markSecret();
             }
             if (value.text != null) {
                 place.set(value.text);
             } else {
-                place.spoil(value.fault == null ? "is not text in UTF-8" : value.fault);
+                place.markInvalid(value.fault == null ? "is not text in UTF-8" : value.fault);
             }
         });
         return type.cast(RecordBinder.bind(type, tree, prefix));
@@ -166,6 +167,6 @@ final class LiveRecord<T> implements ConfigValue<T> {
 
     @Override
     public Registration onChange(BiConsumer<T, T> listener) {
-        return view.onChange(new ValueListener<>(view.refusals, this, this::isMine, listener));
+        return view.onChange(new ValueListener<>(view.rejections, this, this::isUnderPrefix, listener));
     }
 }

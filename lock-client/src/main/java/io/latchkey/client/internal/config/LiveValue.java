@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A live handle to one key. */
 final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
     /** An entry and its converted value. */
-    private record Seen<T extends @Nullable Object>(
+    private record Conversion<T extends @Nullable Object>(
             @Nullable StoredValue stored, T value) {}
 
     private final DefaultConfigView view;
@@ -16,14 +16,14 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
     private final Class<T> type;
     private final T fallback;
     /** The last conversion. Races are benign: the next {@link #get} converts again. */
-    private volatile Seen<T> last;
+    private volatile Conversion<T> last;
 
     LiveValue(DefaultConfigView view, String key, Class<T> type, T fallback) {
         this.view = view;
         this.key = key;
         this.type = type;
         this.fallback = fallback;
-        this.last = new Seen<>(null, fallback);
+        this.last = new Conversion<>(null, fallback);
     }
 
     @Override
@@ -33,18 +33,19 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
 
     @Override
     public T get() {
-        Seen<T> seen = last;
-        StoredValue stored = view.present(key);
+        Conversion<T> seen = last;
+        StoredValue stored = view.currentValue(key);
         if (seen.stored() == stored) {
             return seen.value();
         }
-        Seen<T> now = new Seen<>(stored, stored == null ? fallback : view.usable(key, stored, type, fallback));
+        Conversion<T> now = new Conversion<>(
+                stored, stored == null ? fallback : view.convertOrLastGood(key, stored, type, fallback));
         last = now;
         return now.value();
     }
 
     @Override
     public Registration onChange(BiConsumer<T, T> listener) {
-        return view.onChange(new ValueListener<>(view.refusals, this, key::equals, listener));
+        return view.onChange(new ValueListener<>(view.rejections, this, key::equals, listener));
     }
 }

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The local copy of the keys under one path. Any thread may read, but only the event loop writes. Readers that use
- * {@link #consistently} see multi-key changes atomically.
+ * {@link #readConsistently} see multi-key changes atomically.
  */
 final class LocalKeyTable {
     /** The version of a key that does not exist. */
-    static final int GONE = -1;
+    static final int ABSENT = -1;
 
     private final ValueResolver layers;
     private final Consumer<List<ConfigChange>> changes;
-    private final Runnable onNews;
+    private final Runnable onUpdated;
     final Map<String, StoredValue> entries = new ConcurrentHashMap<>();
     /** Completes on the event loop after the initial load. */
     final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -36,7 +36,7 @@ final class LocalKeyTable {
 
     private volatile long zxid;
     private volatile @Nullable Instant snapshotTime;
-    private boolean news;
+    private boolean updated;
     private volatile ConfigView.State state = ConfigView.State.LOADING;
 
     /**
@@ -44,12 +44,12 @@ final class LocalKeyTable {
      *
      * @param layers transform the published values into the visible ones
      * @param changes receives each atomic set of changes, on the event loop
-     * @param onNews called on the event loop when the copy is complete and worth persisting
+     * @param onUpdated called on the event loop when the copy is complete and worth persisting
      */
-    LocalKeyTable(ValueResolver layers, Consumer<List<ConfigChange>> changes, Runnable onNews) {
+    LocalKeyTable(ValueResolver layers, Consumer<List<ConfigChange>> changes, Runnable onUpdated) {
         this.layers = layers;
         this.changes = changes;
-        this.onNews = onNews;
+        this.onUpdated = onUpdated;
     }
 
     /** A new value, or a deletion if the value is null. */
@@ -65,7 +65,7 @@ final class LocalKeyTable {
      *
      * @param reader receives the {@link #stamp} of that state
      */
-    <T> T consistently(LongFunction<T> reader) {
+    <T> T readConsistently(LongFunction<T> reader) {
         while (true) {
             long before = stamp.get();
             T read = reader.apply(before);
@@ -86,22 +86,22 @@ final class LocalKeyTable {
     }
 
     /** Stops updates and fails any wait for the initial load with the given cause. */
-    void close(ServiceUnavailableException why) {
+    void close(ServiceUnavailableException reason) {
         state = ConfigView.State.CLOSED;
-        ready.completeExceptionally(why);
+        ready.completeExceptionally(reason);
     }
 
-    void live() {
+    void markLive() {
         state = ConfigView.State.LIVE;
         snapshotTime = null;
         ready.complete(null);
-        tellNews();
+        notifyUpdated();
     }
 
-    private void tellNews() {
-        if (news && state == ConfigView.State.LIVE) {
-            news = false;
-            onNews.run();
+    private void notifyUpdated() {
+        if (updated && state == ConfigView.State.LIVE) {
+            updated = false;
+            onUpdated.run();
         }
     }
 
@@ -138,7 +138,7 @@ final class LocalKeyTable {
     }
 
     /** Marks the copy as stale because it is disconnected or cannot be read. */
-    void outdated() {
+    void markStale() {
         if (state == ConfigView.State.LIVE) {
             state = ConfigView.State.STALE;
         }
@@ -149,7 +149,7 @@ final class LocalKeyTable {
     }
 
     /** Removes all other keys. */
-    void keepOnly(Set<String> met) {
+    void retainOnly(Set<String> met) {
         List<Update> gone = new ArrayList<>();
         for (String key : entries.keySet()) {
             if (!met.contains(key)) {
@@ -160,10 +160,10 @@ final class LocalKeyTable {
     }
 
     void apply(List<Update> published) {
-        List<Update> updates = layers.over(published, entries);
-        news |= !published.isEmpty();
+        List<Update> updates = layers.resolve(published, entries);
+        updated |= !published.isEmpty();
         if (updates.isEmpty()) {
-            tellNews();
+            notifyUpdated();
             return;
         }
         List<ConfigChange> changed = new ArrayList<>(updates.size());
@@ -185,7 +185,7 @@ final class LocalKeyTable {
         if (ready.isDone() && !changed.isEmpty()) {
             changes.accept(changed);
         }
-        tellNews();
+        notifyUpdated();
     }
 
     /** Returns null if the value is unchanged. */
@@ -193,14 +193,14 @@ final class LocalKeyTable {
         StoredValue value = update.value();
         if (value == null) {
             StoredValue before = entries.remove(update.key());
-            return before == null ? null : new ConfigChange(update.key(), before.text, null, GONE, update.zxid());
+            return before == null ? null : new ConfigChange(update.key(), before.text, null, ABSENT, update.zxid());
         }
         StoredValue present = entries.get(update.key());
         if (present != null && ready.isDone()) {
-            value.follow(present);
+            value.supersede(present);
         }
         StoredValue before = entries.put(update.key(), value);
-        return before != null && before.holdsTheSameAs(value)
+        return before != null && before.hasSameContent(value)
                 ? null
                 : new ConfigChange(
                         update.key(), before == null ? null : before.text, value.text, value.version, value.zxid);

@@ -63,23 +63,24 @@ public final class PublishOperation {
         }
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
         KeyWrites writes = new KeyWrites(core, key, options);
-        core.onLoop(() -> writes.changeSeen(version -> ZkRequest.deleteNode(key.path(), version), outcome -> {
-            switch (outcome.code()) {
-                case OK -> removed.complete(true);
-                case NO_NODE -> removed.complete(false);
-                case NOT_EMPTY -> empty(core, key, writes, removed);
-                case BAD_VERSION ->
-                    removed.completeExceptionally(conflict(key, options.expectedVersion(), outcome.code()));
-                default -> removed.completeExceptionally(failure(core, key, outcome.code()));
-            }
-        }));
+        core.onLoop(() ->
+                writes.writeIfVersionMatches(version -> ZkRequest.deleteNode(key.path(), version), outcome -> {
+                    switch (outcome.code()) {
+                        case OK -> removed.complete(true);
+                        case NO_NODE -> removed.complete(false);
+                        case NOT_EMPTY -> clearValue(core, key, writes, removed);
+                        case BAD_VERSION ->
+                            removed.completeExceptionally(conflict(key, options.expectedVersion(), outcome.code()));
+                        default -> removed.completeExceptionally(failure(core, key, outcome.code()));
+                    }
+                }));
         return removed;
     }
 
     /** Clears the value of a key that has other keys under it. The node remains as a directory without data. */
-    private static void empty(
+    private static void clearValue(
             SharedClientState core, KeyPath key, KeyWrites writes, CompletableFuture<Boolean> removed) {
-        writes.changeSeen(version -> ZkRequest.writeNode(key.path(), null, version), outcome -> {
+        writes.writeIfVersionMatches(version -> ZkRequest.writeNode(key.path(), null, version), outcome -> {
             if (outcome.ok()) {
                 removed.complete(true);
             } else {
@@ -95,13 +96,13 @@ public final class PublishOperation {
         } else if (expectedVersion == ABSENT) {
             create();
         } else {
-            writes.changeSeen(version -> ZkRequest.writeNode(key.path(), data, version), this::onWritten);
+            writes.writeIfVersionMatches(version -> ZkRequest.writeNode(key.path(), data, version), this::onWritten);
         }
     }
 
     private void onWritten(RequestResult<NodeStat> outcome) {
         if (outcome.ok()) {
-            writes.tellVersion(outcome.get().version(), outcome.zxid(), result);
+            writes.completeWithVersion(outcome.get().version(), outcome.zxid(), result);
         } else if (outcome.code() == ResultCode.NO_NODE && expectedVersion < ABSENT) {
             create();
         } else {
@@ -110,20 +111,20 @@ public final class PublishOperation {
     }
 
     private void create() {
-        writes.change(ZkRequest.createNode(key.path(), data, ZkRequest.Mode.PERSISTENT), outcome -> {
+        writes.change(ZkRequest.createNode(key.path(), data, ZkRequest.NodeMode.PERSISTENT), outcome -> {
             switch (outcome.code()) {
-                case OK -> writes.tellVersion(outcome.get().stat().version(), outcome.zxid(), result);
-                case NO_NODE -> makeParents();
+                case OK -> writes.completeWithVersion(outcome.get().stat().version(), outcome.zxid(), result);
+                case NO_NODE -> createParents();
                 case NODE_EXISTS -> onExists();
                 default -> fail(outcome.code());
             }
         });
     }
 
-    private void makeParents() {
-        core.session().makeRoot();
+    private void createParents() {
+        core.session().createChroot();
         for (String parent : key.parents()) {
-            writes.change(ZkRequest.createNode(parent, null, ZkRequest.Mode.PERSISTENT), outcome -> {});
+            writes.change(ZkRequest.createNode(parent, null, ZkRequest.NodeMode.PERSISTENT), outcome -> {});
         }
         if (++rounds > ROUNDS_MAX) {
             fail(ResultCode.NO_NODE);
@@ -172,16 +173,16 @@ public final class PublishOperation {
             case UNAVAILABLE, SESSION_EXPIRED ->
                 new ServiceUnavailableException(
                         "key " + key.key() + ": timed out waiting for a connection; last error: "
-                                + core.session().lastTrouble());
+                                + core.session().lastError());
             case CLOSED -> new ServiceUnavailableException("key " + key.key() + ": the client has been closed");
             case NO_AUTH ->
                 new LatchkeyException(
-                        "key " + key.key() + ": " + code.asAnswer() + ", or the namespace requires review");
+                        "key " + key.key() + ": " + code.description() + ", or the namespace requires review");
             case BAD_ARGUMENTS ->
                 new LatchkeyException(
-                        "key " + key.key() + ": " + code.asAnswer()
+                        "key " + key.key() + ": " + code.description()
                                 + ": the value is too large or does not match its declared format; see the server log for details");
-            default -> new LatchkeyException("key " + key.key() + ": " + code.asAnswer());
+            default -> new LatchkeyException("key " + key.key() + ": " + code.description());
         };
     }
 
@@ -214,7 +215,7 @@ public final class PublishOperation {
          *
          * @param write creates the request, conditional on the given znode version
          */
-        <R> void changeSeen(IntFunction<ZkRequest<R>> write, Consumer<RequestResult<R>> then) {
+        <R> void writeIfVersionMatches(IntFunction<ZkRequest<R>> write, Consumer<RequestResult<R>> then) {
             int expected = options.expectedVersion();
             if (expected < 0) {
                 change(write.apply(ANY), then);
@@ -286,7 +287,7 @@ public final class PublishOperation {
                 return;
             }
             String author = options.author() == null ? core.owner() : options.author();
-            core.session().submit(ZkRequest.noted(author, options.comment(), write), null, outcome -> {
+            core.session().submit(ZkRequest.withMetadata(author, options.comment(), write), null, outcome -> {
                 if (outcome.code() == ResultCode.UNIMPLEMENTED) {
                     noted = false;
                     send(write, then);
@@ -299,7 +300,7 @@ public final class PublishOperation {
         // Resolving the new version.
 
         /** Completes the result with the version created by the write with this zxid. */
-        void tellVersion(int ofNode, long zxid, CompletableFuture<Integer> result) {
+        void completeWithVersion(int ofNode, long zxid, CompletableFuture<Integer> result) {
             if (history == null) {
                 result.complete(ofNode);
                 return;
@@ -310,7 +311,7 @@ public final class PublishOperation {
                 } else if (outcome.get().mzxid() <= zxid) {
                     result.complete(KeyReader.of(outcome.get()));
                 } else {
-                    search(history, KeyReader.of(outcome.get()) - 1, zxid, result);
+                    findVersion(history, KeyReader.of(outcome.get()) - 1, zxid, result);
                 }
             });
         }
@@ -319,12 +320,12 @@ public final class PublishOperation {
          * Searches the version nodes for the one created by this transaction, because the key has been changed again
          * since.
          */
-        private void search(String revisions, int version, long zxid, CompletableFuture<Integer> result) {
+        private void findVersion(String revisions, int version, long zxid, CompletableFuture<Integer> result) {
             read(revisions + "/" + version, result, outcome -> {
                 if (!outcome.ok() || outcome.get().czxid() <= zxid) {
                     result.complete(version);
                 } else {
-                    search(revisions, version - 1, zxid, result);
+                    findVersion(revisions, version - 1, zxid, result);
                 }
             });
         }
@@ -336,15 +337,15 @@ public final class PublishOperation {
                 } else if (outcome.code() == ResultCode.UNAVAILABLE) {
                     versionUnknown(result, outcome.code()); // The request timeout for a connection has elapsed.
                 } else {
-                    core.repeatAfter(
+                    core.retryIfTransient(
                             outcome.code(), () -> read(path, result, then), code -> versionUnknown(result, code));
                 }
             });
         }
 
-        private void versionUnknown(CompletableFuture<Integer> result, ResultCode why) {
+        private void versionUnknown(CompletableFuture<Integer> result, ResultCode reason) {
             result.completeExceptionally(new OutcomeUnknownException(
-                    "key " + key.key() + ": the write was applied, but its new version could not be read: " + why));
+                    "key " + key.key() + ": the write was applied, but its new version could not be read: " + reason));
         }
     }
 }

@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class RejectedValues {
     /** Orders reasons that require action first. */
-    private static final Comparator<String> GRAVEST = Comparator.comparing(WhyUnused::of);
+    private static final Comparator<String> BY_SEVERITY = Comparator.comparing(WhyUnused::of);
 
-    private final Map<String, Map<Object, Entry>> byKey = new ConcurrentHashMap<>();
-    private final Function<String, @Nullable StoredValue> present;
+    private final Map<String, Map<Object, Rejection>> byKey = new ConcurrentHashMap<>();
+    private final Function<String, @Nullable StoredValue> currentValue;
     private final Runnable onChange;
 
-    /** @param judged the rejected value, or null if the key's absence is rejected */
-    private record Entry(@Nullable StoredValue judged, String reason) {}
+    /** @param rejectedValue the rejected value, or null if the key's absence is rejected */
+    private record Rejection(@Nullable StoredValue rejectedValue, String reason) {}
 
     /**
-     * @param present returns a key's current value, or null; rejections of other values are ignored
+     * @param currentValue returns a key's current value, or null; rejections of other values are ignored
      * @param onChange called on the thread that makes the change
      */
-    RejectedValues(Function<String, @Nullable StoredValue> present, Runnable onChange) {
-        this.present = present;
+    RejectedValues(Function<String, @Nullable StoredValue> currentValue, Runnable onChange) {
+        this.currentValue = currentValue;
         this.onChange = onChange;
     }
 
@@ -38,14 +38,14 @@ final class RejectedValues {
      * Records a rejection.
      *
      * @param who the source, compared by equality
-     * @param judged the rejected value, or null if the key's absence is rejected
+     * @param rejectedValue the rejected value, or null if the key's absence is rejected
      * @param reason must not contain the value, which may be a secret; see {@link WhyUnused}
      */
-    void refuse(Object who, String key, @Nullable StoredValue judged, String reason) {
-        Entry now = new Entry(judged, reason);
+    void reject(Object who, String key, @Nullable StoredValue rejectedValue, String reason) {
+        Rejection now = new Rejection(rejectedValue, reason);
         boolean[] news = new boolean[1];
         byKey.compute(key, (same, known) -> {
-            Map<Object, Entry> all = known == null ? new LinkedHashMap<>() : new LinkedHashMap<>(known);
+            Map<Object, Rejection> all = known == null ? new LinkedHashMap<>() : new LinkedHashMap<>(known);
             news[0] = !now.equals(all.put(who, now));
             return all;
         });
@@ -63,11 +63,11 @@ final class RejectedValues {
 
     /** Clears all rejections of the source. */
     void acceptAll(Object who) {
-        acceptAllBut(who, Set.of());
+        acceptAllExcept(who, Set.of());
     }
 
     /** Clears the source's rejections of all keys except the given ones. */
-    void acceptAllBut(Object who, Set<String> refused) {
+    void acceptAllExcept(Object who, Set<String> refused) {
         boolean news = false;
         for (String key : byKey.keySet()) {
             news |= !refused.contains(key) && remove(who, key);
@@ -80,7 +80,7 @@ final class RejectedValues {
     private boolean remove(Object who, String key) {
         boolean[] news = new boolean[1];
         byKey.computeIfPresent(key, (same, known) -> {
-            Map<Object, Entry> all = new LinkedHashMap<>(known);
+            Map<Object, Rejection> all = new LinkedHashMap<>(known);
             news[0] = all.remove(who) != null;
             return all.isEmpty() ? null : all;
         });
@@ -91,17 +91,17 @@ final class RejectedValues {
     Map<String, String> reasons() {
         Map<String, String> reasons = new TreeMap<>();
         byKey.forEach((key, all) -> {
-            StoredValue now = present.apply(key);
+            StoredValue now = currentValue.apply(key);
             all.values().stream()
-                    .filter(entry -> isOf(now, entry.judged()))
-                    .map(Entry::reason)
-                    .min(GRAVEST)
+                    .filter(entry -> isOf(now, entry.rejectedValue()))
+                    .map(Rejection::reason)
+                    .min(BY_SEVERITY)
                     .ifPresent(reason -> reasons.put(key, reason));
         });
         return reasons;
     }
 
-    private static boolean isOf(@Nullable StoredValue now, @Nullable StoredValue judged) {
-        return now == null ? judged == null : judged != null && now.holdsTheSameAs(judged);
+    private static boolean isOf(@Nullable StoredValue now, @Nullable StoredValue rejectedValue) {
+        return now == null ? rejectedValue == null : rejectedValue != null && now.hasSameContent(rejectedValue);
     }
 }

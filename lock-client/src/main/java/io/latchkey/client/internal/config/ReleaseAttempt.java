@@ -57,12 +57,12 @@ public final class ReleaseAttempt {
     public static CompletableFuture<Long> start(
             SharedClientState core, Collection<Change> changes, PublishOptions options) {
         ReleaseAttempt attempt = new ReleaseAttempt(core, changes, options);
-        core.onLoop(attempt::look);
+        core.onLoop(attempt::readNodes);
         return attempt.result;
     }
 
     /** Reads all nodes that the changes may affect. */
-    private void look() {
+    private void readNodes() {
         if (++rounds > ROUNDS_MAX) {
             result.completeExceptionally(
                     new LatchkeyException("key " + changes.get(0).key().key()
@@ -81,7 +81,7 @@ public final class ReleaseAttempt {
             }
         }
         Map<String, Boolean> found = new HashMap<>();
-        core.session().makeRoot();
+        core.session().createChroot();
         core.session().submit(ZkRequest.sync(changes.get(0).key().root()), null, outcome -> {});
         int[] left = {paths.size()};
         for (String path : paths) {
@@ -106,13 +106,13 @@ public final class ReleaseAttempt {
         /** The existing nodes, and whether each has a value. */
         private final Map<String, Boolean> found;
 
-        private final List<ZkRequest<?>> parts = new ArrayList<>();
+        private final List<ZkRequest<?>> ops = new ArrayList<>();
         /** Maps an operation index to the change that it is a precondition of. */
         private final Map<Integer, Integer> conditions = new HashMap<>();
         /** Maps an operation index to the path that it deletes. */
         private final Map<Integer, String> removed = new HashMap<>();
 
-        private final Set<String> made = new HashSet<>();
+        private final Set<String> created = new HashSet<>();
         private int writes;
 
         Plan(Map<String, Boolean> found) {
@@ -120,9 +120,9 @@ public final class ReleaseAttempt {
         }
 
         /** @return the index of a change that is known to be impossible, or -1 if there is none */
-        int fill() {
+        int build() {
             if (options.guard() != null) {
-                parts.add(ZkRequest.checkNode(options.guard().path(), ANY));
+                ops.add(ZkRequest.checkNode(options.guard().path(), ANY));
             }
             for (int i = 0; i < changes.size(); i++) {
                 boolean exists = found.getOrDefault(changes.get(i).key().path(), false);
@@ -132,8 +132,8 @@ public final class ReleaseAttempt {
                 }
                 String history = KeyHistoryNode.of(core, changes.get(i).key().path());
                 if (expected >= 0) {
-                    conditions.put(parts.size(), i);
-                    parts.add(
+                    conditions.put(ops.size(), i);
+                    ops.add(
                             history != null && found.containsKey(history)
                                     ? ZkRequest.checkNode(history, expected - 1)
                                     : ZkRequest.checkNode(changes.get(i).key().path(), expected));
@@ -146,15 +146,15 @@ public final class ReleaseAttempt {
 
         private void put(Change change) {
             for (String parent : change.key().parents()) {
-                if (!found.containsKey(parent) && made.add(parent)) {
-                    parts.add(ZkRequest.createNode(parent, null, ZkRequest.Mode.PERSISTENT));
+                if (!found.containsKey(parent) && created.add(parent)) {
+                    ops.add(ZkRequest.createNode(parent, null, ZkRequest.NodeMode.PERSISTENT));
                 }
             }
             String path = change.key().path();
-            boolean missing = !found.containsKey(path) && made.add(path);
-            parts.add(
+            boolean missing = !found.containsKey(path) && created.add(path);
+            ops.add(
                     missing
-                            ? ZkRequest.createNode(path, change.data(), ZkRequest.Mode.PERSISTENT)
+                            ? ZkRequest.createNode(path, change.data(), ZkRequest.NodeMode.PERSISTENT)
                             : ZkRequest.writeNode(path, change.data(), ANY));
             writes++;
         }
@@ -164,60 +164,60 @@ public final class ReleaseAttempt {
             if (!found.getOrDefault(path, false)) {
                 return;
             }
-            removed.put(parts.size(), path);
-            parts.add(folders.contains(path) ? ZkRequest.writeNode(path, null, ANY) : ZkRequest.deleteNode(path, ANY));
+            removed.put(ops.size(), path);
+            ops.add(folders.contains(path) ? ZkRequest.writeNode(path, null, ANY) : ZkRequest.deleteNode(path, ANY));
             writes++;
         }
     }
 
     private void submit(Plan plan) {
-        int impossible = plan.fill();
+        int impossible = plan.build();
         if (impossible >= 0) {
             conflict(impossible);
         } else if (plan.writes == 0) {
             result.complete(0L);
         } else {
-            send(plan, Transaction.multi(plan.parts));
+            send(plan, Transaction.multi(plan.ops));
         }
     }
 
     /** Sends the transaction, without author and comment if the server cannot store them. */
     private void send(Plan plan, ZkRequest<Transaction.MultiReply> multi) {
         if (!noted) {
-            core.session().submit(multi, null, outcome -> onAnswer(plan, outcome));
+            core.session().submit(multi, null, outcome -> onResponse(plan, outcome));
             return;
         }
         String author = options.author() == null ? core.owner() : options.author();
-        core.session().submit(ZkRequest.noted(author, options.comment(), multi), null, outcome -> {
+        core.session().submit(ZkRequest.withMetadata(author, options.comment(), multi), null, outcome -> {
             if (outcome.code() == ResultCode.UNIMPLEMENTED) {
                 noted = false;
                 send(plan, multi);
             } else {
-                onAnswer(plan, outcome);
+                onResponse(plan, outcome);
             }
         });
     }
 
-    private void onAnswer(Plan plan, RequestResult<Transaction.MultiReply> outcome) {
+    private void onResponse(Plan plan, RequestResult<Transaction.MultiReply> outcome) {
         if (!outcome.ok()) {
             fail(outcome.code());
             return;
         }
         Transaction.MultiReply reply = outcome.get();
-        Integer condition = plan.conditions.get(reply.faulty());
+        Integer condition = plan.conditions.get(reply.failedIndex());
         if (reply.code() == ResultCode.OK) {
             result.complete(outcome.zxid());
-        } else if (options.guard() != null && reply.faulty() == 0) {
+        } else if (options.guard() != null && reply.failedIndex() == 0) {
             fail(reply.code() == ResultCode.NO_NODE ? ResultCode.UNGUARDED : reply.code());
         } else if (condition != null
                 && (reply.code() == ResultCode.BAD_VERSION || reply.code() == ResultCode.NO_NODE)) {
             conflict(condition);
         } else {
             switch (reply.code()) {
-                case NO_NODE, NODE_EXISTS -> look(); // Concurrent update.
+                case NO_NODE, NODE_EXISTS -> readNodes(); // Concurrent update.
                 case NOT_EMPTY -> {
-                    folders.add(plan.removed.getOrDefault(reply.faulty(), ""));
-                    look();
+                    folders.add(plan.removed.getOrDefault(reply.failedIndex(), ""));
+                    readNodes();
                 }
                 default -> fail(reply.code());
             }

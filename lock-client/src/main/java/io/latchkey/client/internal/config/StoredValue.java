@@ -33,12 +33,12 @@ final class StoredValue {
 
     final int version;
     final long zxid;
-    private final Optional<String> found;
+    private final Optional<String> optionalText;
     /** Races are benign and only repeat a conversion. */
     private @Nullable Converted last;
 
-    private volatile boolean told;
-    private volatile @Nullable StoredValue good;
+    private volatile boolean reported;
+    private volatile @Nullable StoredValue lastGood;
 
     /** @param value null if the text cannot be converted to the type */
     private record Converted(Type type, @Nullable Object value) {}
@@ -62,17 +62,17 @@ final class StoredValue {
         this.secret = secret;
         this.version = version;
         this.zxid = zxid;
-        this.found = Optional.ofNullable(text);
+        this.optionalText = Optional.ofNullable(text);
     }
 
     /** Returns a copy whose visible text differs from the published one. */
-    StoredValue with(@Nullable String seen, @Nullable String why, boolean hidden, long newest) {
-        return new StoredValue(seen, why, toBytes(), hidden, version, newest);
+    StoredValue withVisibleText(@Nullable String seen, @Nullable String reason, boolean hidden, long newest) {
+        return new StoredValue(seen, reason, toBytes(), hidden, version, newest);
     }
 
     /** Returns the cached conversion, or null if it was to another type or failed. */
     @Nullable
-    Object known(Type type) {
+    Object cachedConversion(Type type) {
         if (type == String.class) {
             return text;
         }
@@ -82,7 +82,7 @@ final class StoredValue {
 
     /** Converts the value, or returns null if it is invalid. */
     @Nullable
-    Object as(Type type) {
+    Object convertTo(Type type) {
         if (type == String.class) {
             return text;
         }
@@ -95,49 +95,49 @@ final class StoredValue {
     }
 
     /** Returns whether this unusable value has not been reported yet. */
-    boolean isNews() {
-        boolean news = !told;
-        told = true;
+    boolean markReported() {
+        boolean news = !reported;
+        reported = true;
         return news;
     }
 
     /** Returns the last usable value before this one, while this one is unusable. */
     @Nullable
-    StoredValue good() {
-        return good;
+    StoredValue lastGood() {
+        return lastGood;
     }
 
     /** Links this value to the one it replaces, before it is known to be usable. */
-    void follow(StoredValue before) {
-        StoredValue older = before.good;
-        good = older != null || holdsTheSameAs(before) ? older : before;
+    void supersede(StoredValue before) {
+        StoredValue older = before.lastGood;
+        lastGood = older != null || hasSameContent(before) ? older : before;
     }
 
     /** Marks the value as usable. */
     void accept() {
-        good = null;
+        lastGood = null;
     }
 
     static StoredValue of(byte[] stored, int version, long zxid) {
         String plain = new String(stored, StandardCharsets.UTF_8);
-        if (plain.indexOf(UNREADABLE) < 0 && !isMarked(stored, UTF_8_MARK, 3)) {
+        if (plain.indexOf(UNREADABLE) < 0 && !hasByteOrderMark(stored, UTF_8_MARK, 3)) {
             return new StoredValue(plain, null, null, false, version, zxid);
         }
         return new StoredValue(read(stored), null, stored, false, version, zxid);
     }
 
     private static @Nullable String read(byte[] stored) {
-        if (isMarked(stored, UTF_8_MARK, 3)) {
+        if (hasByteOrderMark(stored, UTF_8_MARK, 3)) {
             return read(stored, 3, StandardCharsets.UTF_8);
-        } else if (isMarked(stored, UTF_16_MARK, 2)) {
+        } else if (hasByteOrderMark(stored, UTF_16_MARK, 2)) {
             return read(stored, 2, StandardCharsets.UTF_16BE);
-        } else if (isMarked(stored, UTF_16_MARK_REVERSED, 2)) {
+        } else if (hasByteOrderMark(stored, UTF_16_MARK_REVERSED, 2)) {
             return read(stored, 2, StandardCharsets.UTF_16LE);
         }
         return read(stored, 0, StandardCharsets.UTF_8);
     }
 
-    private static boolean isMarked(byte[] stored, int mark, int length) {
+    private static boolean hasByteOrderMark(byte[] stored, int mark, int length) {
         int begin = 0;
         for (int i = 0; i < length && i < stored.length; i++) {
             begin = begin << 8 | (stored[i] & 0xff);
@@ -155,7 +155,7 @@ final class StoredValue {
         }
     }
 
-    boolean holdsTheSameAs(StoredValue other) {
+    boolean hasSameContent(StoredValue other) {
         return text != null ? text.equals(other.text) : other.text == null && Arrays.equals(bytes, other.bytes);
     }
 
@@ -164,7 +164,7 @@ final class StoredValue {
     }
 
     /** Returns the error message for a value that is not text. */
-    String whyNoText(String key) {
+    String notTextMessage(String key) {
         if (fault != null) {
             return "key " + key + " " + fault;
         }
@@ -177,17 +177,17 @@ final class StoredValue {
      * @param prefix the view's prefix, used only in the message
      * @throws ConfigFormatException if the value is not text
      */
-    Optional<String> found(String prefix, String key) {
+    Optional<String> requireText(String prefix, String key) {
         if (text == null) {
-            throw new ConfigFormatException(whyNoText(prefix + "/" + key));
+            throw new ConfigFormatException(notTextMessage(prefix + "/" + key));
         }
-        return found;
+        return optionalText;
     }
 
     /** @throws ConfigFormatException if the value is not text */
     ConfigEntry entry(String key) {
         if (text == null) {
-            throw new ConfigFormatException(whyNoText(key));
+            throw new ConfigFormatException(notTextMessage(key));
         }
         return new ConfigEntry(text, version, zxid);
     }

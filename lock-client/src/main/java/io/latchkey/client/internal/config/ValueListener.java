@@ -10,45 +10,45 @@ import org.jspecify.annotations.Nullable;
 
 /** Notifies a listener when a key change results in a different value. Not thread-safe. */
 final class ValueListener<T extends @Nullable Object> implements ConfigListener {
-    private final RejectedValues refusals;
+    private final RejectedValues rejections;
     private final ConfigValue<T> value;
-    private final Predicate<String> concerns;
+    private final Predicate<String> dependsOn;
     private final BiConsumer<T, T> listener;
     /** The last value passed to the listener. */
     private T before;
 
     private @Nullable RuntimeException failure;
 
-    /** @param concerns tests whether the value may depend on a key */
+    /** @param dependsOn tests whether the value may depend on a key */
     ValueListener(
-            RejectedValues refusals, ConfigValue<T> value, Predicate<String> concerns, BiConsumer<T, T> listener) {
-        this.refusals = refusals;
+            RejectedValues rejections, ConfigValue<T> value, Predicate<String> dependsOn, BiConsumer<T, T> listener) {
+        this.rejections = rejections;
         this.value = value;
-        this.concerns = concerns;
+        this.dependsOn = dependsOn;
         this.listener = listener;
         this.before = value.get();
     }
 
     @Override
     public void onChange(ConfigChange change) {
-        if (!concerns.test(change.key())) {
+        if (!dependsOn.test(change.key())) {
             return;
         }
         T now = value.get();
         T was = before;
         if (!Objects.equals(now, was)) {
             before = now;
-            tell(was, now);
+            notifyListener(was, now);
         } else if (failure != null) {
             throw failure; // The value that the listener failed on also depends on this key.
         }
     }
 
-    private void tell(T was, T now) {
+    private void notifyListener(T was, T now) {
         try {
             listener.accept(was, now);
             failure = null;
-            refusals.acceptAll(this);
+            rejections.acceptAll(this);
         } catch (RuntimeException e) {
             failure = e;
             throw e;

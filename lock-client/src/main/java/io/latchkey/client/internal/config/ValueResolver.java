@@ -3,7 +3,7 @@ package io.latchkey.client.internal.config;
 import io.latchkey.client.ConfigCipher;
 import io.latchkey.client.internal.binding.EncryptedValues;
 import io.latchkey.client.internal.binding.Placeholders;
-import io.latchkey.client.internal.binding.Placeholders.Filled;
+import io.latchkey.client.internal.binding.Placeholders.Resolved;
 import io.latchkey.client.internal.binding.Placeholders.Source;
 import io.latchkey.client.internal.binding.ValueConversionException;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueResolver {
     /** Overrides that take precedence over published values. */
-    private final Map<String, String> fixed;
+    private final Map<String, String> overrides;
 
     /** The published values of the overridden keys. Readable by any thread. */
-    private final Map<String, StoredValue> hidden = new ConcurrentHashMap<>();
+    private final Map<String, StoredValue> shadowed = new ConcurrentHashMap<>();
 
     private final @Nullable ConfigCipher cipher;
     private boolean begun;
@@ -35,15 +35,15 @@ final class ValueResolver {
     /** Values with placeholders, as published. */
     private final Map<String, StoredValue> templates = new HashMap<>();
     /** The keys that each template depends on. */
-    private final Map<String, Set<String>> uses = new HashMap<>();
+    private final Map<String, Set<String>> dependencies = new HashMap<>();
 
     /**
-     * @param fixed overrides that take precedence over published values
+     * @param overrides overrides that take precedence over published values
      * @param cipher decrypts values, or null to leave them encrypted
      * @param placeholders whether to resolve placeholders
      */
-    ValueResolver(Map<String, String> fixed, @Nullable ConfigCipher cipher, boolean placeholders) {
-        this.fixed = fixed;
+    ValueResolver(Map<String, String> overrides, @Nullable ConfigCipher cipher, boolean placeholders) {
+        this.overrides = overrides;
         this.cipher = cipher;
         this.placeholders = placeholders;
     }
@@ -53,42 +53,42 @@ final class ValueResolver {
      *
      * @param shown the currently visible values
      */
-    List<LocalKeyTable.Update> over(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
-        List<LocalKeyTable.Update> visible = fixed.isEmpty() ? updates : hide(updates);
+    List<LocalKeyTable.Update> resolve(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+        List<LocalKeyTable.Update> visible = overrides.isEmpty() ? updates : applyOverrides(updates);
         List<LocalKeyTable.Update> clear =
                 cipher == null ? visible : visible.stream().map(this::decrypt).toList();
-        return placeholders ? fill(clear, shown) : clear;
+        return placeholders ? resolvePlaceholders(clear, shown) : clear;
     }
 
     private LocalKeyTable.Update decrypt(LocalKeyTable.Update update) {
         StoredValue value = update.value();
         String text = value == null ? null : value.text;
-        if (value == null || text == null || cipher == null || !EncryptedValues.is(text)) {
+        if (value == null || text == null || cipher == null || !EncryptedValues.isEncrypted(text)) {
             return update;
         }
         StoredValue clear;
         try {
-            clear = value.with(EncryptedValues.decrypt(text, cipher), null, true, value.zxid);
+            clear = value.withVisibleText(EncryptedValues.decrypt(text, cipher), null, true, value.zxid);
         } catch (ValueConversionException e) {
-            clear = value.with(null, e.getMessage(), true, value.zxid);
+            clear = value.withVisibleText(null, e.getMessage(), true, value.zxid);
         }
         return new LocalKeyTable.Update(update.key(), clear, update.zxid());
     }
 
-    private List<LocalKeyTable.Update> hide(List<LocalKeyTable.Update> updates) {
+    private List<LocalKeyTable.Update> applyOverrides(List<LocalKeyTable.Update> updates) {
         List<LocalKeyTable.Update> visible = new ArrayList<>();
         if (!begun) {
             begun = true;
-            fixed.forEach((key, text) -> visible.add(
+            overrides.forEach((key, text) -> visible.add(
                     new LocalKeyTable.Update(key, StoredValue.of(text.getBytes(StandardCharsets.UTF_8), 0, 0), 0)));
         }
         for (LocalKeyTable.Update update : updates) {
-            if (!fixed.containsKey(update.key())) {
+            if (!overrides.containsKey(update.key())) {
                 visible.add(update);
             } else if (update.value() == null) {
-                hidden.remove(update.key());
+                shadowed.remove(update.key());
             } else {
-                hidden.put(update.key(), update.value());
+                shadowed.put(update.key(), update.value());
             }
         }
         return visible;
@@ -96,31 +96,32 @@ final class ValueResolver {
 
     /** Returns the published value of an overridden key, or null if it is not published. Thread-safe. */
     @Nullable
-    StoredValue hidden(String key) {
-        return hidden.get(key);
+    StoredValue shadowed(String key) {
+        return shadowed.get(key);
     }
 
     /** Returns the published values behind the given visible ones. */
     Map<String, StoredValue> published(Map<String, StoredValue> shown) {
         Map<String, StoredValue> published = new TreeMap<>(shown);
-        published.keySet().removeAll(fixed.keySet());
-        published.putAll(hidden);
+        published.keySet().removeAll(overrides.keySet());
+        published.putAll(shadowed);
         return published;
     }
 
-    private List<LocalKeyTable.Update> fill(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+    private List<LocalKeyTable.Update> resolvePlaceholders(
+            List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
         Map<String, LocalKeyTable.Update> changed = new HashMap<>();
         long newest = -1;
         for (LocalKeyTable.Update update : updates) {
             changed.put(update.key(), update);
             newest = Math.max(newest, update.zxid());
             StoredValue value = update.value();
-            if (value != null && !value.secret && Placeholders.isIn(value.text)) {
+            if (value != null && !value.secret && Placeholders.containsPlaceholder(value.text)) {
                 templates.put(update.key(), value);
-                uses.put(update.key(), Set.of(update.key()));
+                dependencies.put(update.key(), Set.of(update.key()));
             } else {
                 templates.remove(update.key());
-                uses.remove(update.key());
+                dependencies.remove(update.key());
             }
         }
         if (templates.isEmpty()) {
@@ -129,17 +130,17 @@ final class ValueResolver {
         List<LocalKeyTable.Update> all = new ArrayList<>(updates);
         all.removeIf(update -> templates.containsKey(update.key()));
         Placeholders filler = new Placeholders(key -> source(key, changed, shown));
-        for (String key : dependingOn(changed.keySet())) {
-            Filled filled = filler.fill(key);
-            uses.put(key, filled.uses());
+        for (String key : dependentsOf(changed.keySet())) {
+            Resolved filled = filler.resolve(key);
+            dependencies.put(key, filled.dependencies());
             all.add(update(key, filled, newest, shown.get(key)));
         }
         return all;
     }
 
-    private Set<String> dependingOn(Set<String> changed) {
+    private Set<String> dependentsOf(Set<String> changed) {
         Set<String> found = new HashSet<>();
-        uses.forEach((key, used) -> {
+        dependencies.forEach((key, used) -> {
             if (used.stream().anyMatch(changed::contains)) {
                 found.add(key);
             }
@@ -158,10 +159,11 @@ final class ValueResolver {
     }
 
     /** @param newest the zxid of the latest change that contributed to this one */
-    private LocalKeyTable.Update update(String key, Filled filled, long newest, @Nullable StoredValue before) {
+    private LocalKeyTable.Update update(String key, Resolved filled, long newest, @Nullable StoredValue before) {
         StoredValue template = Objects.requireNonNull(templates.get(key));
         long since = before != null && Objects.equals(before.text, filled.text()) ? before.zxid : newest;
         long zxid = Math.max(template.zxid, since);
-        return new LocalKeyTable.Update(key, template.with(filled.text(), filled.fault(), filled.secret(), zxid), zxid);
+        return new LocalKeyTable.Update(
+                key, template.withVisibleText(filled.text(), filled.fault(), filled.secret(), zxid), zxid);
     }
 }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WatchBasedKeyCache {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBasedKeyCache.class);
-    private static final int READS_AT_ONCE = 256;
+    private static final int MAX_CONCURRENT_READS = 256;
     private static final long RELOAD_MILLIS = 200;
     private final Loop loop;
     private final ZkSession session;
@@ -41,16 +41,16 @@ final class WatchBasedKeyCache {
     private final Consumer<@Nullable WatchEvent> watcher = this::onEvent;
     private final SessionListener listener = this::onState;
     private boolean stopped = true;
-    private @Nullable Round round;
+    private @Nullable LoadRound round;
 
     /** One full read of the subtree. */
-    private static final class Round {
+    private static final class LoadRound {
         private final ServerSession session;
-        private final Deque<String> todo = new ArrayDeque<>();
-        private final Set<String> met = new HashSet<>();
-        private int underWay;
+        private final Deque<String> pendingPaths = new ArrayDeque<>();
+        private final Set<String> seenKeys = new HashSet<>();
+        private int inFlight;
 
-        Round(ServerSession session) {
+        LoadRound(ServerSession session) {
             this.session = session;
         }
     }
@@ -88,25 +88,25 @@ final class WatchBasedKeyCache {
     private void load() {
         ServerSession serverSession = session.serverSession();
         if (session.state() == ConnectionState.CONNECTED && serverSession != null) {
-            Round mine = new Round(serverSession);
+            LoadRound mine = new LoadRound(serverSession);
             round = mine;
-            mine.todo.add(root);
+            mine.pendingPaths.add(root);
             proceed(mine);
         }
     }
 
-    private void proceed(Round mine) {
-        while (round == mine && mine.underWay < READS_AT_ONCE && !mine.todo.isEmpty()) {
-            String path = mine.todo.remove();
-            mine.underWay++;
+    private void proceed(LoadRound mine) {
+        while (round == mine && mine.inFlight < MAX_CONCURRENT_READS && !mine.pendingPaths.isEmpty()) {
+            String path = mine.pendingPaths.remove();
+            mine.inFlight++;
             reader.read(path, mine.session, read -> onLoaded(mine, path, read));
         }
-        if (round == mine && mine.underWay == 0 && mine.todo.isEmpty()) {
+        if (round == mine && mine.inFlight == 0 && mine.pendingPaths.isEmpty()) {
             complete(mine);
         }
     }
 
-    private void onLoaded(Round mine, String path, KeyReader.Read read) {
+    private void onLoaded(LoadRound mine, String path, KeyReader.ReadResult read) {
         if (round != mine) {
             return;
         }
@@ -114,29 +114,29 @@ final class WatchBasedKeyCache {
         if (read.node() != null && read.node().stat().children() > 0) {
             session.submit(ZkRequest.listChildren(path, null), mine.session, names -> onListed(mine, path, names));
         } else {
-            mine.underWay--;
+            mine.inFlight--;
             proceed(mine);
         }
     }
 
-    private void onListed(Round mine, String path, RequestResult<List<String>> names) {
+    private void onListed(LoadRound mine, String path, RequestResult<List<String>> names) {
         if (round != mine) {
             return;
         }
         if (names.ok()) {
-            names.get().forEach(name -> mine.todo.add(path + "/" + name));
+            names.get().forEach(name -> mine.pendingPaths.add(path + "/" + name));
         } else if (names.code() != ResultCode.NO_NODE) {
-            missed(path, names.code());
+            onReadFailed(path, names.code());
             return;
         }
-        mine.underWay--;
+        mine.inFlight--;
         proceed(mine);
     }
 
-    private void complete(Round mine) {
-        store.keepOnly(mine.met);
+    private void complete(LoadRound mine) {
+        store.retainOnly(mine.seenKeys);
         round = null;
-        store.live();
+        store.markLive();
     }
 
     private void onEvent(@Nullable WatchEvent event) {
@@ -145,7 +145,7 @@ final class WatchBasedKeyCache {
         }
         if (event == null) {
             load();
-        } else if (event.kind() == WatchEvent.Kind.DELETED) {
+        } else if (event.kind() == WatchEvent.EventType.DELETED) {
             remove(key(event.path()), event.zxid());
         } else {
             reader.read(event.path(), session.serverSession(), read -> {
@@ -156,7 +156,7 @@ final class WatchBasedKeyCache {
         }
     }
 
-    private void onRead(String path, KeyReader.Read read) {
+    private void onRead(String path, KeyReader.ReadResult read) {
         String key = key(path);
         if (read.node() != null) {
             byte @Nullable [] data = read.node().data();
@@ -171,18 +171,18 @@ final class WatchBasedKeyCache {
         } else if (read.code() == ResultCode.NO_AUTH) {
             LOG.warn("permission denied to read {}", path);
         } else {
-            missed(path, read.code());
+            onReadFailed(path, read.code());
         }
     }
 
     /** Handles a failed read by reloading after a pause, or on the next connection if this one is lost. */
-    private void missed(String path, ResultCode code) {
+    private void onReadFailed(String path, ResultCode code) {
         round = null;
         if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED || code == ResultCode.CLOSED) {
             return;
         }
         LOG.warn("cannot read {}: {}; reloading all keys", path, code);
-        store.outdated();
+        store.markStale();
         var unused = loop.after(RELOAD_MILLIS, () -> {
             if (round == null && !stopped) {
                 load();
@@ -192,14 +192,14 @@ final class WatchBasedKeyCache {
 
     private void put(String key, StoredValue value) {
         if (round != null) {
-            round.met.add(key);
+            round.seenKeys.add(key);
         }
         store.apply(List.of(new LocalKeyTable.Update(key, value, value.zxid)));
     }
 
     private void remove(String key, long zxid) {
         if (round != null) {
-            round.met.remove(key);
+            round.seenKeys.remove(key);
         }
         store.apply(List.of(new LocalKeyTable.Update(key, null, zxid)));
     }

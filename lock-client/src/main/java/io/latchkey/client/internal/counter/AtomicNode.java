@@ -31,34 +31,34 @@ final class AtomicNode {
     private static final int ROUNDS_MAX = 100;
     private static final int PAUSE_DOUBLINGS_MAX = 7;
     private static final int SENDS_MAX = 1_000;
-    private static final long AGAIN_MILLIS = 50;
+    private static final long RETRY_MILLIS = 50;
 
     private final SharedClientState core;
     private final String what;
-    private final RecipePath at;
-    private final WriteMarkers receipts;
-    private final Deque<Ticket<?>> waiting = new ArrayDeque<>();
+    private final RecipePath recipePath;
+    private final WriteMarkers markers;
+    private final Deque<PendingUpdate<?>> waiting = new ArrayDeque<>();
     private boolean busy;
 
     /** The observed node. The data is null and the version is -1 if it does not exist. */
-    record Seen(byte @Nullable [] data, int version) {
-        static final Seen NOTHING = new Seen(null, -1);
+    record NodeSnapshot(byte @Nullable [] data, int version) {
+        static final NodeSnapshot NOTHING = new NodeSnapshot(null, -1);
     }
 
     /** A pending update. */
-    private static final class Ticket<T> {
+    private static final class PendingUpdate<T> {
         private final NodeUpdate<T> change;
         private final CompletableFuture<T> result = new CompletableFuture<>();
         private @Nullable Runnable answer;
 
-        Ticket(NodeUpdate<T> change) {
+        PendingUpdate(NodeUpdate<T> change) {
             this.change = change;
         }
 
         /** Applies this update to the result of the preceding ones. */
         byte @Nullable [] decide(byte @Nullable [] data) {
             try {
-                NodeUpdate.Step<T> step = change.apply(data);
+                NodeUpdate.UpdateResult<T> step = change.apply(data);
                 answer = () -> result.complete(step.result());
                 return step.write();
             } catch (LatchkeyException | ArithmeticException e) {
@@ -75,16 +75,16 @@ final class AtomicNode {
     }
 
     /** @param what a description for error messages */
-    AtomicNode(SharedClientState core, String what, RecipePath at, WriteMarkers receipts) {
+    AtomicNode(SharedClientState core, String what, RecipePath recipePath, WriteMarkers markers) {
         this.core = core;
         this.what = what;
-        this.at = at;
-        this.receipts = receipts;
+        this.recipePath = recipePath;
+        this.markers = markers;
     }
 
     /** Applies an update. Completes on the event loop. Thread-safe. */
     <T> CompletableFuture<T> change(NodeUpdate<T> change) {
-        Ticket<T> ticket = new Ticket<>(change);
+        PendingUpdate<T> ticket = new PendingUpdate<>(change);
         core.onLoop(() -> {
             waiting.add(ticket);
             if (!busy) {
@@ -97,62 +97,63 @@ final class AtomicNode {
 
     /** Deletes the node unconditionally. Completes on the event loop. Thread-safe. */
     CompletableFuture<Void> delete() {
-        return at.remove(core, what);
+        return recipePath.remove(core, what);
     }
 
     /** @param seen the node after the last write, or null to read it */
-    private void next(@Nullable Seen seen) {
+    private void next(@Nullable NodeSnapshot seen) {
         if (waiting.isEmpty()) {
             busy = false;
             return;
         }
-        List<Ticket<?>> batch = new ArrayList<>();
+        List<PendingUpdate<?>> batch = new ArrayList<>();
         while (!waiting.isEmpty() && batch.size() < BATCH_MAX) {
             batch.add(waiting.remove());
         }
-        Round round = new Round(batch);
+        UpdateBatch round = new UpdateBatch(batch);
         if (seen != null) {
             round.decide(seen);
         } else {
-            round.look();
+            round.readNode();
         }
     }
 
     /** A batch of updates that are written together. */
-    private final class Round {
-        private final List<Ticket<?>> batch;
+    private final class UpdateBatch {
+        private final List<PendingUpdate<?>> batch;
         private int rounds;
 
-        Round(List<Ticket<?>> batch) {
+        UpdateBatch(List<PendingUpdate<?>> batch) {
             this.batch = batch;
         }
 
         /** Reads the node after a sync, because the caller's result may depend on this read alone. */
-        void look() {
+        void readNode() {
             if (++rounds > ROUNDS_MAX) {
                 fail(new LatchkeyException(what + ": giving up after " + ROUNDS_MAX
                         + " attempts because of concurrent updates or connection loss"));
                 return;
             }
-            core.session().submit(ZkRequest.sync(at.path()), null, outcome -> {});
-            core.session().submit(ZkRequest.readNode(at.path(), null), null, this::onSeen);
+            core.session().submit(ZkRequest.sync(recipePath.path()), null, outcome -> {});
+            core.session().submit(ZkRequest.readNode(recipePath.path(), null), null, this::onRead);
         }
 
-        private void onSeen(RequestResult<ZkRequest.NodeData> outcome) {
+        private void onRead(RequestResult<ZkRequest.NodeData> outcome) {
             switch (outcome.code()) {
                 case OK ->
-                    decide(new Seen(outcome.get().data(), outcome.get().stat().version()));
-                case NO_NODE -> decide(Seen.NOTHING);
-                case CONNECTION_LOST -> look();
-                case THROTTLED -> again();
+                    decide(new NodeSnapshot(
+                            outcome.get().data(), outcome.get().stat().version()));
+                case NO_NODE -> decide(NodeSnapshot.NOTHING);
+                case CONNECTION_LOST -> readNode();
+                case THROTTLED -> retry();
                 default -> fail(ClientExceptions.of(core, what, outcome.code()));
             }
         }
 
-        void decide(Seen seen) {
+        void decide(NodeSnapshot seen) {
             byte @Nullable [] data = seen.data();
             boolean changed = false;
-            for (Ticket<?> ticket : batch) {
+            for (PendingUpdate<?> ticket : batch) {
                 byte @Nullable [] write = ticket.decide(data);
                 if (write != null) {
                     data = write;
@@ -160,29 +161,29 @@ final class AtomicNode {
                 }
             }
             if (changed && data != null) {
-                new Write(seen, data).start();
+                new ConditionalWrite(seen, data).start();
             } else {
                 succeed(seen);
             }
         }
 
         /** Retries the batch after a conflict or an unapplied write. */
-        private void again() {
+        private void retry() {
             long millis = core.random().nextLong(1L << Math.min(rounds, PAUSE_DOUBLINGS_MAX));
             if (millis == 0 || core.session().state() == ConnectionState.CLOSED) {
-                look();
+                readNode();
             } else {
-                core.loop().after(millis, this::look);
+                core.loop().after(millis, this::readNode);
             }
         }
 
-        private void succeed(@Nullable Seen seen) {
-            batch.forEach(Ticket::answer);
+        private void succeed(@Nullable NodeSnapshot seen) {
+            batch.forEach(PendingUpdate::answer);
             next(seen);
         }
 
-        private void fail(LatchkeyException why) {
-            batch.forEach(ticket -> ticket.result.completeExceptionally(why));
+        private void fail(LatchkeyException reason) {
+            batch.forEach(ticket -> ticket.result.completeExceptionally(reason));
             next(null);
         }
 
@@ -191,27 +192,27 @@ final class AtomicNode {
          * the write is resent, and the version check prevents it from applying twice. If it is then rejected, the
          * marker shows whether the earlier attempt succeeded.
          */
-        private final class Write {
-            private final Seen base;
+        private final class ConditionalWrite {
+            private final NodeSnapshot base;
             private final byte[] data;
             private final byte[] mark = core.newId().toString().getBytes(StandardCharsets.US_ASCII);
             private WriteMarkers.@Nullable Slot slot;
             private int sends;
             private boolean mayHaveHappened;
-            private boolean madeParents;
+            private boolean createdParents;
 
-            Write(Seen base, byte[] data) {
+            ConditionalWrite(NodeSnapshot base, byte[] data) {
                 this.base = base;
                 this.data = data;
             }
 
             void start() {
-                receipts.take((code, taken) -> {
+                markers.acquire((code, taken) -> {
                     slot = taken;
                     if (taken != null) {
                         send(taken);
                     } else if (code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED) {
-                        again(); // Nothing was written.
+                        retry(); // Nothing was written.
                     } else {
                         fail(ClientExceptions.of(core, what, code));
                     }
@@ -220,15 +221,16 @@ final class AtomicNode {
 
             private void send(WriteMarkers.Slot into) {
                 if (++sends > SENDS_MAX) {
-                    end(() -> fail(ClientExceptions.unknown(what, "the connection was lost before each response")));
+                    end(() -> fail(
+                            ClientExceptions.outcomeUnknown(what, "the connection was lost before each response")));
                     return;
                 }
                 ZkRequest<?> write = base.version() < 0
-                        ? ZkRequest.createNode(at.path(), data, ZkRequest.Mode.PERSISTENT)
-                        : ZkRequest.writeNode(at.path(), data, base.version());
+                        ? ZkRequest.createNode(recipePath.path(), data, ZkRequest.NodeMode.PERSISTENT)
+                        : ZkRequest.writeNode(recipePath.path(), data, base.version());
                 ZkRequest<Transaction.MultiReply> both =
                         Transaction.multi(List.of(write, ZkRequest.writeNode(into.path(), mark, -1)));
-                core.session().submit(both, into.home(), outcome -> onAnswer(into, outcome));
+                core.session().submit(both, into.ownerSession(), outcome -> onAnswer(into, outcome));
             }
 
             private void onAnswer(WriteMarkers.Slot into, RequestResult<Transaction.MultiReply> outcome) {
@@ -238,11 +240,11 @@ final class AtomicNode {
                         mayHaveHappened = true;
                         send(into);
                     }
-                    case THROTTLED, UNAVAILABLE -> core.loop().after(AGAIN_MILLIS, () -> send(into));
-                    case SESSION_EXPIRED -> lookWithoutReceipt(into); // An earlier attempt may have succeeded.
+                    case THROTTLED, UNAVAILABLE -> core.loop().after(RETRY_MILLIS, () -> send(into));
+                    case SESSION_EXPIRED -> resolveAfterExpiry(into); // An earlier attempt may have succeeded.
                     case CLOSED ->
-                        end(() -> fail(
-                                ClientExceptions.unknown(what, "the client was closed before the response arrived")));
+                        end(() -> fail(ClientExceptions.outcomeUnknown(
+                                what, "the client was closed before the response arrived")));
                     default -> end(() -> fail(ClientExceptions.of(core, what, outcome.code())));
                 }
             }
@@ -250,26 +252,26 @@ final class AtomicNode {
             private void onDecided(WriteMarkers.Slot into, Transaction.MultiReply reply) {
                 if (reply.code() == ResultCode.OK) {
                     int version = reply.replies().get(0) instanceof NodeStat stat ? stat.version() : 0;
-                    end(() -> succeed(new Seen(data, version)));
+                    end(() -> succeed(new NodeSnapshot(data, version)));
                 } else if (mayHaveHappened) {
-                    readReceipt(into);
-                } else if (reply.faulty() == 0
+                    readMarker(into);
+                } else if (reply.failedIndex() == 0
                         && reply.code() == ResultCode.NO_NODE
                         && base.version() < 0
-                        && !madeParents) {
-                    madeParents = true;
-                    at.makeParents(core.session(), code -> {
+                        && !createdParents) {
+                    createdParents = true;
+                    recipePath.createParents(core.session(), code -> {
                         if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
                             send(into);
                         } else {
                             end(() -> fail(ClientExceptions.of(core, what, code)));
                         }
                     });
-                } else if (reply.faulty() == 0 && isConflict(reply.code())) {
-                    end(Round.this::again);
+                } else if (reply.failedIndex() == 0 && isConflict(reply.code())) {
+                    end(UpdateBatch.this::retry);
                 } else if (reply.code() == ResultCode.NO_NODE) {
                     slot = null; // The marker node was deleted externally.
-                    end(Round.this::again);
+                    end(UpdateBatch.this::retry);
                 } else {
                     end(() -> fail(ClientExceptions.of(core, what, reply.code())));
                 }
@@ -283,19 +285,19 @@ final class AtomicNode {
              * Checks whether a rejected write had already succeeded. This read is ordered after the rejection, so it
              * sees the earlier attempt's mark.
              */
-            private void readReceipt(WriteMarkers.Slot into) {
-                core.session().submit(ZkRequest.readNode(into.path(), null), into.home(), outcome -> {
+            private void readMarker(WriteMarkers.Slot into) {
+                core.session().submit(ZkRequest.readNode(into.path(), null), into.ownerSession(), outcome -> {
                     switch (outcome.code()) {
                         case OK -> {
                             if (Arrays.equals(outcome.get().data(), mark)) {
                                 end(() -> succeed(null));
                             } else {
-                                end(Round.this::again);
+                                end(UpdateBatch.this::retry);
                             }
                         }
-                        case CONNECTION_LOST -> readReceipt(into);
-                        case THROTTLED, UNAVAILABLE -> core.loop().after(AGAIN_MILLIS, () -> readReceipt(into));
-                        default -> lookWithoutReceipt(into);
+                        case CONNECTION_LOST -> readMarker(into);
+                        case THROTTLED, UNAVAILABLE -> core.loop().after(RETRY_MILLIS, () -> readMarker(into));
+                        default -> resolveAfterExpiry(into);
                     }
                 });
             }
@@ -304,23 +306,24 @@ final class AtomicNode {
              * Resolves the outcome after session expiry. First confirms that the marker node is gone, after which the
              * write can no longer apply. The node itself may then show whether it did.
              */
-            private void lookWithoutReceipt(WriteMarkers.Slot into) {
+            private void resolveAfterExpiry(WriteMarkers.Slot into) {
                 slot = null;
                 core.session().submit(ZkRequest.deleteNode(into.path(), -1), null, gone -> {
                     if (gone.ok() || gone.code() == ResultCode.NO_NODE) {
-                        core.session().submit(ZkRequest.readNode(at.path(), null), null, seen -> judge(into, seen));
+                        core.session()
+                                .submit(ZkRequest.readNode(recipePath.path(), null), null, seen -> judge(into, seen));
                     } else if (gone.code() == ResultCode.CONNECTION_LOST && ++sends <= SENDS_MAX) {
-                        lookWithoutReceipt(into);
+                        resolveAfterExpiry(into);
                     } else {
-                        end(() -> fail(
-                                ClientExceptions.unknown(what, "the session expired before the response arrived")));
+                        end(() -> fail(ClientExceptions.outcomeUnknown(
+                                what, "the session expired before the response arrived")));
                     }
                 });
             }
 
             private void judge(WriteMarkers.Slot into, RequestResult<ZkRequest.NodeData> outcome) {
                 if (outcome.code() == ResultCode.CONNECTION_LOST && ++sends <= SENDS_MAX) {
-                    lookWithoutReceipt(into);
+                    resolveAfterExpiry(into);
                     return;
                 }
                 boolean absent = outcome.code() == ResultCode.NO_NODE;
@@ -332,14 +335,15 @@ final class AtomicNode {
                     never = version == base.version() || another;
                 }
                 if (never) {
-                    end(Round.this::again);
+                    end(UpdateBatch.this::retry);
                 } else {
-                    end(() -> fail(ClientExceptions.unknown(what, "the session expired before the response arrived")));
+                    end(() -> fail(
+                            ClientExceptions.outcomeUnknown(what, "the session expired before the response arrived")));
                 }
             }
 
             private void end(Runnable then) {
-                receipts.release(slot);
+                markers.release(slot);
                 then.run();
             }
         }
@@ -354,13 +358,13 @@ final class AtomicNode {
     interface NodeUpdate<T> {
 
         /** The data to write, or null to leave it unchanged, and the caller's result. */
-        record Step<T>(byte @Nullable [] write, T result) {}
+        record UpdateResult<T>(byte @Nullable [] write, T result) {}
 
         /**
          * Computes the update.
          *
          * @param data null if the node does not exist
          */
-        Step<T> apply(byte @Nullable [] data);
+        UpdateResult<T> apply(byte @Nullable [] data);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class CounterFactory {
     private final SharedClientState core;
     private final NodeWatches watches;
-    private final WriteMarkers receipts;
+    private final WriteMarkers markers;
     private final String root;
 
     /** Stores them under the lock root. */
@@ -28,17 +28,17 @@ public final class CounterFactory {
         this.core = core;
         this.watches = watches;
         this.root = core.options().lockRoot();
-        this.receipts = new WriteMarkers(core, root);
+        this.markers = new WriteMarkers(core, root);
     }
 
     public DCounter counter(String name) {
-        RecipePath at = new RecipePath(root, "_counters", name);
-        return new NodeCounter(name, new AtomicNode(core, "counter " + name, at, receipts), core);
+        RecipePath recipePath = new RecipePath(root, "_counters", name);
+        return new NodeCounter(name, new AtomicNode(core, "counter " + name, recipePath, markers), core);
     }
 
     public DLatch latch(String name) {
-        RecipePath at = new RecipePath(root, "_latches", name);
-        return new NodeLatch(at, new AtomicNode(core, "latch " + name, at, receipts), watches, core);
+        RecipePath recipePath = new RecipePath(root, "_latches", name);
+        return new NodeLatch(recipePath, new AtomicNode(core, "latch " + name, recipePath, markers), watches, core);
     }
 
     /** A counter stored as 8 bytes in a znode. */
@@ -74,20 +74,20 @@ public final class CounterFactory {
         }
 
         private CompletableFuture<Long> value() {
-            return cell.change(data -> new AtomicNode.NodeUpdate.Step<>(null, read(data)));
+            return cell.change(data -> new AtomicNode.NodeUpdate.UpdateResult<>(null, read(data)));
         }
 
         private CompletableFuture<Long> sum(long delta) {
             return cell.change(data -> {
                 long sum = Math.addExact(read(data), delta);
-                return new AtomicNode.NodeUpdate.Step<>(delta == 0 ? null : write(sum), sum);
+                return new AtomicNode.NodeUpdate.UpdateResult<>(delta == 0 ? null : write(sum), sum);
             });
         }
 
         private CompletableFuture<Boolean> swap(long expected, long value) {
             return cell.change(data -> {
                 boolean met = read(data) == expected;
-                return new AtomicNode.NodeUpdate.Step<>(met && expected != value ? write(value) : null, met);
+                return new AtomicNode.NodeUpdate.UpdateResult<>(met && expected != value ? write(value) : null, met);
             });
         }
 
@@ -139,13 +139,13 @@ public final class CounterFactory {
 
     /** A latch stored in a znode as two numbers: how often it was set, and the remaining count. */
     private static final class NodeLatch implements DLatch {
-        private final RecipePath at;
+        private final RecipePath recipePath;
         private final AtomicNode cell;
         private final NodeWatches watches;
         private final SharedClientState core;
 
-        NodeLatch(RecipePath at, AtomicNode cell, NodeWatches watches, SharedClientState core) {
-            this.at = at;
+        NodeLatch(RecipePath recipePath, AtomicNode cell, NodeWatches watches, SharedClientState core) {
+            this.recipePath = recipePath;
             this.cell = cell;
             this.watches = watches;
             this.core = core;
@@ -155,34 +155,34 @@ public final class CounterFactory {
          * The latch's stored state.
          *
          * @param round how often it was set
-         * @param left the remaining count
+         * @param remaining the remaining count
          */
-        private record State(long round, long left) {
-            private static final State OPEN = new State(0, 0);
+        private record LatchState(long round, long remaining) {
+            private static final LatchState OPEN = new LatchState(0, 0);
 
             byte[] bytes() {
                 return ByteBuffer.allocate(2 * Long.BYTES)
                         .putLong(round)
-                        .putLong(left)
+                        .putLong(remaining)
                         .array();
             }
         }
 
-        private State read(byte @Nullable [] data) {
+        private LatchState read(byte @Nullable [] data) {
             if (data == null) {
-                return State.OPEN;
+                return LatchState.OPEN;
             }
             if (data.length != 2 * Long.BYTES) {
                 throw new LatchkeyException(
                         "latch " + name() + ": the znode contains " + data.length + " bytes, but a latch must have 16");
             }
             ByteBuffer numbers = ByteBuffer.wrap(data);
-            return new State(numbers.getLong(), numbers.getLong());
+            return new LatchState(numbers.getLong(), numbers.getLong());
         }
 
         @Override
         public String name() {
-            return at.name();
+            return recipePath.name();
         }
 
         private CompletableFuture<Boolean> set(long count) {
@@ -190,44 +190,44 @@ public final class CounterFactory {
                 throw new IllegalArgumentException("the latch count must be at least 1, but is " + count);
             }
             return cell.change(data -> {
-                State now = read(data);
-                return now.left() == 0
-                        ? new AtomicNode.NodeUpdate.Step<>(new State(now.round() + 1, count).bytes(), true)
-                        : new AtomicNode.NodeUpdate.Step<>(null, false);
+                LatchState now = read(data);
+                return now.remaining() == 0
+                        ? new AtomicNode.NodeUpdate.UpdateResult<>(new LatchState(now.round() + 1, count).bytes(), true)
+                        : new AtomicNode.NodeUpdate.UpdateResult<>(null, false);
             });
         }
 
-        private CompletableFuture<Long> down() {
+        private CompletableFuture<Long> decrement() {
             return cell.change(data -> {
-                State now = read(data);
-                return now.left() == 0
-                        ? new AtomicNode.NodeUpdate.Step<>(null, 0L)
-                        : new AtomicNode.NodeUpdate.Step<>(
-                                new State(now.round(), now.left() - 1).bytes(), now.left() - 1);
+                LatchState now = read(data);
+                return now.remaining() == 0
+                        ? new AtomicNode.NodeUpdate.UpdateResult<>(null, 0L)
+                        : new AtomicNode.NodeUpdate.UpdateResult<>(
+                                new LatchState(now.round(), now.remaining() - 1).bytes(), now.remaining() - 1);
             });
         }
 
-        private CompletableFuture<Long> left() {
-            return cell.change(
-                    data -> new AtomicNode.NodeUpdate.Step<>(null, read(data).left()));
+        private CompletableFuture<Long> remaining() {
+            return cell.change(data ->
+                    new AtomicNode.NodeUpdate.UpdateResult<>(null, read(data).remaining()));
         }
 
         /** Matches if the latch is open, or is in a later round and so must have opened in between. */
-        private final class Opened implements Predicate<NodeState> {
-            private @Nullable State first;
+        private final class OpenedCondition implements Predicate<NodeState> {
+            private @Nullable LatchState first;
 
             @Override
             public boolean test(NodeState sight) {
                 ZkRequest.NodeData node = sight.node();
-                State now = read(node == null ? null : node.data());
-                State before = first == null ? now : first;
+                LatchState now = read(node == null ? null : node.data());
+                LatchState before = first == null ? now : first;
                 first = before;
-                return now.left() == 0 || now.round() != before.round();
+                return now.remaining() == 0 || now.round() != before.round();
             }
         }
 
         private NodeConditionWait opening(Duration atMost) {
-            return new NodeConditionWait(watches, "latch " + name(), at.path(), new Opened(), atMost);
+            return new NodeConditionWait(watches, "latch " + name(), recipePath.path(), new OpenedCondition(), atMost);
         }
 
         @Override
@@ -237,12 +237,12 @@ public final class CounterFactory {
 
         @Override
         public CompletionStage<Long> countDownAsync() {
-            return core.callbacks().publish(down());
+            return core.callbacks().publish(decrement());
         }
 
         @Override
         public CompletionStage<Long> getCountAsync() {
-            return core.callbacks().publish(left());
+            return core.callbacks().publish(remaining());
         }
 
         @Override
@@ -262,12 +262,12 @@ public final class CounterFactory {
 
         @Override
         public long countDown() throws InterruptedException {
-            return core.await(this::down);
+            return core.await(this::decrement);
         }
 
         @Override
         public long getCount() throws InterruptedException {
-            return core.await(this::left);
+            return core.await(this::remaining);
         }
 
         @Override

@@ -17,18 +17,18 @@ final class WriteMarkers {
     private static final int SLOTS_MAX = 64;
 
     /** A marker node and its session. */
-    record Slot(String path, ServerSession home) {}
+    record Slot(String path, ServerSession ownerSession) {}
 
     /** Receives a slot, or the reason why none is available. */
     @FunctionalInterface
-    interface Taker {
-        void take(ResultCode code, @Nullable Slot slot);
+    interface SlotCallback {
+        void acquire(ResultCode code, @Nullable Slot slot);
     }
 
     private final SharedClientState core;
     private final String root;
     private final Deque<Slot> free = new ArrayDeque<>();
-    private final Deque<Taker> waiting = new ArrayDeque<>();
+    private final Deque<SlotCallback> waiting = new ArrayDeque<>();
     private int used;
 
     WriteMarkers(SharedClientState core, String root) {
@@ -36,55 +36,55 @@ final class WriteMarkers {
         this.root = root;
     }
 
-    void take(Taker taker) {
+    void acquire(SlotCallback taker) {
         if (used >= SLOTS_MAX) {
             waiting.add(taker);
             return;
         }
         used++;
         Slot slot = free.poll();
-        hand(slot, taker);
+        dispatch(slot, taker);
     }
 
-    private void hand(@Nullable Slot slot, Taker taker) {
-        if (slot != null && slot.home() == core.session().serverSession()) {
-            taker.take(ResultCode.OK, slot);
+    private void dispatch(@Nullable Slot slot, SlotCallback taker) {
+        if (slot != null && slot.ownerSession() == core.session().serverSession()) {
+            taker.acquire(ResultCode.OK, slot);
         } else {
-            make(taker, true);
+            createSlot(taker, true);
         }
     }
 
-    private void make(Taker taker, boolean mayMakeParents) {
+    private void createSlot(SlotCallback taker, boolean mayMakeParents) {
         RecipePath at = new RecipePath(root, "_receipts", core.newId().toString());
-        core.session().submit(ZkRequest.createNode(at.path(), null, ZkRequest.Mode.EPHEMERAL), null, outcome -> {
-            ServerSession home = outcome.serverSession();
-            if (outcome.ok() && home != null) {
-                taker.take(ResultCode.OK, new Slot(at.path(), home));
+        core.session().submit(ZkRequest.createNode(at.path(), null, ZkRequest.NodeMode.EPHEMERAL), null, outcome -> {
+            ServerSession ownerSession = outcome.serverSession();
+            if (outcome.ok() && ownerSession != null) {
+                taker.acquire(ResultCode.OK, new Slot(at.path(), ownerSession));
             } else if (outcome.code() == ResultCode.NO_NODE && mayMakeParents) {
-                at.makeParents(core.session(), code -> {
+                at.createParents(core.session(), code -> {
                     if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
-                        make(taker, false);
+                        createSlot(taker, false);
                     } else {
                         release(null);
-                        taker.take(code, null);
+                        taker.acquire(code, null);
                     }
                 });
             } else {
                 release(null);
-                taker.take(outcome.code(), null);
+                taker.acquire(outcome.code(), null);
             }
         });
     }
 
     /** Returns a slot to the pool. Pass null if the slot is no longer usable. */
     void release(@Nullable Slot slot) {
-        Taker next = waiting.poll();
+        SlotCallback next = waiting.poll();
         if (next != null) {
-            hand(slot, next);
+            dispatch(slot, next);
             return;
         }
         used--;
-        if (slot != null && slot.home() == core.session().serverSession()) {
+        if (slot != null && slot.ownerSession() == core.session().serverSession()) {
             free.push(slot);
         }
     }

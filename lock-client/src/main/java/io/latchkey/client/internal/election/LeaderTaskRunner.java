@@ -36,7 +36,7 @@ final class LeaderTaskRunner {
         try {
             work.run();
         } catch (RuntimeException e) {
-            if (!hasInterrupted() || !isByInterrupt(e)) {
+            if (!hasInterrupted() || !isCausedByInterrupt(e)) {
                 throw e;
             }
             LOG.debug("The leader's work was interrupted because its term ended", e);
@@ -54,7 +54,7 @@ final class LeaderTaskRunner {
         }
     }
 
-    private static boolean isByInterrupt(Throwable failure) {
+    private static boolean isCausedByInterrupt(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .anyMatch(InterruptedException.class::isInstance);
@@ -73,7 +73,7 @@ final class LeaderTaskRunner {
     }
 
     /** Interrupts the work now, or as soon as it starts. */
-    void lose() {
+    void interruptWork() {
         guard.lock();
         try {
             lost = true;

@@ -72,7 +72,7 @@ final class LeadershipTerm implements Leadership {
     void watchLease() {
         lease.onLost(
                 reason -> {
-                    work.lose();
+                    work.interruptWork();
                     end(reason, true);
                     stopped.complete(null); // A successor may already lead, so waiting protects nothing.
                 },
@@ -128,7 +128,7 @@ final class LeadershipTerm implements Leadership {
                                 + " work may overlap with the next leader's",
                         epoch(),
                         PendingOperation.millis(stopTimeout));
-                work.lose();
+                work.interruptWork();
                 stopped.complete(null);
             }
         });
@@ -143,7 +143,7 @@ final class LeadershipTerm implements Leadership {
             stopped.complete(null);
         }
         if (interrupt) {
-            work.lose(); // After end(), so that the interrupted work sees an invalid term.
+            work.interruptWork(); // After end(), so that the interrupted work sees an invalid term.
         }
     }
 
@@ -183,7 +183,7 @@ final class LeadershipTerm implements Leadership {
         Objects.requireNonNull(callback, "callback");
         Objects.requireNonNull(executor, "executor");
         Function<LossReason, CompletableFuture<Void>> delivery = reason ->
-                callbacks.submit(task -> core.callbacks().handOver(executor, task), () -> callback.accept(reason));
+                callbacks.submit(task -> core.callbacks().dispatchTo(executor, task), () -> callback.accept(reason));
         guard.lock();
         try {
             if (!ended) {

@@ -47,7 +47,7 @@ public final class QueueElection implements LeaderElection {
     private final ActiveTerms terms;
     private final DistributedLock lock;
     private final Duration stopTimeout;
-    private final AbsenceLog absence;
+    private final JoinFailureLogger joinFailureLogger;
     private final CallbackTracker callbacks = new CallbackTracker();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean joined = new AtomicBoolean();
@@ -70,7 +70,7 @@ public final class QueueElection implements LeaderElection {
         this.terms = terms;
         this.lock = lock;
         this.stopTimeout = stopTimeout;
-        this.absence = new AbsenceLog(lock.name());
+        this.joinFailureLogger = new JoinFailureLogger(lock.name());
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class QueueElection implements LeaderElection {
     public CompletionStage<Leadership> campaign() {
         begin();
         CompletableFuture<Leadership> elected = new CompletableFuture<>();
-        CompletableFuture<LockLease> lease = queueUp();
+        CompletableFuture<LockLease> lease = enqueue();
         var unusedLease = lease.whenComplete((granted, failure) -> {
             if (failure instanceof CancellationException) {
                 state.compareAndSet(State.CANDIDATE, State.IDLE);
@@ -138,9 +138,9 @@ public final class QueueElection implements LeaderElection {
         }
     }
 
-    private CompletableFuture<LockLease> queueUp() {
-        CompletableFuture<LockLease> lease =
-                lock.acquireAsync(AcquireOptions.waitForever(), absence::end).toCompletableFuture();
+    private CompletableFuture<LockLease> enqueue() {
+        CompletableFuture<LockLease> lease = lock.acquireAsync(AcquireOptions.waitForever(), joinFailureLogger::end)
+                .toCompletableFuture();
         core.onLoop(() -> {
             waiting = lease;
             if (state.get() == State.CLOSED) {
@@ -202,7 +202,7 @@ public final class QueueElection implements LeaderElection {
         Objects.requireNonNull(executor, "executor");
         begin();
         joined.set(true);
-        run(new Membership(listener, new SerialExecutor(task -> core.callbacks().handOver(executor, task))));
+        run(new Membership(listener, new SerialExecutor(task -> core.callbacks().dispatchTo(executor, task))));
     }
 
     private record Membership(LeadershipListener listener, SerialExecutor executor) {}
@@ -222,21 +222,21 @@ public final class QueueElection implements LeaderElection {
         if (state.get() == State.CLOSED) {
             return;
         }
-        var unused = queueUp().whenComplete((granted, failure) -> {
+        var unused = enqueue().whenComplete((granted, failure) -> {
             if (failure == null) {
                 startTerm(granted, membership);
             } else if (state.get() != State.CLOSED) {
                 failed(failure);
                 if (core.session().state() != ConnectionState.CLOSED) {
-                    absence.tell(String.valueOf(failure.getMessage()));
+                    joinFailureLogger.report(String.valueOf(failure.getMessage()));
                     long pauseMillis = core.random().nextLong(REJOIN_MILLIS_MIN, REJOIN_MILLIS_MAX);
-                    core.onLoop(() -> core.loop().after(pauseMillis, () -> runAgain(membership)));
+                    core.onLoop(() -> core.loop().after(pauseMillis, () -> scheduleRejoin(membership)));
                 }
             }
         });
     }
 
-    private void runAgain(Membership membership) {
+    private void scheduleRejoin(Membership membership) {
         failure.set(null);
         state.compareAndSet(State.FAILED, State.CANDIDATE);
         run(membership);
@@ -267,7 +267,7 @@ public final class QueueElection implements LeaderElection {
         Objects.requireNonNull(observer, "observer");
         Objects.requireNonNull(executor, "executor");
         if (core.session().state() == ConnectionState.CLOSED) {
-            throw ClientExceptions.noAnswer(core, "election " + name(), ResultCode.CLOSED);
+            throw ClientExceptions.unavailable(core, "election " + name(), ResultCode.CLOSED);
         }
         return new LeaderObservation(core, trees, lock, observer, executor);
     }
@@ -304,7 +304,7 @@ public final class QueueElection implements LeaderElection {
 
     /** Reads the leader whenever the election changes, and reports it if it differs from the last report. */
     private static final class LeaderObservation implements Registration {
-        private static final long AGAIN_MILLIS = 200;
+        private static final long RETRY_MILLIS = 200;
 
         private final SharedClientState core;
         private final TreeWatches trees;
@@ -312,12 +312,12 @@ public final class QueueElection implements LeaderElection {
         private final LeaderObserver observer;
         private final Executor executor;
         private final Consumer<@Nullable WatchEvent> listener = this::onEvent;
-        private final AtomicReference<@Nullable News> untold = new AtomicReference<>();
+        private final AtomicReference<@Nullable LeaderUpdate> undelivered = new AtomicReference<>();
         private volatile boolean closed;
         // The following fields are confined to the event loop.
-        private @Nullable News last;
-        private boolean looking;
-        private boolean again;
+        private @Nullable LeaderUpdate last;
+        private boolean refreshing;
+        private boolean refreshPending;
 
         LeaderObservation(
                 SharedClientState core,
@@ -334,42 +334,42 @@ public final class QueueElection implements LeaderElection {
         }
 
         /** An update for the observer. */
-        private record News(Optional<LeaderInfo> leader) {}
+        private record LeaderUpdate(Optional<LeaderInfo> leader) {}
 
         private void onEvent(@Nullable WatchEvent event) {
-            look();
+            refresh();
         }
 
-        private void look() {
+        private void refresh() {
             if (closed) {
                 return;
             }
-            if (looking) {
-                again = true;
+            if (refreshing) {
+                refreshPending = true;
                 return;
             }
-            looking = true;
-            again = false;
+            refreshing = true;
+            refreshPending = false;
             var unused = LeaderQuery.start(core, lock).whenComplete((leader, failure) -> {
-                looking = false;
-                News news = failure == null ? new News(leader) : null;
+                refreshing = false;
+                LeaderUpdate news = failure == null ? new LeaderUpdate(leader) : null;
                 if (news != null && !news.equals(last)) {
                     last = news;
-                    tell(news);
+                    report(news);
                 }
                 if (failure != null && core.session().state() == ConnectionState.CONNECTED) {
-                    core.loop().after(AGAIN_MILLIS, this::look);
-                } else if (again && core.session().state() != ConnectionState.CLOSED) {
-                    look();
+                    core.loop().after(RETRY_MILLIS, this::refresh);
+                } else if (refreshPending && core.session().state() != ConnectionState.CLOSED) {
+                    refresh();
                 }
             });
         }
 
         /** Queues an update, replacing any undelivered one. */
-        private void tell(News news) {
-            if (untold.getAndSet(news) == null) {
-                core.callbacks().handOver(executor, () -> {
-                    News newest = untold.getAndSet(null);
+        private void report(LeaderUpdate news) {
+            if (undelivered.getAndSet(news) == null) {
+                core.callbacks().dispatchTo(executor, () -> {
+                    LeaderUpdate newest = undelivered.getAndSet(null);
                     if (newest != null && !closed) {
                         observer.onLeader(newest.leader());
                     }
@@ -388,7 +388,7 @@ public final class QueueElection implements LeaderElection {
      * Logs why a candidate is not in the queue. It retries about once per second, possibly for days, so each reason is
      * logged as a warning only once until it has rejoined. Thread-safe.
      */
-    static final class AbsenceLog {
+    static final class JoinFailureLogger {
         private static final Logger LOG = LoggerFactory.getLogger(QueueElection.class);
         /** Matches the parts that vary between failures with the same cause: the server and the duration. */
         private static final Pattern DETAILS = Pattern.compile("\\S+:\\d+: |\\d+ ms");
@@ -396,15 +396,16 @@ public final class QueueElection implements LeaderElection {
         private static final int REASONS_MAX = 100;
 
         private final String election;
-        private final Set<String> told = ConcurrentHashMap.newKeySet();
+        private final Set<String> loggedReasons = ConcurrentHashMap.newKeySet();
 
-        AbsenceLog(String election) {
+        JoinFailureLogger(String election) {
             this.election = election;
         }
 
         /** Logs a failed attempt to join the queue, which will be retried. */
-        void tell(String reason) {
-            if (told.size() < REASONS_MAX && told.add(DETAILS.matcher(reason).replaceAll(""))) {
+        void report(String reason) {
+            if (loggedReasons.size() < REASONS_MAX
+                    && loggedReasons.add(DETAILS.matcher(reason).replaceAll(""))) {
                 LOG.warn("cannot join election {}; retrying: {}", election, reason);
             } else {
                 LOG.debug("still cannot join election {}: {}", election, reason);
@@ -413,8 +414,8 @@ public final class QueueElection implements LeaderElection {
 
         /** Resets the log once the candidate is in the queue. */
         void end() {
-            if (!told.isEmpty()) {
-                told.clear();
+            if (!loggedReasons.isEmpty()) {
+                loggedReasons.clear();
                 LOG.info("rejoined election {}", election);
             }
         }

@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 final class GroupMember extends PendingOperation<Membership> implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
     private static final int DATA_BYTES_MAX = 1_000_000;
-    private static final long AGAIN_MILLIS = 200;
+    private static final long RETRY_MILLIS = 200;
 
-    private final RecipePath at;
+    private final RecipePath recipePath;
     private final boolean rejoins;
     private final String id;
     private final AtomicReference<State> state = new AtomicReference<>(State.REJOINING);
@@ -42,17 +42,17 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     private final List<Consumer<State>> listeners = new ArrayList<>(1);
     private final List<CompletableFuture<Void>> writes = new ArrayList<>(1);
     private final SessionListener sessionListener = this::onSession;
-    private byte[] wanted;
+    private byte[] desiredData;
     private byte @Nullable [] written;
-    private @Nullable ServerSession home;
+    private @Nullable ServerSession ownerSession;
     private boolean leaving;
     private boolean busy;
 
-    GroupMember(SharedClientState core, RecipePath at, byte[] data, boolean rejoins) {
+    GroupMember(SharedClientState core, RecipePath recipePath, byte[] data, boolean rejoins) {
         super(core);
-        this.at = at;
+        this.recipePath = recipePath;
         this.id = core.newId().toString();
-        this.wanted = data;
+        this.desiredData = data;
         this.rejoins = rejoins;
     }
 
@@ -65,13 +65,13 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     private String path() {
-        return at.path() + "/" + id;
+        return recipePath.path() + "/" + id;
     }
 
     @Override
     public void start() {
         core.session().addListener(sessionListener);
-        proceed();
+        reconcile();
     }
 
     @Override
@@ -85,14 +85,14 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     private void onSession(ConnectionState now, @Nullable ServerSession serverSession) {
-        if (now == ConnectionState.EXPIRED && home != null && home == serverSession) {
-            home = null;
+        if (now == ConnectionState.EXPIRED && ownerSession != null && ownerSession == serverSession) {
+            ownerSession = null;
             written = null;
             if (leaving || !rejoins) {
                 finish();
             } else {
-                become(State.REJOINING);
-                proceed();
+                transitionTo(State.REJOINING);
+                reconcile();
             }
         } else if (now == ConnectionState.CLOSED) {
             finish();
@@ -100,29 +100,29 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     /** Sends the next required request, if any. */
-    private void proceed() {
+    private void reconcile() {
         if (busy || left.isDone()) {
             return;
         }
-        ServerSession session = home;
+        ServerSession session = ownerSession;
         if (leaving && session == null) {
             finish();
         } else if (leaving) {
             busy = true;
-            core.session().submit(ZkRequest.deleteNode(path(), -1), session, outcome -> onAnswer(outcome.code()));
+            core.session().submit(ZkRequest.deleteNode(path(), -1), session, outcome -> onResponse(outcome.code()));
         } else if (session == null) {
             create();
-        } else if (written != wanted) {
-            byte[] data = wanted;
+        } else if (written != desiredData) {
+            byte[] data = desiredData;
             busy = true;
             core.session().submit(ZkRequest.writeNode(path(), data, -1), session, outcome -> {
                 if (outcome.ok()) {
                     written = data;
                 } else if (outcome.code() == ResultCode.NO_NODE) {
-                    home = null; // The node was deleted externally, so re-create it.
+                    ownerSession = null; // The node was deleted externally, so re-create it.
                     written = null;
                 }
-                onAnswer(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code());
+                onResponse(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code());
             });
         } else {
             writes.forEach(write -> write.complete(null));
@@ -131,17 +131,17 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     private void create() {
-        byte[] data = wanted;
+        byte[] data = desiredData;
         busy = true;
-        core.session().submit(ZkRequest.createNode(path(), data, ZkRequest.Mode.EPHEMERAL), null, outcome -> {
+        core.session().submit(ZkRequest.createNode(path(), data, ZkRequest.NodeMode.EPHEMERAL), null, outcome -> {
             if (outcome.ok()) {
                 enter(outcome.serverSession(), data);
             } else if (outcome.code() == ResultCode.NODE_EXISTS) {
                 adopt();
             } else if (outcome.code() == ResultCode.NO_NODE) {
-                at.makeContainer(core.session(), this::onAnswer);
+                recipePath.createContainer(core.session(), this::onResponse);
             } else {
-                onAnswer(outcome.code());
+                onResponse(outcome.code());
             }
         });
     }
@@ -153,54 +153,54 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
             if (outcome.ok() && session != null && outcome.get().ephemeralOwner() == session.id()) {
                 enter(session, null);
             } else if (outcome.ok()) {
-                core.session().submit(ZkRequest.deleteNode(path(), -1), null, gone -> onAnswer(gone.code()));
+                core.session().submit(ZkRequest.deleteNode(path(), -1), null, gone -> onResponse(gone.code()));
             } else {
-                onAnswer(outcome.code());
+                onResponse(outcome.code());
             }
         });
     }
 
     private void enter(@Nullable ServerSession session, byte @Nullable [] data) {
         if (session != null && session == core.session().serverSession()) {
-            home = session;
+            ownerSession = session;
             written = data;
         }
         busy = false;
-        if (home != null && !leaving) {
-            become(State.JOINED);
+        if (ownerSession != null && !leaving) {
+            transitionTo(State.JOINED);
             succeed(this);
         }
-        proceed();
+        reconcile();
     }
 
-    private void onAnswer(ResultCode code) {
+    private void onResponse(ResultCode code) {
         busy = false;
         switch (code) {
             case OK, NO_NODE -> {
                 if (leaving) {
-                    home = null;
+                    ownerSession = null;
                 }
-                proceed();
+                reconcile();
             }
-            case CONNECTION_LOST, SESSION_EXPIRED -> proceed();
+            case CONNECTION_LOST, SESSION_EXPIRED -> reconcile();
             case CLOSED -> finish();
-            default -> trouble(ClientExceptions.of(core, "group " + at.name(), code));
+            default -> onError(ClientExceptions.of(core, "group " + recipePath.name(), code));
         }
     }
 
     /** Fails a member that has not joined yet. A member that had joined keeps retrying. */
-    private void trouble(LatchkeyException why) {
-        writes.forEach(write -> write.completeExceptionally(why));
+    private void onError(LatchkeyException reason) {
+        writes.forEach(write -> write.completeExceptionally(reason));
         writes.clear();
         if (!isDone()) {
-            fail(why);
+            fail(reason);
             leaving = true;
             finish();
             return;
         }
-        LOG.warn("member {}: {}; retrying", id, why.getMessage());
+        LOG.warn("member {}: {}; retrying", id, reason.getMessage());
         if (core.session().state() != ConnectionState.CLOSED) {
-            core.loop().after(AGAIN_MILLIS, this::proceed);
+            core.loop().after(RETRY_MILLIS, this::reconcile);
         }
     }
 
@@ -208,7 +208,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         if (left.isDone()) {
             return;
         }
-        become(State.LEFT); // First, so that callers waiting on the futures below see this state.
+        transitionTo(State.LEFT); // First, so that callers waiting on the futures below see this state.
         core.session().removeListener(sessionListener);
         LatchkeyException over = ended();
         writes.forEach(write -> write.completeExceptionally(over));
@@ -218,13 +218,13 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     private LatchkeyException ended() {
-        String why = core.session().state() == ConnectionState.CLOSED
+        String reason = core.session().state() == ConnectionState.CLOSED
                 ? "the client has been closed"
                 : "the membership has ended";
-        return new LatchkeyException("group " + at.name() + ": " + why);
+        return new LatchkeyException("group " + recipePath.name() + ": " + reason);
     }
 
-    private void become(State next) {
+    private void transitionTo(State next) {
         if (state.getAndSet(next) != next) {
             listeners.forEach(listener -> listener.accept(next));
         }
@@ -251,9 +251,9 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
                 done.completeExceptionally(ended());
                 return;
             }
-            wanted = copy;
+            desiredData = copy;
             writes.add(done);
-            proceed();
+            reconcile();
         });
         return core.callbacks().publish(done);
     }
@@ -262,7 +262,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     public void onState(Consumer<State> callback, Executor executor) {
         Objects.requireNonNull(callback, "callback");
         Objects.requireNonNull(executor, "executor");
-        SerialExecutor serial = new SerialExecutor(task -> core.callbacks().handOver(executor, task));
+        SerialExecutor serial = new SerialExecutor(task -> core.callbacks().dispatchTo(executor, task));
         core.onLoop(() -> listeners.add(next -> serial.execute(() -> callback.accept(next))));
     }
 
@@ -276,12 +276,12 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     public void close() {
         core.onLoop(() -> {
             leaving = true;
-            proceed();
+            reconcile();
         });
     }
 
     @Override
     public String toString() {
-        return "Membership[" + at.name() + ", " + id + ", " + state() + "]";
+        return "Membership[" + recipePath.name() + ", " + id + ", " + state() + "]";
     }
 }

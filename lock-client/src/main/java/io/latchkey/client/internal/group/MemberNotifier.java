@@ -21,7 +21,7 @@ final class MemberNotifier {
     private final AtomicReference<@Nullable Map<String, byte[]>> newest = new AtomicReference<>();
     private volatile boolean closed;
     /** Accessed only by executor tasks, which never overlap. */
-    private final Map<String, byte[]> told = new HashMap<>();
+    private final Map<String, byte[]> reported = new HashMap<>();
 
     MemberNotifier(SharedClientState core, GroupListener listener, Executor executor) {
         this.core = core;
@@ -29,25 +29,25 @@ final class MemberNotifier {
         this.executor = new SerialExecutor(executor);
     }
 
-    void tell(Map<String, byte[]> members) {
+    void submit(Map<String, byte[]> members) {
         if (newest.getAndSet(members) == null) {
-            core.callbacks().handOver(executor, this::tellNewest);
+            core.callbacks().dispatchTo(executor, this::deliverLatest);
         }
     }
 
-    private void tellNewest() {
+    private void deliverLatest() {
         Map<String, byte[]> members = newest.getAndSet(null);
         if (members == null) {
             return;
         }
-        for (String id : Map.copyOf(told).keySet()) {
+        for (String id : Map.copyOf(reported).keySet()) {
             if (!closed && !members.containsKey(id)) {
-                told.remove(id);
+                reported.remove(id);
                 listener.onRemoved(id);
             }
         }
         members.forEach((id, data) -> {
-            byte[] before = closed ? data : told.put(id, data);
+            byte[] before = closed ? data : reported.put(id, data);
             if (before == null) {
                 listener.onAdded(id, data.clone());
             } else if (!closed && !Arrays.equals(before, data)) {

@@ -31,21 +31,21 @@ import org.jspecify.annotations.Nullable;
 public final class NodeGroup implements DGroup {
     private final SharedClientState core;
     private final TreeWatches trees;
-    private final RecipePath at;
+    private final RecipePath recipePath;
 
     public NodeGroup(SharedClientState core, TreeWatches trees, String name) {
         this.core = core;
         this.trees = trees;
-        this.at = new RecipePath(core.options().lockRoot(), "_groups", name);
+        this.recipePath = new RecipePath(core.options().lockRoot(), "_groups", name);
     }
 
     @Override
     public String name() {
-        return at.name();
+        return recipePath.name();
     }
 
     private GroupMember member(byte[] data, boolean rejoins) {
-        return new GroupMember(core, at, GroupMember.check(data), rejoins);
+        return new GroupMember(core, recipePath, GroupMember.check(data), rejoins);
     }
 
     @Override
@@ -70,14 +70,14 @@ public final class NodeGroup implements DGroup {
 
     @Override
     public GroupView members() {
-        return new MemberMirror(core, trees, at, null);
+        return new MemberCache(core, trees, recipePath, null);
     }
 
     @Override
     public GroupView members(GroupListener listener, Executor executor) {
         Objects.requireNonNull(listener, "listener");
         Objects.requireNonNull(executor, "executor");
-        return new MemberMirror(core, trees, at, new MemberNotifier(core, listener, executor));
+        return new MemberCache(core, trees, recipePath, new MemberNotifier(core, listener, executor));
     }
 
     @Override
@@ -90,14 +90,14 @@ public final class NodeGroup implements DGroup {
      * before any response that reflects it, so responses and events are applied in arrival order. Each new connection
      * rereads everything, and members that are no longer found have left.
      */
-    private static final class MemberMirror implements GroupView {
-        private static final long AGAIN_MILLIS = 200;
+    private static final class MemberCache implements GroupView {
+        private static final long RETRY_MILLIS = 200;
         private static final byte[] NO_DATA = {};
 
         private final SharedClientState core;
         private final TreeWatches trees;
         private final String path;
-        private final @Nullable MemberNotifier news;
+        private final @Nullable MemberNotifier notifier;
         private final Map<String, byte[]> members = new ConcurrentHashMap<>();
         private final CompletableFuture<Void> ready = new CompletableFuture<>();
         private final Consumer<@Nullable WatchEvent> watcher = this::onEvent;
@@ -115,11 +115,12 @@ public final class NodeGroup implements DGroup {
         private int round;
         private int awaited;
 
-        MemberMirror(SharedClientState core, TreeWatches trees, RecipePath at, @Nullable MemberNotifier news) {
+        MemberCache(
+                SharedClientState core, TreeWatches trees, RecipePath recipePath, @Nullable MemberNotifier notifier) {
             this.core = core;
             this.trees = trees;
-            this.path = at.path();
-            this.news = news;
+            this.path = recipePath.path();
+            this.notifier = notifier;
             core.onLoop(() -> {
                 core.session().addListener(sessionListener);
                 trees.add(path, watcher);
@@ -130,7 +131,7 @@ public final class NodeGroup implements DGroup {
         }
 
         private void end() {
-            ready.completeExceptionally(ClientExceptions.noAnswer(core, "group " + path, ResultCode.CLOSED));
+            ready.completeExceptionally(ClientExceptions.unavailable(core, "group " + path, ResultCode.CLOSED));
         }
 
         private void pause() {
@@ -146,7 +147,7 @@ public final class NodeGroup implements DGroup {
                 load();
             } else if (event.path().length() > path.length() + 1) {
                 String id = event.path().substring(path.length() + 1);
-                if (event.kind() == WatchEvent.Kind.DELETED) {
+                if (event.kind() == WatchEvent.EventType.DELETED) {
                     remove(id);
                 } else if (id.indexOf('/') < 0) {
                     int mine = round;
@@ -170,7 +171,7 @@ public final class NodeGroup implements DGroup {
                         if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                             readAll(mine, outcome.ok() ? outcome.get() : List.of());
                         } else {
-                            again(outcome.code());
+                            retryLoad(outcome.code());
                         }
                     });
         }
@@ -216,7 +217,7 @@ public final class NodeGroup implements DGroup {
             } else if (outcome.code() == ResultCode.NO_NODE) {
                 remove(id);
             } else {
-                again(outcome.code());
+                retryLoad(outcome.code());
             }
         }
 
@@ -227,11 +228,11 @@ public final class NodeGroup implements DGroup {
         }
 
         /** Reloads after a pause, or on the next connection if this one is lost. */
-        private void again(ResultCode code) {
+        private void retryLoad(ResultCode code) {
             pause();
             if (code != ResultCode.CONNECTION_LOST && code != ResultCode.SESSION_EXPIRED && code != ResultCode.CLOSED) {
                 int mine = round;
-                core.loop().after(AGAIN_MILLIS, () -> {
+                core.loop().after(RETRY_MILLIS, () -> {
                     if (mine == round && !closed) {
                         load();
                     }
@@ -240,8 +241,8 @@ public final class NodeGroup implements DGroup {
         }
 
         private void publish() {
-            if (news != null && ready.isDone()) {
-                news.tell(Map.copyOf(members));
+            if (notifier != null && ready.isDone()) {
+                notifier.submit(Map.copyOf(members));
             }
         }
 
@@ -263,8 +264,8 @@ public final class NodeGroup implements DGroup {
         @Override
         public void close() {
             closed = true;
-            if (news != null) {
-                news.close();
+            if (notifier != null) {
+                notifier.close();
             }
             core.onLoop(() -> {
                 pause();

@@ -49,7 +49,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     }
 
     /** Fails the attempt if the given long-blocked thread is waiting for itself. */
-    abstract void suspect(AcquisitionSite waiting);
+    abstract void checkSelfDeadlock(AcquisitionSite waiting);
 
     /** Returns whether the attempt must not wait for other clients. */
     boolean onlyIfFree() {
@@ -96,7 +96,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     }
 
     /** Makes this attempt a part of another one, which enforces the time limit. */
-    void partOf(AcquireAttempt<?> whole) {
+    void attachTo(AcquireAttempt<?> whole) {
         parent = whole;
     }
 
@@ -118,7 +118,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     }
 
     /** Counts a retry. Returns false if the attempt has ended, and fails it after too many retries. */
-    boolean mayTryAgain() {
+    boolean countRetry() {
         if (!isDone() && ++rounds > ROUNDS_MAX) {
             fail("giving up after repeated failures to join the queue");
         }
@@ -155,7 +155,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
             withdraw();
         } else {
             fail(new OutageException(what + ": timed out while disconnected; last error: "
-                    + queues.session().lastTrouble()));
+                    + queues.session().lastError()));
         }
     }
 
@@ -178,12 +178,12 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         switch (code) {
             case SESSION_EXPIRED ->
                 fail(new OutageException(what + ": the session expired while waiting; last error: "
-                        + queues.session().lastTrouble()));
+                        + queues.session().lastError()));
             case UNAVAILABLE ->
                 fail(new OutageException(what + ": timed out waiting for a connection; last error: "
-                        + queues.session().lastTrouble()));
+                        + queues.session().lastError()));
             case CLOSED -> fail("the client has been closed");
-            default -> fail(code.asAnswer());
+            default -> fail(code.description());
         }
     }
 
@@ -191,28 +191,28 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
      * Fails the attempt because its entry was deleted. That is also the first sign of session expiry, so this checks
      * whether the session is alive.
      */
-    void failRemoved(ServerSession home, String why) {
+    void failRemoved(ServerSession home, String reason) {
         queues.session().submit(ZkRequest.sync("/"), home, outcome -> {
             if (outcome.code() == ResultCode.CONNECTION_LOST) {
-                failRemoved(home, why);
+                failRemoved(home, reason);
             } else if (outcome.code() == ResultCode.SESSION_EXPIRED) {
                 fail(ResultCode.SESSION_EXPIRED);
             } else {
-                fail(why);
+                fail(reason);
             }
         });
     }
 
     /** @param own the holds of the waiting thread, which would make it wait indefinitely */
-    void failIfOwn(List<HeldLock> own) {
-        AcquisitionSite taker = own.isEmpty() ? null : own.get(0).taker();
+    void failIfSelfHeld(List<HeldLock> own) {
+        AcquisitionSite taker = own.isEmpty() ? null : own.get(0).acquisitionSite();
         if (taker != null) {
             fail("self-deadlock: this thread already holds the lock, acquired at " + taker.line()
                     + ". Leases are not reentrant; pass the lease along, call reenter(), or use asLock()");
         }
     }
 
-    void fail(String why) {
-        fail(new LockUnavailableException(what + ": " + why));
+    void fail(String reason) {
+        fail(new LockUnavailableException(what + ": " + reason));
     }
 }

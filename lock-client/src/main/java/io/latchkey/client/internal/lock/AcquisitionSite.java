@@ -7,18 +7,18 @@ import java.util.List;
  * The thread and call site of an acquisition. A thread that requests a lock again before leaving the acquiring method
  * is most likely waiting for itself.
  *
- * @param place used only for its stack trace
+ * @param stackTrace used only for its stack trace
  */
-record AcquisitionSite(Thread thread, Throwable place) {
+record AcquisitionSite(Thread thread, Throwable stackTrace) {
     private static final String LIBRARY = AcquisitionSite.class.getPackageName().replace(".lock", ".");
 
-    static AcquisitionSite here() {
+    static AcquisitionSite capture() {
         return new AcquisitionSite(Thread.currentThread(), new Throwable("the lease was acquired here"));
     }
 
     /** Returns the stack, starting with the method that called the library. */
     private List<StackTraceElement> callers() {
-        return Arrays.stream(place.getStackTrace())
+        return Arrays.stream(stackTrace.getStackTrace())
                 .dropWhile(frame -> frame.getClassName().startsWith(LIBRARY))
                 .toList();
     }

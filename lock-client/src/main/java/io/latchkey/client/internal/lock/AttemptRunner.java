@@ -19,29 +19,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param what a description for messages
  * @param holds returns the holds of a lease
- * @param giveBack releases a lease that was granted after cancellation
+ * @param releaser releases a lease that was granted after cancellation
  * @param throughOutages whether to retry after an outage
  */
 record AttemptRunner<L>(
         LockQueues queues,
         String what,
         Function<L, List<HeldLock>> holds,
-        Consumer<L> giveBack,
+        Consumer<L> releaser,
         boolean throughOutages) {
     /** The wait after which a thread is checked for self-deadlock. */
-    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SELF_DEADLOCK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
     private static final long PAUSE_MILLIS_MIN = 50;
     private static final long PAUSE_MILLIS_MAX = 500;
 
     /** Returns a copy that retries through outages. */
-    AttemptRunner<L> stubborn() {
-        return new AttemptRunner<>(queues, what, holds, giveBack, true);
+    AttemptRunner<L> withRetries() {
+        return new AttemptRunner<>(queues, what, holds, releaser, true);
     }
 
     private AcquireAttempt<L> attempt(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
-        return throughOutages ? new RepeatedTry(options, tries) : tries.apply(options);
+        return throughOutages ? new RetryingAttempt(options, tries) : tries.apply(options);
     }
 
     /** Acquires without a deadline. */
@@ -55,15 +55,15 @@ record AttemptRunner<L>(
             throws InterruptedException {
         AcquireAttempt<L> attempt = attempt(options, tries);
         queues.core.checkMayWait();
-        AcquisitionSite taker = AcquisitionSite.here();
+        AcquisitionSite taker = AcquisitionSite.capture();
         if (options.waitAtMost() == null) {
             attempt.declareHeld(queues.recentHolds.ownedBy(taker));
         }
         start(attempt);
         try {
-            suspectIfLong(attempt, taker);
+            checkSelfDeadlockIfSlow(attempt, taker);
             Optional<L> granted = queues.core.await(attempt.result());
-            granted.ifPresent(lease -> holds.apply(lease).forEach(hold -> hold.takenBy(taker)));
+            granted.ifPresent(lease -> holds.apply(lease).forEach(hold -> hold.recordAcquisitionSite(taker)));
             return granted;
         } catch (InterruptedException e) {
             abandon(attempt);
@@ -72,20 +72,20 @@ record AttemptRunner<L>(
     }
 
     /** Blocks until the attempt ends or the self-deadlock threshold is reached. */
-    private void suspectIfLong(AcquireAttempt<L> attempt, AcquisitionSite taker) throws InterruptedException {
+    private void checkSelfDeadlockIfSlow(AcquireAttempt<L> attempt, AcquisitionSite taker) throws InterruptedException {
         MonotonicClock clock = queues.core.options().clock();
         long begunNanos = clock.nanos();
-        while (clock.nanos() - begunNanos < LONG_NANOS) {
+        while (clock.nanos() - begunNanos < SELF_DEADLOCK_NANOS) {
             if (endsSoon(attempt)) {
                 return;
             }
         }
-        queues.core.onLoop(() -> attempt.suspect(taker));
+        queues.core.onLoop(() -> attempt.checkSelfDeadlock(taker));
     }
 
     private static boolean endsSoon(AcquireAttempt<?> attempt) throws InterruptedException {
         try {
-            attempt.result().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            attempt.result().get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
             return true; // The caller receives the cause.
@@ -97,7 +97,7 @@ record AttemptRunner<L>(
     /** Withdraws an attempt and releases anything granted concurrently. */
     private void abandon(AcquireAttempt<L> attempt) {
         if (!attempt.result().cancel(false)) {
-            var unused = attempt.result().thenAccept(granted -> granted.ifPresent(giveBack));
+            var unused = attempt.result().thenAccept(granted -> granted.ifPresent(releaser));
         }
         queues.core.onLoop(attempt::withdraw);
     }
@@ -116,7 +116,7 @@ record AttemptRunner<L>(
                     }
                 });
             } else if (failure == null) {
-                granted.ifPresent(giveBack);
+                granted.ifPresent(releaser);
             }
         });
         var unusedOuter = outer.whenComplete((lease, failure) -> {
@@ -129,7 +129,7 @@ record AttemptRunner<L>(
     }
 
     private void start(AcquireAttempt<L> attempt) {
-        queues.counts.follow(attempt.result(), lease -> holds.apply(lease).forEach(HeldLock::count));
+        queues.counts.track(attempt.result(), lease -> holds.apply(lease).forEach(HeldLock::recordGrant));
         queues.core.onLoop(attempt::start);
     }
 
@@ -138,7 +138,7 @@ record AttemptRunner<L>(
             outer.completeExceptionally(new TimeoutException(what
                     + " was not granted within the timeout because other clients hold it or are ahead in the queue"));
         } else if (!outer.complete(granted.get())) {
-            giveBack.accept(granted.get());
+            releaser.accept(granted.get());
         }
     }
 
@@ -146,16 +146,16 @@ record AttemptRunner<L>(
      * Retries after an outage until the deadline. Each try belongs to one session, so it rejoins at the end of the
      * queue.
      */
-    private final class RepeatedTry extends AcquireAttempt<L> {
+    private final class RetryingAttempt extends AcquireAttempt<L> {
         private final AcquireOptions options;
         private final Function<AcquireOptions, AcquireAttempt<L>> tries;
         private final long beginNanos = nanos();
-        private @Nullable AcquireAttempt<L> present;
+        private @Nullable AcquireAttempt<L> currentAttempt;
         private boolean afterOutage;
         private List<Long> held = List.of();
 
         /** @param tries creates a try with the given options, which differ only in the remaining time */
-        RepeatedTry(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
+        RetryingAttempt(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
             super(AttemptRunner.this.queues, what, options.waitAtMost());
             this.options = options;
             this.tries = tries;
@@ -170,13 +170,13 @@ record AttemptRunner<L>(
             if (isDone()) {
                 return;
             }
-            AcquireAttempt<L> next = tries.apply(options.withWaitAtMost(rest()));
+            AcquireAttempt<L> next = tries.apply(options.withWaitAtMost(remaining()));
             next.declareHeld(held);
-            present = next;
+            currentAttempt = next;
             var unused = next.result().whenComplete((granted, failure) -> {
-                boolean outage = failure instanceof OutageException && hasTime();
+                boolean outage = failure instanceof OutageException && shouldRetry();
                 // The previous try's entry is only now being removed, and looks like another holder.
-                boolean left = afterOutage && failure == null && granted.isEmpty() && hasTime();
+                boolean left = afterOutage && failure == null && granted.isEmpty() && shouldRetry();
                 afterOutage = outage;
                 if (outage || left) {
                     core.loop().after(core.random().nextLong(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX), this::start);
@@ -184,7 +184,7 @@ record AttemptRunner<L>(
                     end();
                     result().completeExceptionally(failure);
                 } else if (!succeed(granted)) {
-                    granted.ifPresent(giveBack); // The attempt was cancelled.
+                    granted.ifPresent(releaser); // The attempt was cancelled.
                 }
             });
             next.start();
@@ -196,15 +196,15 @@ record AttemptRunner<L>(
         }
 
         @Override
-        void suspect(AcquisitionSite waiting) {
-            if (present != null) {
-                present.suspect(waiting);
+        void checkSelfDeadlock(AcquisitionSite waiting) {
+            if (currentAttempt != null) {
+                currentAttempt.checkSelfDeadlock(waiting);
             }
         }
 
         /** Returns whether to retry. An authentication failure is permanent. */
-        private boolean hasTime() {
-            Duration rest = rest();
+        private boolean shouldRetry() {
+            Duration rest = remaining();
             // However short the wait, the caller gets the request timeout to learn whether the lock is free.
             boolean mayAsk = rest == null
                     || !rest.isZero()
@@ -212,11 +212,11 @@ record AttemptRunner<L>(
             return !isDone()
                     && mayAsk
                     && core.session().state() != ConnectionState.CLOSED
-                    && !core.session().isRefused();
+                    && !core.session().isAuthRejected();
         }
 
         /** Returns the remaining time, or null if it is unlimited. */
-        private @Nullable Duration rest() {
+        private @Nullable Duration remaining() {
             Duration all = options.waitAtMost();
             if (all == null || all.isZero()) {
                 return all;
@@ -227,8 +227,8 @@ record AttemptRunner<L>(
 
         @Override
         protected void onEnd() {
-            if (present != null) {
-                present.withdraw();
+            if (currentAttempt != null) {
+                currentAttempt.withdraw();
             }
         }
     }

@@ -42,12 +42,12 @@ final class DefaultMultiLease implements MultiLease {
         if (released.compareAndSet(null, mine)) {
             mine.complete(false);
             lost.complete(reason);
-            giveBack(false, new CompletableFuture<>());
+            releaseAll(false, new CompletableFuture<>());
         }
     }
 
     private HeldLock hold(String lock) {
-        holds.forEach(HeldLock::used);
+        holds.forEach(HeldLock::recordUse);
         return holds.stream()
                 .filter(hold -> hold.token.lock().equals(lock))
                 .findFirst()
@@ -61,7 +61,7 @@ final class DefaultMultiLease implements MultiLease {
 
     @Override
     public List<FencingToken> tokens() {
-        holds.forEach(HeldLock::used);
+        holds.forEach(HeldLock::recordUse);
         return holds.stream().map(each -> each.token).toList();
     }
 
@@ -72,13 +72,13 @@ final class DefaultMultiLease implements MultiLease {
 
     @Override
     public boolean isValid() {
-        holds.forEach(HeldLock::used);
+        holds.forEach(HeldLock::recordUse);
         return released.get() == null && holds.stream().allMatch(HeldLock::isValid);
     }
 
     @Override
     public Duration remaining() {
-        holds.forEach(HeldLock::used);
+        holds.forEach(HeldLock::recordUse);
         long nanos = holds.stream().mapToLong(HeldLock::remainingNanos).min().orElse(0);
         return released.get() == null ? Duration.ofNanos(nanos) : Duration.ZERO;
     }
@@ -92,7 +92,7 @@ final class DefaultMultiLease implements MultiLease {
 
     private LeaseLostException notHeld() {
         return new LeaseLostException("not all locks of " + tokens() + " are still held"
-                + holds.get(0).closed());
+                + holds.get(0).lossMessageSuffix());
     }
 
     @Override
@@ -114,7 +114,7 @@ final class DefaultMultiLease implements MultiLease {
         Objects.requireNonNull(callback, "callback");
         Objects.requireNonNull(executor, "executor");
         var unused =
-                lost.thenAccept(reason -> queues.core.callbacks().handOver(executor, () -> callback.accept(reason)));
+                lost.thenAccept(reason -> queues.core.callbacks().dispatchTo(executor, () -> callback.accept(reason)));
     }
 
     @Override
@@ -138,33 +138,33 @@ final class DefaultMultiLease implements MultiLease {
         }
         queues.core.onLoop(() -> {
             if (!valid) {
-                holds.forEach(this::tellLoss);
+                holds.forEach(this::reportLoss);
             }
-            giveBack(valid, mine);
+            releaseAll(valid, mine);
         });
         return mine;
     }
 
     /** Reports a loss that preceded the release but had not been reported yet. Confined to the event loop. */
-    private void tellLoss(HeldLock hold) {
-        LossReason reason = hold.over();
+    private void reportLoss(HeldLock hold) {
+        LossReason reason = hold.pendingLossReason();
         if (reason != null) {
             lost.complete(reason);
             hold.lose(reason);
-            queues.leave(hold.entries, hold.home);
+            queues.leave(hold.entries, hold.ownerSession);
         } else if (hold.lost.isDone()) {
             lost.complete(hold.lost.join());
         }
     }
 
-    private void giveBack(boolean valid, CompletableFuture<Boolean> told) {
+    private void releaseAll(boolean valid, CompletableFuture<Boolean> notified) {
         List<String> entries = holds.stream()
                 .filter(HeldLock::takeOnlyHandle)
                 .filter(HeldLock::endForOwner)
                 .map(HeldLock::entryPath)
                 .toList();
         boolean all = entries.size() == holds.size();
-        queues.release(entries, holds.get(0).home, valid && all, told);
+        queues.release(entries, holds.get(0).ownerSession, valid && all, notified);
     }
 
     @Override

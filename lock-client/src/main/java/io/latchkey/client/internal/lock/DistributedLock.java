@@ -26,7 +26,7 @@ public final class DistributedLock implements DLock {
     private final LockQueues queues;
     private final QueuePath path;
     private final EntryKind kind;
-    private final AttemptRunner<LockLease> tries;
+    private final AttemptRunner<LockLease> runner;
 
     DistributedLock(LockQueues queues, QueuePath path, EntryKind kind) {
         this(
@@ -36,11 +36,11 @@ public final class DistributedLock implements DLock {
                 new AttemptRunner<>(queues, "lock " + path.name(), SingleLease::holdsOf, LockLease::close, false));
     }
 
-    private DistributedLock(LockQueues queues, QueuePath path, EntryKind kind, AttemptRunner<LockLease> tries) {
+    private DistributedLock(LockQueues queues, QueuePath path, EntryKind kind, AttemptRunner<LockLease> runner) {
         this.queues = queues;
         this.path = path;
         this.kind = kind;
-        this.tries = tries;
+        this.runner = runner;
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class DistributedLock implements DLock {
 
     @Override
     public LockLease acquire() throws InterruptedException {
-        return tries.await(options -> attempt(options, () -> {}));
+        return runner.await(options -> attempt(options, () -> {}));
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class DistributedLock implements DLock {
 
     @Override
     public Optional<LockLease> tryAcquire(AcquireOptions options) throws InterruptedException {
-        return tries.await(options, each -> attempt(each, () -> {}));
+        return runner.await(options, each -> attempt(each, () -> {}));
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class DistributedLock implements DLock {
      * @param onQueued runs on the event loop once the entry exists, before the lock is granted
      */
     public CompletionStage<LockLease> acquireAsync(AcquireOptions options, Runnable onQueued) {
-        return tries.async(options, each -> attempt(each, onQueued));
+        return runner.async(options, each -> attempt(each, onQueued));
     }
 
     private AcquireAttempt<LockLease> attempt(AcquireOptions options, Runnable onQueued) {
@@ -88,7 +88,7 @@ public final class DistributedLock implements DLock {
 
     @Override
     public DistributedLock throughOutages() {
-        return new DistributedLock(queues, path, kind, tries.stubborn());
+        return new DistributedLock(queues, path, kind, runner.withRetries());
     }
 
     @Override
@@ -165,7 +165,7 @@ public final class DistributedLock implements DLock {
         private final List<LockInfo.Entry> entries = new ArrayList<>();
         private final int entriesMax;
         private int awaited;
-        private @Nullable ResultCode trouble;
+        private @Nullable ResultCode lastError;
         private int rounds;
 
         /** @param entriesMax the number of leading entries to describe */
@@ -183,7 +183,7 @@ public final class DistributedLock implements DLock {
             if (outcome.code() == ResultCode.NO_NODE) {
                 result.complete(new LockInfo(path.name(), List.of(), 0));
             } else if (!outcome.ok()) {
-                tryAgain(outcome.code());
+                retry(outcome.code());
             } else {
                 read(outcome.get().entries);
             }
@@ -199,7 +199,7 @@ public final class DistributedLock implements DLock {
                     if (outcome.ok()) {
                         entries.add(describe(outcome.get()));
                     } else if (outcome.code() != ResultCode.NO_NODE) {
-                        trouble = outcome.code();
+                        lastError = outcome.code();
                     }
                     finishAt(queue.size());
                 });
@@ -210,19 +210,19 @@ public final class DistributedLock implements DLock {
             if (awaited > 0) {
                 return;
             }
-            if (trouble == null) {
+            if (lastError == null) {
                 result.complete(new LockInfo(path.name(), entries, size));
             } else {
-                tryAgain(trouble);
+                retry(lastError);
             }
         }
 
-        private void tryAgain(ResultCode code) {
+        private void retry(ResultCode code) {
             if (code != ResultCode.CONNECTION_LOST || ++rounds > ROUNDS_MAX) {
                 fail(code);
                 return;
             }
-            trouble = null;
+            lastError = null;
             entries.clear();
             start();
         }
@@ -238,7 +238,7 @@ public final class DistributedLock implements DLock {
 
         private void fail(ResultCode code) {
             result.completeExceptionally(
-                    ClientExceptions.noAnswer(queues.core, "cannot inspect lock " + path.name(), code));
+                    ClientExceptions.unavailable(queues.core, "cannot inspect lock " + path.name(), code));
         }
     }
 }

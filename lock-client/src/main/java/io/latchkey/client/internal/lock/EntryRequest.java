@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryRequest {
     /** The attempt that requests the entries. */
-    interface Asker {
+    interface Requester {
         /** @param retried whether the request may already have been sent in this session */
         ZkRequest<List<EntryStatus>> request(boolean retried);
 
@@ -22,7 +22,7 @@ final class EntryRequest {
         void onEntries(List<EntryStatus> entries, RequestResult<?> outcome);
 
         /** Creates the queue's ancestors, then continues unless the attempt has ended. */
-        void makeParents(Runnable then);
+        void createParents(Runnable then);
 
         /** Falls back to standard ZooKeeper requests because the servers do not support the extension. */
         void useZooKeeperProtocol();
@@ -36,45 +36,45 @@ final class EntryRequest {
 
     private final LockQueues queues;
     private final AcquireAttempt<?> wait;
-    private final Asker asker;
+    private final Requester requester;
     /** The session in which the request was previously sent. */
     private @Nullable ServerSession session;
 
-    EntryRequest(LockQueues queues, AcquireAttempt<?> wait, Asker asker) {
+    EntryRequest(LockQueues queues, AcquireAttempt<?> wait, Requester requester) {
         this.queues = queues;
         this.wait = wait;
-        this.asker = asker;
+        this.requester = requester;
     }
 
-    void ask() {
-        if (wait.mayTryAgain()) {
+    void send() {
+        if (wait.countRetry()) {
             submit();
         }
     }
 
     private void submit() {
-        queues.session().submit(asker.request(session != null), session, this::onAnswer);
+        queues.session().submit(requester.request(session != null), session, this::onResponse);
     }
 
-    private void onAnswer(RequestResult<List<EntryStatus>> outcome) {
+    private void onResponse(RequestResult<List<EntryStatus>> outcome) {
         switch (outcome.code()) {
-            case OK -> asker.onEntries(outcome.get(), outcome);
+            case OK -> requester.onEntries(outcome.get(), outcome);
             case NOT_EMPTY -> wait.withdraw();
-            case NO_NODE -> asker.makeParents(this::ask);
+            case NO_NODE -> requester.createParents(this::send);
             case UNIMPLEMENTED -> onUnimplemented();
             case CONNECTION_LOST -> onLost(outcome.serverSession());
-            default -> onRefused(outcome.code());
+            default -> onRejected(outcome.code());
         }
     }
 
     private void onUnimplemented() {
-        if (queues.session().mayBeExtended()) {
-            queues.avoidServers(); // The connected server supports the request, but its leader does not yet.
+        if (queues.session().maySupportExtension()) {
+            queues.suspendExtension(); // The connected server supports the request, but its leader does not yet.
         }
         if (session != null) {
-            asker.recover(session);
+            requester.recover(session);
         } else if (!wait.isDone()) {
-            asker.useZooKeeperProtocol();
+            requester.useZooKeeperProtocol();
         }
     }
 
@@ -83,16 +83,16 @@ final class EntryRequest {
         if (sentIn == null || !sentIn.alive()) {
             wait.fail(ResultCode.SESSION_EXPIRED);
         } else if (wait.isDone()) {
-            asker.recover(sentIn);
+            requester.recover(sentIn);
         } else {
             submit();
         }
     }
 
-    private void onRefused(ResultCode code) {
+    private void onRejected(ResultCode code) {
         wait.fail(code);
         if (session != null) {
-            asker.recover(session);
+            requester.recover(session);
         }
     }
 }

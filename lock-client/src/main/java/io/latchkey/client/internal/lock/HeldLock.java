@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A granted lock, shared by one or more leases. Thread-safe unless noted. */
-final class HeldLock implements EntryListener, LockQueues.Member {
+final class HeldLock implements EntryListener, LockQueues.SessionMember {
     private enum State {
         HELD,
         RELEASED,
@@ -33,7 +33,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /** Written to an entry before its deletion to record the reason. */
-    private static final byte[] TIME_OVER = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] MAX_HOLD_MARKER = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
 
     final LockQueues queues;
     /** The entry, or several entries that were created and are deleted together. */
@@ -43,7 +43,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     /** The entry's creation zxid, which exceeds the token after a downgrade. */
     final long czxid;
 
-    final ServerSession home;
+    final ServerSession ownerSession;
     final AcquireOptions options;
     private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
     private final AtomicInteger handles = new AtomicInteger(1);
@@ -51,13 +51,13 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     final CompletableFuture<LossReason> lost = new CompletableFuture<>();
 
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> askedBack = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> revocationRequested = new CompletableFuture<>();
     private final Watcher watcher = this::onEntry;
     /** The deadline of the maximum hold time, or null if there is none. */
     private volatile @Nullable Long endNanos;
 
     /** Null once another thread has used the lease, since that thread may release it. */
-    private volatile @Nullable AcquisitionSite taker;
+    private volatile @Nullable AcquisitionSite acquisitionSite;
 
     private volatile boolean threadBound;
     private Loop.@Nullable Timer timer;
@@ -65,12 +65,17 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     private boolean counted;
 
     /** Creates a hold for a lock that was just granted, as far as the client knows. */
-    HeldLock(LockQueues queues, List<String> entries, FencingToken token, ServerSession home, AcquireOptions options) {
+    HeldLock(
+            LockQueues queues,
+            List<String> entries,
+            FencingToken token,
+            ServerSession ownerSession,
+            AcquireOptions options) {
         this.queues = queues;
         this.entries = List.copyOf(entries);
         this.token = token;
         this.czxid = token.zxid();
-        this.home = home;
+        this.ownerSession = ownerSession;
         this.options = options;
     }
 
@@ -80,15 +85,15 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         this.entries = List.of(entryPath);
         this.token = before.token;
         this.czxid = czxid;
-        this.home = before.home;
+        this.ownerSession = before.ownerSession;
         this.options = before.options;
         this.endNanos = before.endNanos;
-        this.taker = before.taker;
+        this.acquisitionSite = before.acquisitionSite;
     }
 
     /** Records the blocked thread that the lock was granted to. */
-    void takenBy(AcquisitionSite one) {
-        taker = one;
+    void recordAcquisitionSite(AcquisitionSite one) {
+        acquisitionSite = one;
         queues.recentHolds.add(this);
     }
 
@@ -99,7 +104,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     /** Returns whether this hold is expected to last as long as the given thread is blocked. */
     boolean isOwnedBy(AcquisitionSite waiting) {
-        AcquisitionSite known = taker;
+        AcquisitionSite known = acquisitionSite;
         return known != null
                 && known.thread() == waiting.thread()
                 && options.maxHold() == null
@@ -108,15 +113,15 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     /** Returns null if the hold belongs to no thread. */
     @Nullable
-    AcquisitionSite taker() {
-        return taker;
+    AcquisitionSite acquisitionSite() {
+        return acquisitionSite;
     }
 
     /** Records that the application used the lease. */
-    void used() {
-        AcquisitionSite known = taker;
+    void recordUse() {
+        AcquisitionSite known = acquisitionSite;
         if (known != null && known.thread() != Thread.currentThread()) {
-            taker = null;
+            acquisitionSite = null;
         }
     }
 
@@ -137,7 +142,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     long remainingNanos() {
-        return state.get() == State.HELD ? Math.min(home.remainingNanos(), untilLimitNanos()) : 0;
+        return state.get() == State.HELD ? Math.min(ownerSession.remainingNanos(), untilLimitNanos()) : 0;
     }
 
     /** Returns the nanoseconds until the hold limit. It never increases, so an invalid hold stays invalid. */
@@ -151,11 +156,11 @@ final class HeldLock implements EntryListener, LockQueues.Member {
      *
      * @throws IllegalStateException if the hold is not revocable
      */
-    CompletableFuture<Boolean> askedBack() {
+    CompletableFuture<Boolean> revocationRequested() {
         if (!options.revocable()) {
             throw new IllegalStateException("lock " + token.lock() + " was not acquired as revocable");
         }
-        return askedBack;
+        return revocationRequested;
     }
 
     /** Adds a lease reference. */
@@ -170,11 +175,11 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         if (handles.decrementAndGet() > 0) {
             return CompletableFuture.completedFuture(isValid());
         }
-        LossReason over = over();
+        LossReason over = pendingLossReason();
         if (over != null) {
             queues.core.onLoop(() -> {
                 lose(over);
-                queues.release(entries, home, false, released);
+                queues.release(entries, ownerSession, false, released);
             });
         } else if (state.compareAndSet(State.HELD, State.RELEASED)) {
             queues.core.onLoop(this::release);
@@ -189,11 +194,11 @@ final class HeldLock implements EntryListener, LockQueues.Member {
      * release in that window is still reported as a loss.
      */
     @Nullable
-    LossReason over() {
+    LossReason pendingLossReason() {
         if (state.get() != State.HELD || isValid()) {
             return null;
         }
-        return home.remainingNanos() > 0 ? LossReason.MAX_HOLD : LossReason.SESSION_EXPIRED;
+        return ownerSession.remainingNanos() > 0 ? LossReason.MAX_HOLD : LossReason.SESSION_EXPIRED;
     }
 
     /**
@@ -220,11 +225,11 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     private void release() {
         forget();
-        queues.release(entries, home, true, released);
+        queues.release(entries, ownerSession, true, released);
     }
 
     /** Ends the hold without a loss because its entry was replaced. Confined to the event loop. */
-    void exchanged() {
+    void onReplaced() {
         if (state.compareAndSet(State.HELD, State.RELEASED)) {
             forget();
             released.complete(true);
@@ -236,7 +241,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         if (state.compareAndSet(State.HELD, State.LOST)) {
             forget();
             if (reason == LossReason.ENTRY_REMOVED && entries.size() > 1) {
-                queues.leave(entries, home); // Entries created together are only useful together.
+                queues.leave(entries, ownerSession); // Entries created together are only useful together.
             }
             if (counted) {
                 queues.counts.lost(reason);
@@ -247,7 +252,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     @Override
     public void onExpired(ServerSession ended) {
-        if (home == ended) {
+        if (ownerSession == ended) {
             lose(LossReason.SESSION_EXPIRED);
         }
     }
@@ -258,19 +263,19 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /** Reports the loss at the hold limit, before another client can acquire the lock. Confined to the event loop. */
-    private void onLimit() {
+    private void onMaxHoldElapsed() {
         if (state.get() == State.HELD) {
             lose(LossReason.MAX_HOLD);
             // Servers count how holds end. If this write is lost, they count a release.
             for (String entry : entries) {
-                queues.session().submit(ZkRequest.writeNode(entry, TIME_OVER, -1), home, outcome -> {});
+                queues.session().submit(ZkRequest.writeNode(entry, MAX_HOLD_MARKER, -1), ownerSession, outcome -> {});
             }
-            queues.leave(entries, home);
+            queues.leave(entries, ownerSession);
         }
     }
 
     /** Records the grant in the statistics if the lock is still held. Confined to the event loop. */
-    void count() {
+    void recordGrant() {
         if (state.get() == State.HELD) {
             counted = true;
             queues.counts.begun();
@@ -286,12 +291,12 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         }
         if (delayed) {
             delayed = false;
-            home.delaysLocks(-1);
+            ownerSession.adjustDelayedLocks(-1);
         }
         queues.remove(this);
         for (String entry : entries) {
             queues.session().unwatch(entry, watcher);
-            queues.session().unfollow(entry);
+            queues.session().unsubscribeEntry(entry);
         }
     }
 
@@ -300,14 +305,14 @@ final class HeldLock implements EntryListener, LockQueues.Member {
      *
      * @param followed whether the server pushes the entry's status
      */
-    void begin(boolean followed) {
+    void startMonitoring(boolean followed) {
         queues.addHeld(this);
         if (!options.lockDelay().isZero()) {
             delayed = true;
-            home.delaysLocks(1);
+            ownerSession.adjustDelayedLocks(1);
         }
         if (followed) {
-            entries.forEach(entry -> queues.session().follow(entry, this));
+            entries.forEach(entry -> queues.session().subscribeEntry(entry, this));
         }
         if (!followed || options.revocable()) {
             // Pushed status omits the entry's data, which carries release requests.
@@ -319,7 +324,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     /** Starts the timer for the hold limit, if one is set. Confined to the event loop. */
-    void limit() {
+    void startHoldTimer() {
         Duration maxHold = options.maxHold();
         if (maxHold != null) {
             endNanos = nanos() + maxHold.toNanos();
@@ -329,20 +334,20 @@ final class HeldLock implements EntryListener, LockQueues.Member {
 
     private void countDown() {
         Duration rest = Duration.ofNanos(untilLimitNanos());
-        timer = queues.core.loop().after(PendingOperation.millis(rest), this::onLimit);
+        timer = queues.core.loop().after(PendingOperation.millis(rest), this::onMaxHoldElapsed);
     }
 
     @Override
     public void onStatus(EntryStatus entry) {
-        if (entry.state() == EntryStatus.State.GONE) {
+        if (entry.state() == EntryStatus.EntryState.GONE) {
             lose(LossReason.ENTRY_REMOVED);
-        } else if (entry.state() == EntryStatus.State.BESIDE_KAZOO) {
-            queues.kazooWarnings.on(entry.path());
+        } else if (entry.state() == EntryStatus.EntryState.BESIDE_KAZOO) {
+            queues.kazooWarnings.warnOnce(entry.path());
         }
     }
 
     @Override
-    public void onUnfollowed() {
+    public void onPushUnsupported() {
         if (!options.revocable()) { // A revocable entry is already watched.
             entries.forEach(this::watchEntry);
         }
@@ -352,12 +357,13 @@ final class HeldLock implements EntryListener, LockQueues.Member {
         if (state.get() != State.HELD) {
             return;
         }
-        queues.session().submit(ZkRequest.readNode(entryPath, watcher), home, outcome -> {
+        queues.session().submit(ZkRequest.readNode(entryPath, watcher), ownerSession, outcome -> {
             if (state.get() != State.HELD) {
                 queues.session().unwatch(entryPath, watcher);
             } else if (outcome.ok()) {
-                if (options.revocable() && RevocationRequest.isIn(outcome.get().data())) {
-                    askedBack.complete(true);
+                if (options.revocable()
+                        && RevocationRequest.isRevocation(outcome.get().data())) {
+                    revocationRequested.complete(true);
                 }
             } else if (outcome.code() == ResultCode.NO_NODE) {
                 lose(LossReason.ENTRY_REMOVED);
@@ -368,7 +374,7 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     private void onEntry(WatchEvent event) {
-        if (event.kind() == WatchEvent.Kind.DELETED) {
+        if (event.kind() == WatchEvent.EventType.DELETED) {
             lose(LossReason.ENTRY_REMOVED);
         } else {
             watchEntry(event.path());
@@ -376,16 +382,16 @@ final class HeldLock implements EntryListener, LockQueues.Member {
     }
 
     LeaseLostException notHeld(String why) {
-        return new LeaseLostException("lock " + token.lock() + " " + why + closed());
+        return new LeaseLostException("lock " + token.lock() + " " + why + lossMessageSuffix());
     }
 
     /** Returns a suffix for the loss message. */
-    String closed() {
+    String lossMessageSuffix() {
         return queues.session().state() == ConnectionState.CLOSED ? ": the client has been closed" : "";
     }
 
     /** Returns whether the node is the granted entry rather than another with the same name. */
-    boolean isMadeAs(NodeStat stat) {
-        return stat.ephemeralOwner() == home.id() && stat.czxid() == czxid;
+    boolean isSameEntry(NodeStat stat) {
+        return stat.ephemeralOwner() == ownerSession.id() && stat.czxid() == czxid;
     }
 }

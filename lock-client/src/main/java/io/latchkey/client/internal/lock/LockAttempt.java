@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An attempt belongs to the session that created its entry and fails with it. It never continues in another session,
  * because the old entry stays visible for a while and could be mistaken for the new one.
  */
-final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.Member {
+final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.SessionMember {
     /** The path where the servers record, by token, why they aborted a wait. */
     private static final String DEADLOCKS = "/latchkey/deadlocks";
 
@@ -39,9 +39,9 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     String prefix;
 
     private final Runnable onEntered;
-    private QueueProtocol way = new LatchkeyProtocol(this);
-    private @Nullable ServerSession home;
-    private @Nullable String node;
+    private QueueProtocol protocol = new LatchkeyProtocol(this);
+    private @Nullable ServerSession ownerSession;
+    private @Nullable String entryName;
     private long czxid;
     private boolean joined;
 
@@ -83,10 +83,10 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
             return;
         }
         queues.addWaiting(this);
-        if (queues.mayAskServers()) {
-            way.start();
+        if (queues.mayUseExtension()) {
+            protocol.start();
         } else {
-            inZooKeepersWay().start();
+            switchToZooKeeperProtocol().start();
         }
     }
 
@@ -108,14 +108,14 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     /** Handles an entry that the servers created and whose status they push. */
     void onStatus(EntryStatus entry, RequestResult<?> outcome) {
         LatchkeyProtocol served = new LatchkeyProtocol(this);
-        way = served;
+        protocol = served;
         served.onEntry(entry, outcome);
     }
 
     /**
      * Resumes with an existing entry of this attempt, instead of {@link #start}. The server pushes the entry's status.
      */
-    void goOn(EntryStatus entry, RequestResult<?> outcome) {
+    void resume(EntryStatus entry, RequestResult<?> outcome) {
         if (!isDone()) {
             queues.addWaiting(this);
         }
@@ -127,28 +127,28 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         if (!isDone()) {
             queues.addWaiting(this);
         }
-        home = session;
-        inZooKeepersWay().recover();
+        ownerSession = session;
+        switchToZooKeeperProtocol().recover();
     }
 
     // Methods for the queue protocols.
 
     /** Switches to standard ZooKeeper requests. */
-    ZooKeeperProtocol inZooKeepersWay() {
+    ZooKeeperProtocol switchToZooKeeperProtocol() {
         ZooKeeperProtocol next = new ZooKeeperProtocol(this);
-        way = next;
+        protocol = next;
         return next;
     }
 
     /** Describes the entry for servers that also create its ancestors. */
     LockRequest.NewEntry newEntry() {
-        return new LockRequest.NewEntry(path.path(), path.containersAtOnce(), prefix, queues.ownerBytes(options));
+        return new LockRequest.NewEntry(path.path(), path.inlineContainerCount(), prefix, queues.ownerBytes(options));
     }
 
     /** Returns the standard ZooKeeper request that creates the entry. */
-    ZkRequest<ZkRequest.Created> creation() {
+    ZkRequest<ZkRequest.Created> createRequest() {
         return ZkRequest.createNode(
-                path.entry(prefix), queues.ownerBytes(options), ZkRequest.Mode.EPHEMERAL_SEQUENTIAL);
+                path.entry(prefix), queues.ownerBytes(options), ZkRequest.NodeMode.EPHEMERAL_SEQUENTIAL);
     }
 
     /** Returns whether the servers may remove the waiting entry to break a deadlock. */
@@ -157,7 +157,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     }
 
     /** Returns whether the options work without Latchkey's extension. If not, fails the attempt. */
-    boolean canDoWithoutLatchkey() {
+    boolean checkStockProtocolSupported() {
         if (!options.lockDelay().isZero()) {
             fail("lock-delay requires a Latchkey server, but this server supports only the ZooKeeper protocol");
         }
@@ -166,26 +166,26 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
 
     /** Returns the owning session, or null if nothing has been sent. */
     @Nullable
-    ServerSession home() {
-        return home;
+    ServerSession ownerSession() {
+        return ownerSession;
     }
 
     /** Returns the entry's name, or null if there is none. */
     @Nullable
-    String node() {
-        return node;
+    String entryName() {
+        return entryName;
     }
 
     /** Records that a request was sent in the session, so the entry may exist there. */
-    void belongsTo(@Nullable ServerSession session) {
-        home = session;
+    void bindToSession(@Nullable ServerSession session) {
+        ownerSession = session;
     }
 
     /** Records the created entry, and removes it if the attempt was cancelled. */
-    void entered(String entry, long itsCzxid, RequestResult<?> outcome) {
-        node = entry;
+    void onEntryCreated(String entry, long itsCzxid, RequestResult<?> outcome) {
+        entryName = entry;
         czxid = itsCzxid;
-        home = outcome.serverSession();
+        ownerSession = outcome.serverSession();
         if (isDone()) {
             removeEntry();
         } else {
@@ -198,7 +198,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         if (isDone()) {
             return;
         }
-        queues.makeParents(path, code -> {
+        queues.createParents(path, code -> {
             // After a connection loss, the next try determines what is missing. A missing parent may be about to be
             // created by another client.
             if (!isDone() && (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST)) {
@@ -213,19 +213,19 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
 
     /** @param followed whether the server pushes the entry's status */
     void grant(boolean followed) {
-        ServerSession session = home;
-        String mine = node;
+        ServerSession session = ownerSession;
+        String mine = entryName;
         if (session == null || mine == null || !session.alive()) {
             fail(ResultCode.SESSION_EXPIRED);
             return;
         }
-        node = null; // The hold owns it from here on.
+        entryName = null; // The hold owns it from here on.
         end();
         HeldLock hold =
                 new HeldLock(queues, List.of(path.entry(mine)), queues.token(path.name(), czxid), session, options);
-        hold.begin(followed);
+        hold.startMonitoring(followed);
         if (!joined) { // Otherwise the hold limit starts when all parts are granted.
-            hold.limit();
+            hold.startHoldTimer();
         }
         LockLease lease = new SingleLease(hold);
         if (!grant(lease)) {
@@ -234,15 +234,15 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     }
 
     @Override
-    void suspect(AcquisitionSite waiting) {
-        if (options.waitAtMost() == null && node != null) {
-            failIfOwn(queues.heldBy(waiting, path.path()));
+    void checkSelfDeadlock(AcquisitionSite waiting) {
+        if (options.waitAtMost() == null && entryName != null) {
+            failIfSelfHeld(queues.heldBy(waiting, path.path()));
         }
     }
 
     @Override
     public void onExpired(ServerSession ended) {
-        if (home == ended) {
+        if (ownerSession == ended) {
             fail(ResultCode.SESSION_EXPIRED);
         }
     }
@@ -263,7 +263,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
 
     /** Fails the attempt because its entry was deleted. If the servers deleted it, they supply the reason. */
     void failRemoved() {
-        ServerSession session = home;
+        ServerSession session = ownerSession;
         String removed = "the queue entry has been removed";
         if (session == null) {
             fail(removed);
@@ -278,7 +278,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
                 byte[] circle = outcome.get().data();
                 fail(circle == null ? removed : "deadlock: " + new String(circle, StandardCharsets.UTF_8));
             } else {
-                queues.core.repeatAfter(outcome.code(), this::failRemoved, code -> failRemoved(session, removed));
+                queues.core.retryIfTransient(outcome.code(), this::failRemoved, code -> failRemoved(session, removed));
             }
         });
     }
@@ -286,16 +286,16 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     @Override
     protected void onEnd() {
         queues.remove(this);
-        way.end();
+        protocol.end();
         removeEntry();
     }
 
-    /** Removes the entry. If its creation is still in flight, {@link #entered} removes it later. */
+    /** Removes the entry. If its creation is still in flight, {@link #onEntryCreated} removes it later. */
     private void removeEntry() {
-        String mine = node;
-        ServerSession session = home;
+        String mine = entryName;
+        ServerSession session = ownerSession;
         if (mine != null && session != null) {
-            node = null;
+            entryName = null;
             queues.leave(List.of(path.entry(mine)), session);
         }
     }
@@ -313,7 +313,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
      * back to {@link ZooKeeperProtocol} if the server or its leader does not support it.
      */
     private static final class LatchkeyProtocol
-            implements LockAttempt.QueueProtocol, EntryRequest.Asker, EntryListener {
+            implements LockAttempt.QueueProtocol, EntryRequest.Requester, EntryListener {
         private final LockAttempt attempt;
         private @Nullable String followed;
 
@@ -323,7 +323,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
 
         @Override
         public void start() {
-            new EntryRequest(attempt.queues, attempt, this).ask();
+            new EntryRequest(attempt.queues, attempt, this).send();
         }
 
         @Override
@@ -337,61 +337,61 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
 
         void onEntry(EntryStatus entry, RequestResult<?> outcome) {
-            if (entry.state() == EntryStatus.State.GONE) {
-                attempt.belongsTo(outcome.serverSession());
+            if (entry.state() == EntryStatus.EntryState.GONE) {
+                attempt.bindToSession(outcome.serverSession());
                 attempt.failRemoved();
                 return;
             }
-            attempt.entered(attempt.path.nodeOf(entry.path()), entry.czxid(), outcome);
+            attempt.onEntryCreated(attempt.path.entryName(entry.path()), entry.czxid(), outcome);
             if (attempt.isDone()) {
                 return;
             }
-            if (entry.state() == EntryStatus.State.GRANTED) {
+            if (entry.state() == EntryStatus.EntryState.GRANTED) {
                 attempt.grant(true);
             } else {
                 followed = entry.path();
-                attempt.queues.session().follow(entry.path(), this);
+                attempt.queues.session().subscribeEntry(entry.path(), this);
                 attempt.onBlocked();
             }
         }
 
         @Override
-        public void makeParents(Runnable then) {
+        public void createParents(Runnable then) {
             attempt.makeParents(then);
         }
 
         @Override
         public void useZooKeeperProtocol() {
-            attempt.inZooKeepersWay().start();
+            attempt.switchToZooKeeperProtocol().start();
         }
 
         @Override
         public void recover(ServerSession session) {
-            attempt.belongsTo(session);
-            attempt.inZooKeepersWay().recover();
+            attempt.bindToSession(session);
+            attempt.switchToZooKeeperProtocol().recover();
         }
 
         @Override
         public void onStatus(EntryStatus entry) {
-            if (entry.state() == EntryStatus.State.GRANTED) {
+            if (entry.state() == EntryStatus.EntryState.GRANTED) {
                 attempt.grant(true);
-            } else if (entry.state() == EntryStatus.State.GONE) {
+            } else if (entry.state() == EntryStatus.EntryState.GONE) {
                 attempt.failRemoved();
-            } else if (entry.state() == EntryStatus.State.BESIDE_KAZOO) {
-                attempt.queues.kazooWarnings.on(entry.path());
+            } else if (entry.state() == EntryStatus.EntryState.BESIDE_KAZOO) {
+                attempt.queues.kazooWarnings.warnOnce(entry.path());
             }
         }
 
         @Override
-        public void onUnfollowed() {
+        public void onPushUnsupported() {
             followed = null;
-            attempt.inZooKeepersWay().list();
+            attempt.switchToZooKeeperProtocol().list();
         }
 
         @Override
         public void end() {
             if (followed != null) {
-                attempt.queues.session().unfollow(followed);
+                attempt.queues.session().unsubscribeEntry(followed);
                 followed = null;
             }
         }

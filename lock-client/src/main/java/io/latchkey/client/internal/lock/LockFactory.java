@@ -45,7 +45,7 @@ public final class LockFactory {
     }
 
     public MultiLock all(List<String> names) {
-        return new JointLock(queues, root, names);
+        return new DefaultMultiLock(queues, root, names);
     }
 
     public DSemaphore semaphore(String name, int initialMax) {
@@ -53,16 +53,16 @@ public final class LockFactory {
     }
 
     /** A stateless handle to several named locks. */
-    private static final class JointLock implements MultiLock {
+    private static final class DefaultMultiLock implements MultiLock {
         /** The servers' limit. */
         private static final int LOCKS_MAX = 128;
 
         private final LockQueues queues;
         private final List<QueuePath> paths;
-        private final AttemptRunner<MultiLease> tries;
+        private final AttemptRunner<MultiLease> runner;
 
         /** @throws IllegalArgumentException unless there are 1 to 128 distinct, valid lock names */
-        JointLock(LockQueues queues, String root, List<String> names) {
+        DefaultMultiLock(LockQueues queues, String root, List<String> names) {
             if (names.isEmpty() || names.size() > LOCKS_MAX) {
                 throw new IllegalArgumentException(
                         "a multi-lock must have 1 to " + LOCKS_MAX + " locks, but has " + names.size());
@@ -75,14 +75,14 @@ public final class LockFactory {
             }
             this.queues = queues;
             this.paths = names.stream().map(name -> new QueuePath(root, name)).toList();
-            this.tries = new AttemptRunner<>(
+            this.runner = new AttemptRunner<>(
                     queues, "one of the locks " + names, DefaultMultiLease::holdsOf, MultiLease::close, false);
         }
 
-        private JointLock(LockQueues queues, List<QueuePath> paths, AttemptRunner<MultiLease> tries) {
+        private DefaultMultiLock(LockQueues queues, List<QueuePath> paths, AttemptRunner<MultiLease> runner) {
             this.queues = queues;
             this.paths = paths;
-            this.tries = tries;
+            this.runner = runner;
         }
 
         @Override
@@ -92,7 +92,7 @@ public final class LockFactory {
 
         @Override
         public MultiLease acquire() throws InterruptedException {
-            return tries.await(this::attempt);
+            return runner.await(this::attempt);
         }
 
         @Override
@@ -102,7 +102,7 @@ public final class LockFactory {
 
         @Override
         public Optional<MultiLease> tryAcquire(Duration wait) throws InterruptedException {
-            return tries.await(AcquireOptions.within(wait), this::attempt);
+            return runner.await(AcquireOptions.within(wait), this::attempt);
         }
 
         @Override
@@ -110,7 +110,7 @@ public final class LockFactory {
             if (options.revocable()) {
                 throw new IllegalArgumentException("a multi-lock cannot be revocable");
             }
-            return tries.async(options, this::attempt);
+            return runner.async(options, this::attempt);
         }
 
         private AcquireAttempt<MultiLease> attempt(AcquireOptions options) {
@@ -119,7 +119,7 @@ public final class LockFactory {
 
         @Override
         public MultiLock throughOutages() {
-            return new JointLock(queues, paths, tries.stubborn());
+            return new DefaultMultiLock(queues, paths, runner.withRetries());
         }
 
         @Override
@@ -158,7 +158,7 @@ public final class LockFactory {
         }
 
         /** Starts a downgrade. Completes on the event loop. */
-        private CompletableFuture<LockLease> begin(LockLease lease) {
+        private CompletableFuture<LockLease> startDowngrade(LockLease lease) {
             if (!(lease instanceof SingleLease mine) || !mine.isOf(path, EntryKind.WRITER)) {
                 throw new IllegalArgumentException(lease + " is not a write lease of lock " + path.name());
             }
@@ -167,14 +167,14 @@ public final class LockFactory {
 
         @Override
         public CompletionStage<LockLease> downgradeAsync(LockLease lease) {
-            CompletableFuture<LockLease> reader = begin(lease);
-            CompletionStage<LockLease> told = core.callbacks().publish(reader);
-            var unused = told.whenComplete((taken, failure) -> giveBackUnless(taken, reader));
-            return told;
+            CompletableFuture<LockLease> reader = startDowngrade(lease);
+            CompletionStage<LockLease> notified = core.callbacks().publish(reader);
+            var unused = notified.whenComplete((taken, failure) -> releaseIfAbandoned(taken, reader));
+            return notified;
         }
 
         /** Releases the lease if the caller is no longer waiting for it. */
-        private static void giveBackUnless(@Nullable LockLease taken, CompletableFuture<LockLease> reader) {
+        private static void releaseIfAbandoned(@Nullable LockLease taken, CompletableFuture<LockLease> reader) {
             var unused = reader.thenAccept(granted -> {
                 if (taken != granted) {
                     granted.close();
@@ -185,7 +185,7 @@ public final class LockFactory {
         @Override
         public LockLease downgrade(LockLease lease) throws InterruptedException {
             core.checkMayBlock();
-            CompletableFuture<LockLease> result = begin(lease);
+            CompletableFuture<LockLease> result = startDowngrade(lease);
             try {
                 return core.await(result);
             } catch (InterruptedException e) {

@@ -41,10 +41,10 @@ final class LockQueues {
      * How long to avoid the extension after the servers rejected it as unknown. During a rolling upgrade, every attempt
      * would otherwise waste a request.
      */
-    private static final long AVOID_MILLIS = 10_000;
+    private static final long EXTENSION_BACKOFF_MILLIS = 10_000;
 
     /** A hold or wait that ends with its session. Confined to the event loop. */
-    interface Member {
+    interface SessionMember {
         /** Called when a session expires, which may not be this member's session. */
         void onExpired(ServerSession ended);
 
@@ -52,7 +52,7 @@ final class LockQueues {
     }
 
     final SharedClientState core;
-    private final String apart;
+    private final String tokenPrefix;
     final QueueListings listings;
     final PermitMaximumWatches maxWatches;
     /** Thread-safe. */
@@ -61,18 +61,18 @@ final class LockQueues {
     final ThreadHoldCounts threadHolds = new ThreadHoldCounts();
     final RecentHolds recentHolds = new RecentHolds();
     final KazooWarnings kazooWarnings = new KazooWarnings();
-    private final Set<Member> waiting = new LinkedHashSet<>();
-    private final Set<Member> held = new LinkedHashSet<>();
-    private boolean avoidsServers;
+    private final Set<SessionMember> waiting = new LinkedHashSet<>();
+    private final Set<SessionMember> held = new LinkedHashSet<>();
+    private boolean extensionSuspended;
 
     /**
      * Thread-safe.
      *
-     * @param apart a prefix for the names in tokens, which distinguishes them from tokens of another root
+     * @param tokenPrefix a prefix for the names in tokens, which distinguishes them from tokens of another root
      */
-    LockQueues(SharedClientState core, String apart) {
+    LockQueues(SharedClientState core, String tokenPrefix) {
         this.core = core;
-        this.apart = apart;
+        this.tokenPrefix = tokenPrefix;
         this.listings = new QueueListings(core.loop(), core.session());
         this.maxWatches = new PermitMaximumWatches(core.session());
         this.counts = new LockCounts(core.options().clock());
@@ -87,12 +87,12 @@ final class LockQueues {
 
     /** Returns whether these are election queues, whose candidates continue with other work while waiting. */
     boolean areElections() {
-        return !apart.isEmpty();
+        return !tokenPrefix.isEmpty();
     }
 
     /** Returns the token of an entry created by the given transaction. */
     FencingToken token(String name, long czxid) {
-        return new FencingToken(apart + name, czxid);
+        return new FencingToken(tokenPrefix + name, czxid);
     }
 
     ZkSession session() {
@@ -100,20 +100,20 @@ final class LockQueues {
     }
 
     /** Returns whether attempts may use Latchkey's extension. Confined to the event loop. */
-    boolean mayAskServers() {
-        return !avoidsServers && session().mayBeExtended();
+    boolean mayUseExtension() {
+        return !extensionSuspended && session().maySupportExtension();
     }
 
     /** Temporarily disables the extension because the servers do not support it yet. Confined to the event loop. */
-    void avoidServers() {
-        if (!avoidsServers) {
-            avoidsServers = true;
-            core.loop().after(AVOID_MILLIS, () -> avoidsServers = false);
+    void suspendExtension() {
+        if (!extensionSuspended) {
+            extensionSuspended = true;
+            core.loop().after(EXTENSION_BACKOFF_MILLIS, () -> extensionSuspended = false);
         }
     }
 
     /** Registers an attempt for session events. If the client is already closed, it is notified immediately. */
-    void addWaiting(Member attempt) {
+    void addWaiting(SessionMember attempt) {
         if (session().state() == ConnectionState.CLOSED) {
             attempt.onClosed();
         } else {
@@ -121,11 +121,11 @@ final class LockQueues {
         }
     }
 
-    void addHeld(Member hold) {
+    void addHeld(SessionMember hold) {
         held.add(hold);
     }
 
-    void remove(Member member) {
+    void remove(SessionMember member) {
         waiting.remove(member);
         held.remove(member);
     }
@@ -137,9 +137,9 @@ final class LockQueues {
      */
     List<HeldLock> heldBy(AcquisitionSite waiting, String path) {
         List<HeldLock> own = new ArrayList<>();
-        for (Member member : held) {
+        for (SessionMember member : held) {
             if (member instanceof HeldLock hold && hold.entryPath().startsWith(path + "/")) {
-                AcquisitionSite taker = hold.taker();
+                AcquisitionSite taker = hold.acquisitionSite();
                 if (taker != null && taker.thread() == waiting.thread() && taker.isWithin(waiting)) {
                     own.add(hold);
                 }
@@ -152,20 +152,20 @@ final class LockQueues {
         if (state == ConnectionState.EXPIRED && serverSession != null) {
             members().forEach(member -> member.onExpired(serverSession));
         } else if (state == ConnectionState.CLOSED) {
-            members().forEach(Member::onClosed);
+            members().forEach(SessionMember::onClosed);
         }
     }
 
     /** Returns holds first, so that the application learns of a loss before waiting attempts proceed. */
-    private List<Member> members() {
-        List<Member> members = new ArrayList<>(held);
+    private List<SessionMember> members() {
+        List<SessionMember> members = new ArrayList<>(held);
         members.addAll(waiting);
         return members;
     }
 
     /** Creates the missing ancestors of a queue. */
-    void makeParents(QueuePath path, Consumer<ResultCode> done) {
-        PathCreation.make(session(), path.fixedParents(), path.containers(), done);
+    void createParents(QueuePath path, Consumer<ResultCode> done) {
+        PathCreation.create(session(), path.persistentParents(), path.containers(), done);
     }
 
     /** Removes abandoned entries of one session. Confined to the event loop. */
@@ -196,14 +196,14 @@ final class LockQueues {
      */
     static final class KazooWarnings {
         private static final Logger LOG = LoggerFactory.getLogger(KazooWarnings.class);
-        private static final int TOLD_MAX = 1_000;
+        private static final int WARNED_MAX = 1_000;
 
-        private final Set<String> told = new HashSet<>();
+        private final Set<String> warned = new HashSet<>();
 
         /** @param entry the path of this client's entry in the queue */
-        void on(String entry) {
+        void warnOnce(String entry) {
             String queue = entry.substring(0, entry.lastIndexOf('/'));
-            if (told.size() < TOLD_MAX && told.add(queue)) {
+            if (warned.size() < WARNED_MAX && warned.add(queue)) {
                 LOG.warn(
                         "a kazoo client also uses {} and ignores this client's queue entries, so both can hold the lock;"
                                 + " create the kazoo lock with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
@@ -252,7 +252,7 @@ final class LockQueues {
 
         private final Loop loop;
         private final ZkSession session;
-        private final Map<Key, List<Consumer<RequestResult<QueueSnapshot>>>> asked = new HashMap<>();
+        private final Map<Key, List<Consumer<RequestResult<QueueSnapshot>>>> pendingListings = new HashMap<>();
 
         QueueListings(Loop loop, ZkSession session) {
             this.loop = loop;
@@ -268,17 +268,17 @@ final class LockQueues {
                 return;
             }
             Key key = new Key(path, scope);
-            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = asked.get(key);
+            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = pendingListings.get(key);
             if (callbacks == null) {
                 callbacks = new ArrayList<>(1);
-                asked.put(key, callbacks);
+                pendingListings.put(key, callbacks);
                 loop.execute(() -> send(key));
             }
             callbacks.add(callback);
         }
 
         private void send(Key key) {
-            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = asked.remove(key);
+            List<Consumer<RequestResult<QueueSnapshot>>> callbacks = pendingListings.remove(key);
             if (callbacks == null) {
                 return;
             }
@@ -315,7 +315,7 @@ final class LockQueues {
          *
          * @param onGranted receives the grant, on the event loop
          */
-        <L> void follow(CompletableFuture<Optional<L>> result, Consumer<L> onGranted) {
+        <L> void track(CompletableFuture<Optional<L>> result, Consumer<L> onGranted) {
             long begunNanos = clock.nanos();
             waiting.incrementAndGet();
             var unused = result.whenComplete((lease, failure) -> {

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the event loop, except for {@link #result}.
  */
-final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements EntryRequest.Asker {
+final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements EntryRequest.Requester {
     private final List<LockAttempt> parts;
     private final List<HeldLock> holds = new ArrayList<>();
     private final boolean limited;
     /** The session in which the entries may have been created. */
-    private @Nullable ServerSession home;
+    private @Nullable ServerSession ownerSession;
 
     /** Creates an attempt. Thread-safe. */
     MultiLockAttempt(LockQueues queues, List<QueuePath> paths, AcquireOptions options) {
@@ -43,12 +43,12 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
             return;
         }
         parts.forEach(part -> {
-            part.partOf(this);
+            part.attachTo(this);
             part.startJoined();
             waitForLockFirst(part.result(), lease -> onGranted(SingleLease.holdOf(lease)));
         });
-        if (queues.mayAskServers()) {
-            new EntryRequest(queues, this, this).ask();
+        if (queues.mayUseExtension()) {
+            new EntryRequest(queues, this, this).send();
         } else {
             useZooKeeperProtocol();
         }
@@ -78,17 +78,17 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
 
     @Override
     public void useZooKeeperProtocol() {
-        if (!parts.get(0).canDoWithoutLatchkey()) {
+        if (!parts.get(0).checkStockProtocolSupported()) {
             return;
         }
         if (onlyIfFree()) {
-            lookIfFree();
+            checkIfFree();
         } else {
             create();
         }
     }
 
-    private void lookIfFree() {
+    private void checkIfFree() {
         list(snapshots -> {
             for (int i = 0; i < parts.size(); i++) {
                 QueueSnapshot queue = snapshots.get(i);
@@ -102,10 +102,10 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     }
 
     private void create() {
-        if (mayTryAgain()) {
+        if (countRetry()) {
             List<ZkRequest<?>> creates = new ArrayList<>();
-            parts.forEach(part -> creates.add(part.creation()));
-            queues.session().submit(Transaction.multi(creates), home, this::onCreated);
+            parts.forEach(part -> creates.add(part.createRequest()));
+            queues.session().submit(Transaction.multi(creates), ownerSession, this::onCreated);
         }
     }
 
@@ -116,19 +116,19 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
                 for (int i = 0; i < parts.size(); i++) {
                     LockAttempt part = parts.get(i);
                     ZkRequest.Created created = outcome.get().created(i);
-                    part.entered(
-                            part.path.nodeOf(created.path()), created.stat().czxid(), outcome);
-                    part.inZooKeepersWay().list();
+                    part.onEntryCreated(
+                            part.path.entryName(created.path()), created.stat().czxid(), outcome);
+                    part.switchToZooKeeperProtocol().list();
                 }
             }
-            case NO_NODE -> makeParents(this::create);
+            case NO_NODE -> createParents(this::create);
             case CONNECTION_LOST -> onLost(outcome.serverSession());
             default -> fail(code);
         }
     }
 
     @Override
-    public void makeParents(Runnable then) {
+    public void createParents(Runnable then) {
         makeParents(0, then);
     }
 
@@ -156,8 +156,8 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
      */
     @Override
     public void recover(ServerSession session) {
-        home = session;
-        parts.forEach(part -> part.belongsTo(session));
+        ownerSession = session;
+        parts.forEach(part -> part.bindToSession(session));
         queues.session().submit(ZkRequest.sync(parts.get(0).path.root()), session, outcome -> {});
         list(snapshots -> {
             boolean made = false;
@@ -166,7 +166,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
                 made |= queue != null && queue.first(parts.get(i).prefix) != null;
             }
             if (made) {
-                parts.forEach(part -> part.inZooKeepersWay().recover());
+                parts.forEach(part -> part.switchToZooKeeperProtocol().recover());
             } else if (!isDone()) {
                 useZooKeeperProtocol();
             }
@@ -181,29 +181,29 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     private void list(Listed then) {
         @Nullable QueueSnapshot[] snapshots = new QueueSnapshot[parts.size()];
         int[] awaited = {parts.size()};
-        ResultCode[] trouble = {ResultCode.OK};
+        ResultCode[] error = {ResultCode.OK};
         for (int i = 0; i < parts.size(); i++) {
             int part = i; // Responses arrive out of order if a listing of one of these queues was already in flight.
-            queues.listings.list(parts.get(i).path.path(), home, outcome -> {
+            queues.listings.list(parts.get(i).path.path(), ownerSession, outcome -> {
                 snapshots[part] = outcome.ok() ? outcome.get() : null;
-                if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE && trouble[0] != ResultCode.CONNECTION_LOST) {
-                    trouble[0] = outcome.code();
+                if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE && error[0] != ResultCode.CONNECTION_LOST) {
+                    error[0] = outcome.code();
                 }
                 if (--awaited[0] == 0) {
-                    onListed(Arrays.asList(snapshots), trouble[0], then);
+                    onListed(Arrays.asList(snapshots), error[0], then);
                 }
             });
         }
     }
 
-    private void onListed(List<@Nullable QueueSnapshot> snapshots, ResultCode trouble, Listed then) {
-        if (trouble == ResultCode.OK) {
+    private void onListed(List<@Nullable QueueSnapshot> snapshots, ResultCode error, Listed then) {
+        if (error == ResultCode.OK) {
             then.on(snapshots);
-        } else if (home != null) { // Continues at most as long as the session lives.
-            queues.core.repeatAfter(trouble, () -> list(then), this::fail);
-        } else if (trouble != ResultCode.CONNECTION_LOST) {
-            fail(trouble);
-        } else if (mayTryAgain()) {
+        } else if (ownerSession != null) { // Continues at most as long as the session lives.
+            queues.core.retryIfTransient(error, () -> list(then), this::fail);
+        } else if (error != ResultCode.CONNECTION_LOST) {
+            fail(error);
+        } else if (countRetry()) {
             list(then);
         }
     }
@@ -211,12 +211,12 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
     // Completion.
 
     @Override
-    void suspect(AcquisitionSite waiting) {
+    void checkSelfDeadlock(AcquisitionSite waiting) {
         if (limited) {
             return;
         }
         for (LockAttempt part : parts) {
-            failIfOwn(queues.heldBy(waiting, part.path.path()));
+            failIfSelfHeld(queues.heldBy(waiting, part.path.path()));
         }
     }
 
@@ -225,7 +225,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         var unused = hold.lost.thenAccept(reason -> {
             if (!isDone()) {
                 failRemoved(
-                        hold.home,
+                        hold.ownerSession,
                         "lock " + hold.token.lock() + " was lost while waiting for the remaining locks: " + reason);
             }
         });
@@ -235,7 +235,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         List<HeldLock> all =
                 parts.stream().map(part -> holdOf(part.path.name())).toList();
         holds.clear(); // The lease owns them from here on.
-        all.forEach(HeldLock::limit);
+        all.forEach(HeldLock::startHoldTimer);
         DefaultMultiLease lease = new DefaultMultiLease(queues, all);
         if (!grant(lease)) {
             lease.close();

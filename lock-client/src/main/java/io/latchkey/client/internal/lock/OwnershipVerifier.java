@@ -13,7 +13,7 @@ final class OwnershipVerifier {
     private final ZkSession session;
     private final HeldLock hold;
     private final List<String> entries;
-    private final CompletableFuture<Void> answer = new CompletableFuture<>();
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
 
     private OwnershipVerifier(HeldLock hold) {
         this.session = hold.queues.session();
@@ -26,31 +26,31 @@ final class OwnershipVerifier {
      */
     static CompletableFuture<Void> of(HeldLock hold) {
         OwnershipVerifier verification = new OwnershipVerifier(hold);
-        hold.queues.core.onLoop(() -> verification.ask(0));
-        return verification.answer;
+        hold.queues.core.onLoop(() -> verification.checkEntry(0));
+        return verification.result;
     }
 
     /** Checks one entry, retrying after a connection loss for as long as the session lives. */
-    private void ask(int next) {
+    private void checkEntry(int next) {
         String entry = entries.get(next);
-        session.submit(ZkRequest.sync(entry), hold.home, outcome -> {});
-        session.submit(ZkRequest.nodeExists(entry, null), hold.home, outcome -> {
+        session.submit(ZkRequest.sync(entry), hold.ownerSession, outcome -> {});
+        session.submit(ZkRequest.nodeExists(entry, null), hold.ownerSession, outcome -> {
             if (outcome.code() == ResultCode.CONNECTION_LOST) {
-                ask(next);
+                checkEntry(next);
             } else if (outcome.code() == ResultCode.SESSION_EXPIRED) {
-                answer.completeExceptionally(hold.notHeld("was lost because its session expired"));
+                result.completeExceptionally(hold.notHeld("was lost because its session expired"));
             } else if (!outcome.ok() && outcome.code() != ResultCode.NO_NODE) {
-                answer.completeExceptionally(new ServiceUnavailableException(
+                result.completeExceptionally(new ServiceUnavailableException(
                         "cannot verify lock " + hold.token.lock() + ": " + outcome.code()));
-            } else if (!outcome.ok() || !hold.isMadeAs(outcome.get())) {
+            } else if (!outcome.ok() || !hold.isSameEntry(outcome.get())) {
                 hold.lose(LossReason.ENTRY_REMOVED);
-                answer.completeExceptionally(hold.notHeld("is no longer held"));
+                result.completeExceptionally(hold.notHeld("is no longer held"));
             } else if (!hold.isValid()) {
-                answer.completeExceptionally(hold.notHeld("is no longer valid")); // The reason is determined elsewhere.
+                result.completeExceptionally(hold.notHeld("is no longer valid")); // The reason is determined elsewhere.
             } else if (next + 1 < entries.size()) {
-                ask(next + 1);
+                checkEntry(next + 1);
             } else {
-                answer.complete(null);
+                result.complete(null);
             }
         });
     }

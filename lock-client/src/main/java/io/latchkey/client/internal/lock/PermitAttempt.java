@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the event loop, except for {@link #result}.
  */
-final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequest.Asker {
+final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequest.Requester {
     private final PermitPath path;
     private final SemaphoreLimit max;
     private final AcquireOptions options;
@@ -35,13 +35,13 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     /** The attempt on the queue lock, whose holder is at the head of the queue. */
     private final LockAttempt queueLock;
 
-    private final FreePermits freePermits;
+    private final PermitAvailabilityWatcher freePermits;
     /** The unique name prefix of these permits. */
     private final String prefix;
     /** The queue lock, once held. */
-    private @Nullable HeldLock first;
+    private @Nullable HeldLock queueLockHold;
     /** Whether the transaction is in flight. Its response determines the entry's fate. */
-    private boolean leaving;
+    private boolean takeInFlight;
 
     /** Creates an attempt. Thread-safe. */
     PermitAttempt(LockQueues queues, PermitPath path, SemaphoreLimit max, int permits, AcquireOptions options) {
@@ -51,7 +51,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         this.permits = permits;
         this.options = options;
         queueLock = new LockAttempt(queues, path.queue(), EntryKind.LOCK, queueLockOptions(options));
-        freePermits = new FreePermits(queues, path, max, permits, this, this::onLooked);
+        freePermits = new PermitAvailabilityWatcher(queues, path, max, permits, this, this::onAvailability);
         prefix = EntryName.permitPrefix(queueLock.prefix);
     }
 
@@ -69,10 +69,10 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         if (!begin()) {
             return;
         }
-        queueLock.partOf(this);
-        waitForLockFirst(queueLock.result(), entry -> onFirst(SingleLease.holdOf(entry)));
-        if (queues.mayAskServers()) {
-            new EntryRequest(queues, this, this).ask();
+        queueLock.attachTo(this);
+        waitForLockFirst(queueLock.result(), entry -> onQueueHead(SingleLease.holdOf(entry)));
+        if (queues.mayUseExtension()) {
+            new EntryRequest(queues, this, this).send();
         } else {
             useZooKeeperProtocol();
         }
@@ -90,14 +90,14 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         ServerSession session = outcome.serverSession();
         EntryStatus entry = entries.get(0);
         if (session != null && entry.path().startsWith(path.leases().path() + "/")) {
-            taken(entries.stream().map(EntryStatus::path).toList(), entry.czxid(), session);
+            onTaken(entries.stream().map(EntryStatus::path).toList(), entry.czxid(), session);
         } else {
-            queueLock.goOn(entry, outcome);
+            queueLock.resume(entry, outcome);
         }
     }
 
     @Override
-    public void makeParents(Runnable then) {
+    public void createParents(Runnable then) {
         queueLock.makeParents(then);
     }
 
@@ -106,27 +106,27 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     @Override
     public void useZooKeeperProtocol() {
         if (onlyIfFree()) {
-            freePermits.look();
+            freePermits.check();
         } else {
             queueLock.start();
         }
     }
 
-    private void onFirst(HeldLock hold) {
-        first = hold;
+    private void onQueueHead(HeldLock hold) {
+        queueLockHold = hold;
         var unused = hold.lost.thenAccept(reason -> {
-            if (!leaving) { // Otherwise the response decides.
-                failRemoved(hold.home, "the queue entry was lost: " + reason);
+            if (!takeInFlight) { // Otherwise the response decides.
+                failRemoved(hold.ownerSession, "the queue entry was lost: " + reason);
             }
         });
-        freePermits.watch(hold.home);
+        freePermits.watch(hold.ownerSession);
     }
 
-    private void onLooked(boolean enough) {
-        HeldLock entry = first;
+    private void onAvailability(boolean enough) {
+        HeldLock entry = queueLockHold;
         if (enough && entry != null) {
-            leaving = true;
-            take(entry.entryPath(), entry.home);
+            takeInFlight = true;
+            take(entry.entryPath(), entry.ownerSession);
         } else if (enough) {
             queueLock.start();
         } else if (onlyIfFree()) {
@@ -146,10 +146,12 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         swap.addAll(Collections.nCopies(
                 permits,
                 ZkRequest.createNode(
-                        path.leases().entry(prefix), queues.ownerBytes(options), ZkRequest.Mode.EPHEMERAL_SEQUENTIAL)));
+                        path.leases().entry(prefix),
+                        queues.ownerBytes(options),
+                        ZkRequest.NodeMode.EPHEMERAL_SEQUENTIAL)));
         queues.session().submit(Transaction.multi(swap), session, outcome -> {
             if (outcome.ok()) {
-                onAnswer(session, outcome.get());
+                onResponse(session, outcome.get());
             } else if (outcome.code() == ResultCode.CONNECTION_LOST) {
                 recover(session);
             } else {
@@ -158,19 +160,19 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         });
     }
 
-    private void onAnswer(ServerSession session, Transaction.MultiReply reply) {
+    private void onResponse(ServerSession session, Transaction.MultiReply reply) {
         if (reply.code() == ResultCode.OK) {
             List<String> made = new ArrayList<>();
             for (int i = 1; i <= permits; i++) {
                 made.add(reply.created(i).path());
             }
-            taken(made, reply.created(1).stat().czxid(), session);
-        } else if (reply.faulty() == 0 && reply.code() == ResultCode.NO_NODE) {
+            onTaken(made, reply.created(1).stat().czxid(), session);
+        } else if (reply.failedIndex() == 0 && reply.code() == ResultCode.NO_NODE) {
             recover(session); // The entry was deleted externally, or an earlier request already succeeded.
         } else if (reply.code() == ResultCode.NO_NODE) {
-            queues.makeParents(path.leases(), code -> {
+            queues.createParents(path.leases(), code -> {
                 if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
-                    notTaken(session);
+                    onNotTaken(session);
                 } else {
                     failed(code);
                 }
@@ -190,7 +192,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             if (listed.ok()) {
                 onListed(session, listed.get());
             } else if (listed.code() == ResultCode.NO_NODE) {
-                notTaken(session);
+                onNotTaken(session);
             } else {
                 recoverAfter(listed.code(), session);
             }
@@ -199,7 +201,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
 
     /** Retries for as long as the session lives. Giving up earlier could leak permits. */
     private void recoverAfter(ResultCode code, ServerSession session) {
-        queues.core.repeatAfter(code, () -> recover(session), this::failed);
+        queues.core.retryIfTransient(code, () -> recover(session), this::failed);
     }
 
     private void onListed(ServerSession session, List<String> children) {
@@ -209,16 +211,16 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
                 .map(path.leases()::entry)
                 .toList();
         if (leases.isEmpty()) {
-            notTaken(session);
+            onNotTaken(session);
             return;
         }
-        queues.session().submit(ZkRequest.nodeExists(leases.get(0), null), session, first -> {
-            if (first.ok()) {
-                taken(leases, first.get().czxid(), session);
-            } else if (first.code() == ResultCode.NO_NODE) {
+        queues.session().submit(ZkRequest.nodeExists(leases.get(0), null), session, queueLockHold -> {
+            if (queueLockHold.ok()) {
+                onTaken(leases, queueLockHold.get().czxid(), session);
+            } else if (queueLockHold.code() == ResultCode.NO_NODE) {
                 recover(session);
             } else {
-                recoverAfter(first.code(), session);
+                recoverAfter(queueLockHold.code(), session);
             }
         });
     }
@@ -226,12 +228,12 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     // Outcomes of taking the permits.
 
     /** Handles taken permits, even if the attempt was cancelled. */
-    private void taken(List<String> leases, long czxid, ServerSession session) {
-        leaving = false;
-        HeldLock entry = first;
+    private void onTaken(List<String> leases, long czxid, ServerSession session) {
+        takeInFlight = false;
+        HeldLock entry = queueLockHold;
         if (entry != null) {
-            first = null;
-            entry.exchanged();
+            queueLockHold = null;
+            entry.onReplaced();
         }
         if (!session.alive()) {
             fail(ResultCode.SESSION_EXPIRED);
@@ -239,8 +241,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         }
         end();
         HeldLock hold = new HeldLock(queues, leases, queues.token(path.name(), czxid), session, options);
-        hold.begin(false);
-        hold.limit();
+        hold.startMonitoring(false);
+        hold.startHoldTimer();
         LockLease lease = new SingleLease(hold);
         if (!grant(lease)) {
             lease.close();
@@ -248,50 +250,50 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     }
 
     /** Handles permits that were not taken. The entry is still queued or was deleted externally. */
-    private void notTaken(ServerSession session) {
-        HeldLock entry = first;
+    private void onNotTaken(ServerSession session) {
+        HeldLock entry = queueLockHold;
         if (entry == null) {
             queueLock.recover(session); // The queue lock may have an entry.
             return;
         }
         queues.session().submit(ZkRequest.nodeExists(entry.entryPath(), null), session, there -> {
             if (there.ok()) {
-                leaving = false;
-                freePermits.look();
-                leaveIfOver();
+                takeInFlight = false;
+                freePermits.check();
+                leaveIfDone();
             } else {
-                queues.core.repeatAfter(there.code(), () -> notTaken(session), this::failed);
+                queues.core.retryIfTransient(there.code(), () -> onNotTaken(session), this::failed);
             }
         });
     }
 
     /** Fails the attempt because the permits cannot be acquired or the outcome is unknown. */
     private void failed(ResultCode code) {
-        leaving = false;
+        takeInFlight = false;
         if (code == ResultCode.NO_NODE) {
             fail("the queue entry has been removed");
         } else {
             fail(code);
         }
-        leaveIfOver();
+        leaveIfDone();
     }
 
     // Completion.
 
     @Override
-    void suspect(AcquisitionSite waiting) {
+    void checkSelfDeadlock(AcquisitionSite waiting) {
         List<HeldLock> own = queues.heldBy(waiting, path.leases().path());
         int held = own.stream().mapToInt(hold -> hold.entries.size()).sum();
         if (options.waitAtMost() == null && held > 0) {
             max.read(null, null, (code, most) -> {
                 if (code == ResultCode.OK && held + permits > most) { // Otherwise other holders may release theirs.
-                    failIfOwn(own);
+                    failIfSelfHeld(own);
                 }
             });
         }
     }
 
-    private void leaveIfOver() {
+    private void leaveIfDone() {
         if (isDone()) {
             leave();
         }
@@ -306,9 +308,9 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
     private void leave() {
         freePermits.end();
         queueLock.withdraw();
-        HeldLock entry = first;
-        if (entry != null && !leaving) {
-            first = null;
+        HeldLock entry = queueLockHold;
+        if (entry != null && !takeInFlight) {
+            queueLockHold = null;
             var unused = entry.unshare();
         }
     }
@@ -317,52 +319,52 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
      * Determines whether a semaphore has enough available permits. Reads the limit and the held permits in one round
      * trip, and again when either changes. Confined to the event loop.
      */
-    private static final class FreePermits {
+    private static final class PermitAvailabilityWatcher {
         private final LockQueues queues;
         private final PermitPath path;
         private final SemaphoreLimit max;
         private final int permits;
         private final AcquireAttempt<?> wait;
-        private final Consumer<Boolean> told;
+        private final Consumer<Boolean> callback;
         private final Watcher watcher = this::onChange;
         /** The session that holds the watches, or null if nothing is watched. */
         private @Nullable ServerSession session;
 
         private boolean watching;
-        private boolean looking;
-        private boolean lookAgain;
+        private boolean checking;
+        private boolean recheckPending;
         private boolean found;
 
         /**
          * @param wait the attempt that needs the permits
-         * @param told receives whether enough are available; if so, changes are ignored until the next {@link #look}
+         * @param callback receives whether enough are available; if so, changes are ignored until the next {@link #check}
          */
-        FreePermits(
+        PermitAvailabilityWatcher(
                 LockQueues queues,
                 PermitPath path,
                 SemaphoreLimit max,
                 int permits,
                 AcquireAttempt<?> wait,
-                Consumer<Boolean> told) {
+                Consumer<Boolean> callback) {
             this.queues = queues;
             this.path = path;
             this.max = max;
             this.permits = permits;
             this.wait = wait;
-            this.told = told;
+            this.callback = callback;
         }
 
         /** Checks once, without a watch. */
-        void look() {
+        void check() {
             if (wait.isDone()) {
                 return;
             }
             found = false;
-            if (looking) {
-                lookAgain = true;
+            if (checking) {
+                recheckPending = true;
                 return;
             }
-            looking = true;
+            checking = true;
             Watcher changes = session == null ? null : watcher;
             if (changes != null && !watching) {
                 watching = true;
@@ -377,36 +379,36 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
                 int limit = code == ResultCode.OK ? most : -1;
                 ZkRequest<List<String>> leases =
                         ZkRequest.listChildren(path.leases().path(), changes);
-                queues.session().submit(leases, session, listed -> onLooked(limit, listed));
+                queues.session().submit(leases, session, listed -> onAvailability(limit, listed));
             });
         }
 
         /** Checks now and on every change, with watches in the given session. Used at the head of the queue. */
         void watch(ServerSession in) {
             session = in;
-            look();
+            check();
         }
 
-        private void onLooked(int limit, RequestResult<List<String>> listed) {
-            boolean again = lookAgain || limit < 0 || listed.code() == ResultCode.CONNECTION_LOST;
-            looking = false;
-            lookAgain = false;
+        private void onAvailability(int limit, RequestResult<List<String>> listed) {
+            boolean again = recheckPending || limit < 0 || listed.code() == ResultCode.CONNECTION_LOST;
+            checking = false;
+            recheckPending = false;
             if (wait.isDone()) {
                 end();
             } else if (again) {
-                look();
+                check();
             } else if (!listed.ok() && listed.code() != ResultCode.NO_NODE) {
                 wait.fail(listed.code());
             } else {
                 int taken = listed.ok() ? PermitPath.count(listed.get()) : 0;
                 found = (long) taken + permits <= limit;
-                told.accept(found);
+                callback.accept(found);
             }
         }
 
         private void onChange(WatchEvent event) {
             if (!found) {
-                look();
+                check();
             }
         }
 
@@ -414,7 +416,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         void end() {
             queues.session().unwatch(path.max(), watcher);
             queues.session().unwatch(path.leases().path(), watcher);
-            if (watching && !looking) {
+            if (watching && !checking) {
                 watching = false;
                 queues.maxWatches.remove(path.max());
             }

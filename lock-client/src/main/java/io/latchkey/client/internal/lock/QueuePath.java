@@ -14,7 +14,7 @@ import java.util.List;
 record QueuePath(String root, String name) {
     private static final int NAME_CHARACTERS_MAX = 512;
     /** The maximum number of ancestors that a server creates with an entry. Higher ones need separate requests. */
-    private static final int CONTAINERS_AT_ONCE_MAX = 32;
+    private static final int INLINE_CONTAINERS_MAX = 32;
 
     QueuePath {
         if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
@@ -39,13 +39,13 @@ record QueuePath(String root, String name) {
     }
 
     /** Returns the entry name from its full path. */
-    String nodeOf(String entryPath) {
+    String entryName(String entryPath) {
         return entryPath.substring(path().length() + 1);
     }
 
     /** Returns how many of {@link #containers} a server may create with an entry. */
-    int containersAtOnce() {
-        return Math.min(CONTAINERS_AT_ONCE_MAX, containers().size());
+    int inlineContainerCount() {
+        return Math.min(INLINE_CONTAINERS_MAX, containers().size());
     }
 
     String entry(String node) {
@@ -53,7 +53,7 @@ record QueuePath(String root, String name) {
     }
 
     /** Returns the persistent ancestors of the queue. */
-    List<String> fixedParents() {
+    List<String> persistentParents() {
         return PathCreation.levels("", root);
     }
 

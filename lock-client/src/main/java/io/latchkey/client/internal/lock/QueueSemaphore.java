@@ -20,7 +20,7 @@ final class QueueSemaphore implements DSemaphore {
     private final LockQueues queues;
     private final PermitPath path;
     private final SemaphoreLimit max;
-    private final AttemptRunner<LockLease> tries;
+    private final AttemptRunner<LockLease> runner;
 
     QueueSemaphore(LockQueues queues, PermitPath path, int initialMax) {
         this(
@@ -30,11 +30,11 @@ final class QueueSemaphore implements DSemaphore {
                 new AttemptRunner<>(queues, "semaphore " + path.name(), SingleLease::holdsOf, LockLease::close, false));
     }
 
-    private QueueSemaphore(LockQueues queues, PermitPath path, SemaphoreLimit max, AttemptRunner<LockLease> tries) {
+    private QueueSemaphore(LockQueues queues, PermitPath path, SemaphoreLimit max, AttemptRunner<LockLease> runner) {
         this.queues = queues;
         this.path = path;
         this.max = max;
-        this.tries = tries;
+        this.runner = runner;
     }
 
     private static int checkMax(int max) {
@@ -51,7 +51,7 @@ final class QueueSemaphore implements DSemaphore {
 
     @Override
     public LockLease acquire(int permits) throws InterruptedException {
-        return tries.await(attempts(permits, AcquireOptions.waitForever()));
+        return runner.await(attempts(permits, AcquireOptions.waitForever()));
     }
 
     @Override
@@ -62,17 +62,17 @@ final class QueueSemaphore implements DSemaphore {
     @Override
     public Optional<LockLease> tryAcquire(int permits, Duration wait) throws InterruptedException {
         AcquireOptions options = AcquireOptions.within(wait);
-        return tries.await(options, attempts(permits, options));
+        return runner.await(options, attempts(permits, options));
     }
 
     @Override
     public CompletionStage<LockLease> acquireAsync(int permits, AcquireOptions options) {
-        return tries.async(options, attempts(permits, options));
+        return runner.async(options, attempts(permits, options));
     }
 
     @Override
     public DSemaphore throughOutages() {
-        return new QueueSemaphore(queues, path, max, tries.stubborn());
+        return new QueueSemaphore(queues, path, max, runner.withRetries());
     }
 
     /** Validates the request and returns a factory for its attempts. */
@@ -98,15 +98,15 @@ final class QueueSemaphore implements DSemaphore {
     }
 
     private CompletableFuture<Integer> readMax() {
-        CompletableFuture<Integer> answer = new CompletableFuture<>();
+        CompletableFuture<Integer> response = new CompletableFuture<>();
         queues.core.onLoop(() -> max.read(null, null, (code, most) -> {
             if (code == ResultCode.OK) {
-                answer.complete(most);
+                response.complete(most);
             } else {
-                answer.completeExceptionally(cannotRead(code));
+                response.completeExceptionally(cannotRead(code));
             }
         }));
-        return answer;
+        return response;
     }
 
     @Override
@@ -121,17 +121,17 @@ final class QueueSemaphore implements DSemaphore {
 
     private CompletableFuture<Void> writeMax(int newMax) {
         int checked = checkMax(newMax);
-        CompletableFuture<Void> answer = new CompletableFuture<>();
+        CompletableFuture<Void> response = new CompletableFuture<>();
         queues.core.onLoop(() -> {
             var unused = max.write(checked).whenComplete((done, failure) -> {
                 if (failure == null) {
-                    answer.complete(null);
+                    response.complete(null);
                 } else {
-                    answer.completeExceptionally(failure);
+                    response.completeExceptionally(failure);
                 }
             });
         });
-        return answer;
+        return response;
     }
 
     @Override
@@ -146,20 +146,20 @@ final class QueueSemaphore implements DSemaphore {
 
     private CompletableFuture<Integer> readAvailable() {
         return readMax().thenCompose(most -> {
-            CompletableFuture<Integer> answer = new CompletableFuture<>();
+            CompletableFuture<Integer> response = new CompletableFuture<>();
             queues.session().submit(ZkRequest.listChildren(path.leases().path(), null), null, listed -> {
                 if (listed.ok() || listed.code() == ResultCode.NO_NODE) {
-                    answer.complete(most - (listed.ok() ? PermitPath.count(listed.get()) : 0));
+                    response.complete(most - (listed.ok() ? PermitPath.count(listed.get()) : 0));
                 } else {
-                    answer.completeExceptionally(cannotRead(listed.code()));
+                    response.completeExceptionally(cannotRead(listed.code()));
                 }
             });
-            return answer;
+            return response;
         });
     }
 
     private ServiceUnavailableException cannotRead(ResultCode code) {
-        return ClientExceptions.noAnswer(queues.core, "cannot read semaphore " + path.name(), code);
+        return ClientExceptions.unavailable(queues.core, "cannot read semaphore " + path.name(), code);
     }
 
     @Override

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** One listing of a queue, in grant order. Children that are not entries are omitted. */
 final class QueueSnapshot {
     final List<EntryName> entries;
-    private final Map<String, Integer> places = new HashMap<>();
+    private final Map<String, Integer> positions = new HashMap<>();
 
     private QueueSnapshot(List<EntryName> entries) {
         this.entries = entries;
         for (int i = 0; i < entries.size(); i++) {
-            places.put(entries.get(i).name(), i);
+            positions.put(entries.get(i).name(), i);
         }
     }
 
@@ -52,7 +52,7 @@ final class QueueSnapshot {
     }
 
     /** Returns whether the queue contains kazoo entries. */
-    boolean hasKazoos() {
+    boolean hasKazooEntries() {
         return entries.stream()
                 .anyMatch(entry -> entry.kind() == EntryKind.KAZOOS || entry.kind() == EntryKind.KAZOOS_READER);
     }
@@ -64,7 +64,7 @@ final class QueueSnapshot {
 
     /** Returns the node's zero-based position, or -1 if it is not in the queue. */
     int indexOf(String node) {
-        return places.getOrDefault(node, -1);
+        return positions.getOrDefault(node, -1);
     }
 
     /**
@@ -72,7 +72,7 @@ final class QueueSnapshot {
      * writer, and the nearest preceding writer for a reader.
      */
     @Nullable
-    EntryName before(String node) {
+    EntryName blockerOf(String node) {
         int place = indexOf(node);
         boolean shared = place > 0 && entries.get(place).shared();
         for (int i = place - 1; i >= 0; i--) {

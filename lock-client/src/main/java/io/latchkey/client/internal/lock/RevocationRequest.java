@@ -25,7 +25,7 @@ final class RevocationRequest {
 
     private int rounds;
     private int awaited;
-    private boolean asked;
+    private boolean notified;
     private boolean missed;
 
     RevocationRequest(LockQueues queues, QueuePath path) {
@@ -34,7 +34,7 @@ final class RevocationRequest {
     }
 
     /** Returns whether an entry's data is a release request. */
-    static boolean isIn(byte @Nullable [] data) {
+    static boolean isRevocation(byte @Nullable [] data) {
         return Arrays.equals(TEXT, data);
     }
 
@@ -49,34 +49,34 @@ final class RevocationRequest {
 
     private void onListed(RequestResult<QueueSnapshot> outcome) {
         switch (outcome.code()) {
-            case OK -> ask(outcome.get().holders());
+            case OK -> requestRelease(outcome.get().holders());
             case NO_NODE -> result.complete(false);
             case CONNECTION_LOST -> start();
             default -> fail(outcome.code());
         }
     }
 
-    private void ask(List<EntryName> holders) {
+    private void requestRelease(List<EntryName> holders) {
         awaited = 1;
         for (EntryName holder : holders) {
-            if (holder.mayBeAskedBack()) {
+            if (holder.mayBeRevocable()) {
                 awaited++;
-                ask(path.entry(holder.name()));
+                requestRelease(path.entry(holder.name()));
             }
         }
         finishOne();
     }
 
-    private void ask(String entry) {
-        queues.session().submit(ZkRequest.writeNode(entry, TEXT, -1), null, outcome -> onAsked(entry, outcome));
+    private void requestRelease(String entry) {
+        queues.session().submit(ZkRequest.writeNode(entry, TEXT, -1), null, outcome -> onRequested(entry, outcome));
     }
 
-    private void onAsked(String entry, RequestResult<NodeStat> outcome) {
+    private void onRequested(String entry, RequestResult<NodeStat> outcome) {
         switch (outcome.code()) {
-            case OK -> asked = true;
+            case OK -> notified = true;
             case NO_NODE -> missed = true;
             case CONNECTION_LOST -> {
-                ask(entry); // The request is idempotent.
+                requestRelease(entry); // The request is idempotent.
                 return;
             }
             default -> fail(outcome.code());
@@ -88,15 +88,15 @@ final class RevocationRequest {
         if (--awaited > 0) {
             return;
         }
-        if (missed && !asked) {
+        if (missed && !notified) {
             start(); // The lock has a new holder.
         } else {
-            result.complete(asked);
+            result.complete(notified);
         }
     }
 
     private void fail(ResultCode code) {
         result.completeExceptionally(
-                ClientExceptions.noAnswer(queues.core, "cannot request the release of lock " + path.name(), code));
+                ClientExceptions.unavailable(queues.core, "cannot request the release of lock " + path.name(), code));
     }
 }

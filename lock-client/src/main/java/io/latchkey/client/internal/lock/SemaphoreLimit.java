@@ -27,29 +27,29 @@ final class SemaphoreLimit {
     /**
      * Reads the limit. A given watcher is set even if the node does not exist.
      *
-     * @param answer receives {@link ResultCode#OK} and the limit, or {@link ResultCode#BAD_ARGUMENTS} if the node does
+     * @param response receives {@link ResultCode#OK} and the limit, or {@link ResultCode#BAD_ARGUMENTS} if the node does
      *     not contain a number
      */
-    void read(@Nullable Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> answer) {
+    void read(@Nullable Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> response) {
         queues.session().submit(ZkRequest.readNode(path.max(), watcher), session, outcome -> {
             if (outcome.ok()) {
                 Integer max = PermitPath.decode(outcome.get().data());
-                answer.accept(max == null ? ResultCode.BAD_ARGUMENTS : ResultCode.OK, max == null ? initial : max);
+                response.accept(max == null ? ResultCode.BAD_ARGUMENTS : ResultCode.OK, max == null ? initial : max);
             } else if (outcome.code() == ResultCode.NO_NODE && watcher != null) {
-                watchMissing(watcher, session, answer);
+                watchMissing(watcher, session, response);
             } else {
-                answer.accept(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code(), initial);
+                response.accept(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code(), initial);
             }
         });
     }
 
     private void watchMissing(
-            Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> answer) {
+            Watcher watcher, @Nullable ServerSession session, BiConsumer<ResultCode, Integer> response) {
         queues.session().submit(ZkRequest.nodeExists(path.max(), watcher), session, outcome -> {
             if (outcome.ok()) {
-                read(watcher, session, answer); // It was set concurrently.
+                read(watcher, session, response); // It was set concurrently.
             } else {
-                answer.accept(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code(), initial);
+                response.accept(outcome.code() == ResultCode.NO_NODE ? ResultCode.OK : outcome.code(), initial);
             }
         });
     }
@@ -67,7 +67,7 @@ final class SemaphoreLimit {
         queues.session().submit(ZkRequest.writeNode(path.max(), data, -1), null, written -> {
             boolean again = written.code() == ResultCode.CONNECTION_LOST && round < ROUNDS_MAX;
             if (written.code() == ResultCode.NO_NODE && round < ROUNDS_MAX) {
-                queues.makeParents(path.queue(), made -> {
+                queues.createParents(path.queue(), made -> {
                     if (made == ResultCode.NO_AUTH) {
                         end(made, done);
                     } else {
@@ -83,20 +83,21 @@ final class SemaphoreLimit {
     }
 
     private void create(byte[] data, Runnable again, CompletableFuture<Void> done) {
-        queues.session().submit(ZkRequest.createNode(path.max(), data, ZkRequest.Mode.PERSISTENT), null, created -> {
-            switch (created.code()) {
-                case NODE_EXISTS, NO_NODE, CONNECTION_LOST -> again.run();
-                default -> end(created.code(), done);
-            }
-        });
+        queues.session()
+                .submit(ZkRequest.createNode(path.max(), data, ZkRequest.NodeMode.PERSISTENT), null, created -> {
+                    switch (created.code()) {
+                        case NODE_EXISTS, NO_NODE, CONNECTION_LOST -> again.run();
+                        default -> end(created.code(), done);
+                    }
+                });
     }
 
     private void end(ResultCode code, CompletableFuture<Void> done) {
         if (code == ResultCode.OK) {
             done.complete(null);
         } else {
-            done.completeExceptionally(
-                    ClientExceptions.noAnswer(queues.core, "cannot set the maximum of semaphore " + path.name(), code));
+            done.completeExceptionally(ClientExceptions.unavailable(
+                    queues.core, "cannot set the maximum of semaphore " + path.name(), code));
         }
     }
 }

@@ -43,25 +43,25 @@ final class SingleLease implements LockLease {
 
     @Override
     public FencingToken token() {
-        hold.used();
+        hold.recordUse();
         return hold.token;
     }
 
     @Override
     public LockGuard guard() {
-        hold.used();
+        hold.recordUse();
         return hold.guard();
     }
 
     @Override
     public boolean isValid() {
-        hold.used();
+        hold.recordUse();
         return released.get() == null && hold.isValid();
     }
 
     @Override
     public Duration remaining() {
-        hold.used();
+        hold.recordUse();
         return released.get() == null ? Duration.ofNanos(hold.remainingNanos()) : Duration.ZERO;
     }
 
@@ -90,14 +90,15 @@ final class SingleLease implements LockLease {
         Objects.requireNonNull(callback, "callback");
         Objects.requireNonNull(executor, "executor");
         var unused = hold.lost.thenAccept(
-                reason -> hold.queues.core.callbacks().handOver(executor, () -> callback.accept(reason)));
+                reason -> hold.queues.core.callbacks().dispatchTo(executor, () -> callback.accept(reason)));
     }
 
     @Override
     public void onRevoke(Runnable callback, Executor executor) {
         Objects.requireNonNull(callback, "callback");
         Objects.requireNonNull(executor, "executor");
-        var unused = hold.askedBack().thenRun(() -> hold.queues.core.callbacks().handOver(executor, callback));
+        var unused = hold.revocationRequested()
+                .thenRun(() -> hold.queues.core.callbacks().dispatchTo(executor, callback));
     }
 
     @Override
@@ -137,8 +138,9 @@ final class SingleLease implements LockLease {
 
     /** Returns whether this is a lease of that kind on that lock. */
     boolean isOf(QueuePath path, EntryKind kind) {
-        EntryName entry =
-                hold.entryPath().startsWith(path.path() + "/") ? EntryName.parse(path.nodeOf(hold.entryPath())) : null;
+        EntryName entry = hold.entryPath().startsWith(path.path() + "/")
+                ? EntryName.parse(path.entryName(hold.entryPath()))
+                : null;
         return entry != null && entry.kind() == kind;
     }
 
@@ -210,9 +212,9 @@ final class SingleLease implements LockLease {
 
         void start() {
             ZkRequest<Transaction.MultiReply> both = Transaction.multi(List.of(
-                    ZkRequest.createNode(readerPath, queues.ownerBytes(writer.options), ZkRequest.Mode.EPHEMERAL),
+                    ZkRequest.createNode(readerPath, queues.ownerBytes(writer.options), ZkRequest.NodeMode.EPHEMERAL),
                     ZkRequest.deleteNode(writer.entryPath(), -1)));
-            queues.session().submit(both, writer.home, outcome -> {
+            queues.session().submit(both, writer.ownerSession, outcome -> {
                 if (outcome.ok()) {
                     onDecided(outcome);
                 } else {
@@ -225,36 +227,36 @@ final class SingleLease implements LockLease {
             Transaction.MultiReply reply = outcome.get();
             switch (reply.code()) {
                 case OK -> granted(reply.created(0).stat().czxid());
-                case NODE_EXISTS -> look(); // An earlier request succeeded.
+                case NODE_EXISTS -> readReaderEntry(); // An earlier request succeeded.
                 default -> onFailed(reply.code(), this::start);
             }
         }
 
-        private void look() {
-            queues.session().submit(ZkRequest.nodeExists(readerPath, null), writer.home, outcome -> {
+        private void readReaderEntry() {
+            queues.session().submit(ZkRequest.nodeExists(readerPath, null), writer.ownerSession, outcome -> {
                 if (!outcome.ok()) {
-                    onFailed(outcome.code(), this::look);
-                } else if (outcome.get().ephemeralOwner() == writer.home.id()) {
+                    onFailed(outcome.code(), this::readReaderEntry);
+                } else if (outcome.get().ephemeralOwner() == writer.ownerSession.id()) {
                     granted(outcome.get().czxid());
                 } else {
-                    onFailed(ResultCode.NODE_EXISTS, this::look);
+                    onFailed(ResultCode.NODE_EXISTS, this::readReaderEntry);
                 }
             });
         }
 
         private void granted(long czxid) {
-            if (!writer.home.alive()) { // Closed or expired before the response arrived.
+            if (!writer.ownerSession.alive()) { // Closed or expired before the response arrived.
                 fail(ResultCode.SESSION_EXPIRED);
                 return;
             }
             HeldLock reader = new HeldLock(writer, readerPath, czxid);
-            reader.begin(false);
-            reader.count();
+            reader.startMonitoring(false);
+            reader.recordGrant();
             result.complete(reader);
         }
 
         private void onFailed(ResultCode code, Runnable again) {
-            queues.core.repeatAfter(code, again, this::fail);
+            queues.core.retryIfTransient(code, again, this::fail);
         }
 
         private void fail(ResultCode code) {
@@ -263,9 +265,9 @@ final class SingleLease implements LockLease {
                 case NO_NODE, SESSION_EXPIRED, CLOSED ->
                     result.completeExceptionally(new LeaseLostException(lock + " was lost during the downgrade"));
                 default -> {
-                    queues.leave(List.of(writer.entryPath(), readerPath), writer.home);
+                    queues.leave(List.of(writer.entryPath(), readerPath), writer.ownerSession);
                     result.completeExceptionally(
-                            new ServiceUnavailableException(lock + " cannot be downgraded: " + code.asAnswer()));
+                            new ServiceUnavailableException(lock + " cannot be downgraded: " + code.description()));
                 }
             }
         }

@@ -21,14 +21,14 @@ final class ThreadHoldCounts {
     record Key(Thread thread, String name, boolean readWrite) {}
 
     /** The lease is a read lease if the thread holds only the read lock. */
-    private static final class Held {
+    private static final class HoldCount {
         LockLease lease;
         int exclusive;
         int shared;
         /** Whether {@link #isHeld} reported the loss, after which the thread may never call {@code unlock}. */
         boolean lossReported;
 
-        Held(LockLease lease) {
+        HoldCount(LockLease lease) {
             this.lease = lease;
         }
 
@@ -45,10 +45,10 @@ final class ThreadHoldCounts {
         }
     }
 
-    private final Map<Key, Held> held = new ConcurrentHashMap<>();
+    private final Map<Key, HoldCount> held = new ConcurrentHashMap<>();
 
     boolean isHeld(Key key, boolean asReader) {
-        Held mine = held.get(key);
+        HoldCount mine = held.get(key);
         if (mine == null || mine.count(asReader) == 0) {
             return false;
         }
@@ -64,7 +64,7 @@ final class ThreadHoldCounts {
      * @throws IllegalStateException if the thread holds only the read lock and requests the write lock
      */
     boolean reenter(Key key, boolean asReader) {
-        Held mine = held.get(key);
+        HoldCount mine = held.get(key);
         if (mine == null) {
             return false;
         }
@@ -85,7 +85,7 @@ final class ThreadHoldCounts {
     /** Records a newly acquired lease. */
     void enter(Key key, LockLease lease, boolean asReader) {
         SingleLease.holdOf(lease).bindToThread();
-        Held mine = new Held(lease);
+        HoldCount mine = new HoldCount(lease);
         mine.add(1, asReader);
         held.put(key, mine);
     }
@@ -97,7 +97,7 @@ final class ThreadHoldCounts {
      * @throws LeaseLostException if the lock was lost
      */
     boolean leave(Key key, boolean asReader) {
-        Held mine = held.get(key);
+        HoldCount mine = held.get(key);
         if (mine == null || mine.count(asReader) == 0) {
             return false;
         }

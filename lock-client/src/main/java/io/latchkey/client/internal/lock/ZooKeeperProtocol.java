@@ -32,18 +32,18 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     @Override
     public void start() {
-        if (!attempt.canDoWithoutLatchkey()) {
+        if (!attempt.checkStockProtocolSupported()) {
             return;
         }
         if (attempt.onlyIfFree()) {
-            queues.listings.list(path.path(), null, this::onFirstLook);
+            queues.listings.list(path.path(), null, this::onInitialListing);
         } else {
             enter();
         }
     }
 
     /** Handles the initial listing of a zero-wait attempt, for which a held lock costs one read and no transaction. */
-    private void onFirstLook(RequestResult<QueueSnapshot> outcome) {
+    private void onInitialListing(RequestResult<QueueSnapshot> outcome) {
         if (attempt.isDone()) {
             return;
         }
@@ -54,8 +54,8 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
             attempt.withdraw();
         } else if (outcome.code() != ResultCode.CONNECTION_LOST) {
             attempt.fail(outcome.code());
-        } else if (attempt.mayTryAgain()) {
-            queues.listings.list(path.path(), null, this::onFirstLook);
+        } else if (attempt.countRetry()) {
+            queues.listings.list(path.path(), null, this::onInitialListing);
         }
     }
 
@@ -63,21 +63,21 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     /** Creates the entry and lists the queue in one pipelined round trip. */
     private void enter() {
-        if (!attempt.canDoWithoutLatchkey() || !attempt.mayTryAgain()) {
+        if (!attempt.checkStockProtocolSupported() || !attempt.countRetry()) {
             return;
         }
-        ServerSession session = attempt.home();
-        queues.session().submit(attempt.creation(), session, this::onCreated);
+        ServerSession session = attempt.ownerSession();
+        queues.session().submit(attempt.createRequest(), session, this::onCreated);
         int round = attempt.rounds();
         queues.listings.list(path.path(), session, outcome -> {
-            if (round == attempt.rounds() && attempt.node() != null) {
-                onListedAtOnce(outcome);
+            if (round == attempt.rounds() && attempt.entryName() != null) {
+                onPipelinedListing(outcome);
             }
         });
     }
 
-    private void onListedAtOnce(RequestResult<QueueSnapshot> outcome) {
-        if (outcome.serverSession() == attempt.home()) {
+    private void onPipelinedListing(RequestResult<QueueSnapshot> outcome) {
+        if (outcome.serverSession() == attempt.ownerSession()) {
             onListed(outcome);
         } else {
             list(); // The listing was not pipelined after all.
@@ -88,11 +88,12 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         switch (outcome.code()) {
             case OK -> {
                 ZkRequest.Created created = outcome.get();
-                attempt.entered(path.nodeOf(created.path()), created.stat().czxid(), outcome);
+                attempt.onEntryCreated(
+                        path.entryName(created.path()), created.stat().czxid(), outcome);
             }
             case NO_NODE -> attempt.makeParents(this::enter);
             case CONNECTION_LOST -> {
-                attempt.belongsTo(outcome.serverSession());
+                attempt.bindToSession(outcome.serverSession());
                 recover();
             }
             default -> attempt.fail(outcome.code());
@@ -104,7 +105,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
      * what the previous one forwarded.
      */
     void recover() {
-        ServerSession session = attempt.home();
+        ServerSession session = attempt.ownerSession();
         if (session == null || !session.alive()) {
             attempt.fail(ResultCode.SESSION_EXPIRED);
             return;
@@ -121,7 +122,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     /** Retries for as long as the session lives. Giving up earlier could leak an entry. */
     private void recoverAfter(ResultCode code) {
-        queues.core.repeatAfter(code, this::recover, attempt::fail);
+        queues.core.retryIfTransient(code, this::recover, attempt::fail);
     }
 
     private void onRecovered(ServerSession session, @Nullable EntryName found) {
@@ -147,7 +148,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     private void adopt(EntryName found, RequestResult<NodeStat> outcome) {
-        attempt.entered(found.name(), outcome.get().czxid(), outcome);
+        attempt.onEntryCreated(found.name(), outcome.get().czxid(), outcome);
         list();
     }
 
@@ -155,14 +156,14 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     /** Determines the entry's position. */
     void list() {
-        ServerSession session = attempt.home();
+        ServerSession session = attempt.ownerSession();
         if (!attempt.isDone() && session != null) {
             queues.listings.list(path.path(), session, this::onListed);
         }
     }
 
     private void onListed(RequestResult<QueueSnapshot> outcome) {
-        String mine = attempt.node();
+        String mine = attempt.entryName();
         if (attempt.isDone() || mine == null) {
             return;
         }
@@ -173,10 +174,10 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         } else if (!outcome.ok() || outcome.get().indexOf(mine) < 0) {
             attempt.failRemoved();
         } else {
-            if (outcome.get().hasKazoos()) {
-                queues.kazooWarnings.on(path.entry(mine));
+            if (outcome.get().hasKazooEntries()) {
+                queues.kazooWarnings.warnOnce(path.entry(mine));
             }
-            decide(outcome.get().before(mine));
+            decide(outcome.get().blockerOf(mine));
         }
     }
 
@@ -195,13 +196,13 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     }
 
     private void watchOwn() {
-        String mine = attempt.node();
+        String mine = attempt.entryName();
         if (!attempt.mayBeVictim() || watchedOwn != null || mine == null) {
             return;
         }
         String own = path.entry(mine);
         watchedOwn = own;
-        queues.session().submit(ZkRequest.readNode(own, ownWatcher), attempt.home(), outcome -> {
+        queues.session().submit(ZkRequest.readNode(own, ownWatcher), attempt.ownerSession(), outcome -> {
             if (attempt.isDone()) {
                 queues.session().unwatch(own, ownWatcher);
             } else if (outcome.code() == ResultCode.NO_NODE || outcome.code() == ResultCode.CONNECTION_LOST) {
@@ -215,7 +216,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     private void onOwnEntry(WatchEvent event) {
         watchedOwn = null;
-        if (event.kind() == WatchEvent.Kind.DELETED) {
+        if (event.kind() == WatchEvent.EventType.DELETED) {
             list();
         } else {
             watchOwn();
@@ -229,7 +230,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     private void watch(String predecessor) {
         unwatchPredecessor();
         watched = predecessor;
-        queues.session().submit(ZkRequest.readNode(predecessor, watcher), attempt.home(), outcome -> {
+        queues.session().submit(ZkRequest.readNode(predecessor, watcher), attempt.ownerSession(), outcome -> {
             if (attempt.isDone()) {
                 queues.session().unwatch(predecessor, watcher);
             } else if (outcome.code() == ResultCode.NO_NODE || outcome.code() == ResultCode.CONNECTION_LOST) {

@@ -18,14 +18,14 @@ final class CallbackThreads implements Executor {
     static final int THREADS_MAX = 256;
 
     private static final int THREADS = 2;
-    private static final int PATIENCE_MILLIS = 50;
+    private static final int STALL_CHECK_MILLIS = 50;
     private static final int IDLE_SECONDS = 10;
 
     private final ThreadPoolExecutor pool;
     private final Executor later =
-            CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private long ended; // The completed task count at the last check.
+            CompletableFuture.delayedExecutor(STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+    private final AtomicBoolean checkScheduled = new AtomicBoolean();
+    private long completedAtLastCheck; // The completed task count at the last check.
 
     /** @param name the thread name prefix */
     CallbackThreads(String name) {
@@ -46,27 +46,27 @@ final class CallbackThreads implements Executor {
     @Override
     public void execute(Runnable task) {
         pool.execute(task);
-        lookIfTasksWait();
+        scheduleStallCheck();
     }
 
-    private void lookIfTasksWait() {
-        if (!pool.getQueue().isEmpty() && looking.compareAndSet(false, true)) {
-            later.execute(this::look);
+    private void scheduleStallCheck() {
+        if (!pool.getQueue().isEmpty() && checkScheduled.compareAndSet(false, true)) {
+            later.execute(this::growIfStalled);
         }
     }
 
     /** Adds threads if needed. Never runs concurrently. */
-    private void look() {
+    private void growIfStalled() {
         long endedNow = pool.getCompletedTaskCount();
         if (pool.getQueue().isEmpty()) {
             pool.setCorePoolSize(THREADS);
-        } else if (endedNow == ended) {
+        } else if (endedNow == completedAtLastCheck) {
             int more = Math.min(2 * pool.getCorePoolSize(), THREADS_MAX);
             pool.setMaximumPoolSize(more); // First, since the core size must not exceed it.
             pool.setCorePoolSize(more);
         }
-        ended = endedNow;
-        looking.set(false);
-        lookIfTasksWait();
+        completedAtLastCheck = endedNow;
+        checkScheduled.set(false);
+        scheduleStallCheck();
     }
 }

@@ -18,7 +18,7 @@ final class DnsResolver {
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
 
     private final Network network;
-    private final Map<String, CompletableFuture<List<InetAddress>>> underWay = new HashMap<>();
+    private final Map<String, CompletableFuture<List<InetAddress>>> inFlight = new HashMap<>();
 
     DnsResolver(Network network) {
         this.network = network;
@@ -28,23 +28,23 @@ final class DnsResolver {
      * Resolves all addresses of a host. Completes on the network thread, or fails with {@link UnknownHostException}.
      */
     CompletionStage<List<InetAddress>> lookUp(String host) {
-        CompletableFuture<List<InetAddress>> already = underWay.get(host);
+        CompletableFuture<List<InetAddress>> already = inFlight.get(host);
         if (already != null) {
             return already;
         }
-        CompletableFuture<List<InetAddress>> asked = new CompletableFuture<>();
-        underWay.put(host, asked);
+        CompletableFuture<List<InetAddress>> requested = new CompletableFuture<>();
+        inFlight.put(host, requested);
         if (NUMERIC.matcher(host).matches()) {
-            ask(host, asked);
+            resolve(host, requested);
         } else {
-            Thread thread = new Thread(() -> ask(host, asked), "latchkey-lookup");
+            Thread thread = new Thread(() -> resolve(host, requested), "latchkey-lookup");
             thread.setDaemon(true);
             thread.start();
         }
-        return asked;
+        return requested;
     }
 
-    private void ask(String host, CompletableFuture<List<InetAddress>> asked) {
+    private void resolve(String host, CompletableFuture<List<InetAddress>> requested) {
         List<InetAddress> found = new ArrayList<>();
         UnknownHostException unknown = null;
         try {
@@ -54,11 +54,11 @@ final class DnsResolver {
         }
         UnknownHostException failure = unknown;
         boolean unused = network.offer(() -> {
-            underWay.remove(host);
+            inFlight.remove(host);
             if (failure == null) {
-                asked.complete(found);
+                requested.complete(found);
             } else {
-                asked.completeExceptionally(failure);
+                requested.completeExceptionally(failure);
             }
         });
     }

@@ -136,10 +136,10 @@ public final class SelectorNetwork implements Network {
         }
         awake.set(true);
         for (SelectionKey key : selector.selectedKeys()) {
-            guarded(((SocketConnection) key.attachment())::ready);
+            guarded(((SocketConnection) key.attachment())::onReady);
         }
         selector.selectedKeys().clear();
-        for (Runnable due = timers.due(); due != null; due = timers.due()) {
+        for (Runnable due = timers.pollDue(); due != null; due = timers.pollDue()) {
             guarded(due);
         }
         runTasks(TASKS_MAX);
@@ -220,7 +220,7 @@ public final class SelectorNetwork implements Network {
 
         /** Returns the next due task, or null. A periodic task is rescheduled from now, however late it is. */
         @Nullable
-        Runnable due() {
+        Runnable pollDue() {
             Timer next = timers.peek();
             long now = clock.nanos();
             if (next == null || next.dueNanos - now > 0) {
@@ -298,12 +298,12 @@ public final class SelectorNetwork implements Network {
                     network.offer(opened::finishConnect);
                 }
             } catch (IOException | RuntimeException e) { // A RuntimeException indicates an invalid address.
-                network.offer(() -> opened.fail(words(e)));
+                network.offer(() -> opened.fail(describe(e)));
             }
         }
 
         /** Handles readiness reported by the selector. */
-        void ready() {
+        void onReady() {
             SelectionKey now = key;
             if (now == null || !now.isValid()) {
                 return;
@@ -326,13 +326,13 @@ public final class SelectorNetwork implements Network {
                     return;
                 }
             } catch (IOException e) {
-                fail(words(e));
+                fail(describe(e));
                 return;
             }
             if (timeout != null) {
                 timeout.run();
             }
-            interest(0);
+            updateInterestOps(0);
             connected.accept(this);
         }
 
@@ -340,10 +340,10 @@ public final class SelectorNetwork implements Network {
         public void listen(Consumer<byte[]> bytes, Consumer<String> broken) {
             this.reader = bytes;
             this.broken = broken;
-            interest(SelectionKey.OP_READ);
+            updateInterestOps(SelectionKey.OP_READ);
         }
 
-        private void interest(int ops) {
+        private void updateInterestOps(int ops) {
             if (open && key != null) {
                 key.interestOps(ops);
             }
@@ -356,7 +356,7 @@ public final class SelectorNetwork implements Network {
                 try {
                     count = channel.read(buffer);
                 } catch (IOException e) {
-                    fail(words(e));
+                    fail(describe(e));
                     return;
                 }
                 if (count < 0) {
@@ -387,21 +387,21 @@ public final class SelectorNetwork implements Network {
                 for (ByteBuffer next = unsent.peek(); next != null; next = unsent.peek()) {
                     channel.write(next);
                     if (next.hasRemaining()) {
-                        interest(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+                        updateInterestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
                         return;
                     }
                     unsent.remove();
                 }
-                interest(SelectionKey.OP_READ);
+                updateInterestOps(SelectionKey.OP_READ);
             } catch (IOException e) {
-                network.offer(() -> fail(words(e))); // Deferred, since the caller may be in the middle of a write.
+                network.offer(() -> fail(describe(e))); // Deferred, since the caller may be in the middle of a write.
             }
         }
 
-        private void fail(String why) {
+        private void fail(String reason) {
             if (open) {
                 close();
-                broken.accept(why);
+                broken.accept(reason);
             }
         }
 
@@ -422,7 +422,7 @@ public final class SelectorNetwork implements Network {
             }
         }
 
-        private static String words(Exception e) {
+        private static String describe(Exception e) {
             return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         }
 

@@ -38,17 +38,17 @@ public final class TlsNetwork implements Network {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
-        Attempt attempt = new Attempt(connected, failed);
+        ConnectAttempt attempt = new ConnectAttempt(connected, failed);
         plain.connect(address, timeoutMillis, opened -> attempt.begin(opened, engine, timeoutMillis), attempt::fail);
     }
 
     /** One connection attempt, whose timeout includes the handshake. */
-    private final class Attempt {
+    private final class ConnectAttempt {
         private final Consumer<Connection> connected;
         private final Consumer<String> failed;
-        private boolean over;
+        private boolean finished;
 
-        Attempt(Consumer<Connection> connected, Consumer<String> failed) {
+        ConnectAttempt(Consumer<Connection> connected, Consumer<String> failed) {
             this.connected = connected;
             this.failed = failed;
         }
@@ -56,7 +56,7 @@ public final class TlsNetwork implements Network {
         void begin(Connection opened, SSLEngine engine, long timeoutMillis) {
             TlsConnection secure = TlsConnection.begin(opened, engine, this::succeed, this::fail);
             Runnable unused = schedule(timeoutMillis, false, () -> {
-                if (!over) {
+                if (!finished) {
                     secure.close();
                     fail("TLS handshake timed out after " + timeoutMillis
                             + " ms; check that TLS is enabled on this port");
@@ -65,14 +65,14 @@ public final class TlsNetwork implements Network {
         }
 
         private void succeed(Connection secure) {
-            over = true;
+            finished = true;
             connected.accept(secure);
         }
 
-        void fail(String why) {
-            if (!over) {
-                over = true;
-                failed.accept(why);
+        void fail(String reason) {
+            if (!finished) {
+                finished = true;
+                failed.accept(reason);
             }
         }
     }
@@ -131,7 +131,7 @@ public final class TlsNetwork implements Network {
         private ByteBuffer decrypted;
         private @Nullable Consumer<Connection> connected;
         private @Nullable Consumer<byte[]> reader;
-        private Consumer<String> broken = why -> {};
+        private Consumer<String> broken = reason -> {};
         private boolean open = true;
 
         private TlsConnection(
@@ -150,9 +150,9 @@ public final class TlsNetwork implements Network {
             plain.listen(begun::onBytes, begun::onClosed);
             try {
                 engine.beginHandshake();
-                begun.goOn();
+                begun.advance();
             } catch (SSLException e) {
-                begun.fail(words(e));
+                begun.fail(describe(e));
             }
             return begun;
         }
@@ -161,17 +161,20 @@ public final class TlsNetwork implements Network {
             ByteBuffer all = ByteBuffer.allocate(encrypted.remaining() + bytes.length);
             encrypted = all.put(encrypted).put(bytes).flip();
             try {
-                goOn();
+                advance();
             } catch (SSLException e) {
-                fail(words(e));
+                fail(describe(e));
             }
         }
 
-        private void onClosed(String why) {
-            fail(connected == null ? why : why + " before the TLS handshake; check that TLS is enabled on this port");
+        private void onClosed(String reason) {
+            fail(
+                    connected == null
+                            ? reason
+                            : reason + " before the TLS handshake; check that TLS is enabled on this port");
         }
 
-        private void goOn() throws SSLException {
+        private void advance() throws SSLException {
             boolean moved = true;
             while (open && moved) {
                 HandshakeStatus status = engine.getHandshakeStatus();
@@ -184,11 +187,11 @@ public final class TlsNetwork implements Network {
                 } else {
                     moved = unwrap();
                 }
-                tellConnected();
+                notifyConnected();
             }
         }
 
-        private void tellConnected() {
+        private void notifyConnected() {
             Consumer<Connection> hears = connected;
             boolean done = engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
             if (open && hears != null && done && engine.getSession().isValid()) {
@@ -209,7 +212,7 @@ public final class TlsNetwork implements Network {
                 byte[] bytes = new byte[decrypted.flip().remaining()];
                 decrypted.get(bytes);
                 decrypted.clear();
-                tell(bytes);
+                deliver(bytes);
             }
             if (result.getStatus() == Status.CLOSED) {
                 fail("closed by the server");
@@ -217,7 +220,7 @@ public final class TlsNetwork implements Network {
             return result.getStatus() == Status.OK && (result.bytesConsumed() > 0 || result.bytesProduced() > 0);
         }
 
-        private void tell(byte[] bytes) {
+        private void deliver(byte[] bytes) {
             if (reader == null) {
                 early.add(bytes);
             } else if (open) {
@@ -241,7 +244,7 @@ public final class TlsNetwork implements Network {
                     wrap(from);
                 }
             } catch (SSLException e) {
-                fail(words(e));
+                fail(describe(e));
             }
         }
 
@@ -255,16 +258,16 @@ public final class TlsNetwork implements Network {
             }
         }
 
-        private void fail(String why) {
+        private void fail(String reason) {
             if (open) {
                 boolean early = connected != null;
                 close();
-                (early ? failed : broken).accept(why);
+                (early ? failed : broken).accept(reason);
             }
         }
 
-        private static String words(SSLException e) {
-            return "TLS handshake failed: " + TlsHandshakeDiagnostics.why(e);
+        private static String describe(SSLException e) {
+            return "TLS handshake failed: " + TlsHandshakeDiagnostics.describe(e);
         }
 
         @Override

@@ -97,7 +97,7 @@ public final class VertxNetwork implements Network {
 
     private static final class OfVertx implements Connection {
         private final NetSocket socket;
-        private Consumer<String> broken = why -> {};
+        private Consumer<String> broken = reason -> {};
 
         OfVertx(NetSocket socket) {
             this.socket = socket;
@@ -111,10 +111,10 @@ public final class VertxNetwork implements Network {
             socket.closeHandler(ignored -> fail("closed by the server"));
         }
 
-        private void fail(String why) {
+        private void fail(String reason) {
             Consumer<String> hears = broken;
             broken = again -> {};
-            hears.accept(why);
+            hears.accept(reason);
         }
 
         @Override
@@ -124,7 +124,7 @@ public final class VertxNetwork implements Network {
 
         @Override
         public void close() {
-            broken = why -> {};
+            broken = reason -> {};
             socket.close();
         }
 

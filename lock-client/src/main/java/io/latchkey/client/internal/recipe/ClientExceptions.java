@@ -17,13 +17,13 @@ public final class ClientExceptions {
      */
     public static LatchkeyException of(SharedClientState core, String what, ResultCode code) {
         return switch (code) {
-            case UNAVAILABLE, CONNECTION_LOST, SESSION_EXPIRED, CLOSED -> noAnswer(core, what, code);
+            case UNAVAILABLE, CONNECTION_LOST, SESSION_EXPIRED, CLOSED -> unavailable(core, what, code);
             default -> new LatchkeyException(what + ": " + reason(core, code));
         };
     }
 
     /** Returns the exception for calls that only fail with unavailability. */
-    public static ServiceUnavailableException noAnswer(SharedClientState core, String what, ResultCode code) {
+    public static ServiceUnavailableException unavailable(SharedClientState core, String what, ResultCode code) {
         return new ServiceUnavailableException(what + ": " + reason(core, code));
     }
 
@@ -31,15 +31,15 @@ public final class ClientExceptions {
         return switch (code) {
             case UNAVAILABLE, CONNECTION_LOST ->
                 "timed out waiting for a connection; last error: "
-                        + core.session().lastTrouble();
+                        + core.session().lastError();
             case SESSION_EXPIRED -> "the session expired";
             case CLOSED -> "the client has been closed";
-            default -> code.asAnswer();
+            default -> code.description();
         };
     }
 
     /** Returns the exception for a change with an unknown outcome. */
-    public static OutcomeUnknownException unknown(String what, String why) {
-        return new OutcomeUnknownException(what + ": " + why + "; the write may or may not have been applied");
+    public static OutcomeUnknownException outcomeUnknown(String what, String reason) {
+        return new OutcomeUnknownException(what + ": " + reason + "; the write may or may not have been applied");
     }
 }

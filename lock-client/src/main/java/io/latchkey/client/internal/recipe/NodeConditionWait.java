@@ -18,23 +18,23 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
     private final NodeWatches watches;
     private final String what;
     private final String path;
-    private final Predicate<NodeState> wanted;
+    private final Predicate<NodeState> condition;
     private final long millis;
-    private final Consumer<NodeState> listener = this::onSight;
+    private final Consumer<NodeState> listener = this::onNodeState;
 
     /**
      * Thread-safe.
      *
      * @param what the subject, for error messages
-     * @param wanted the condition, evaluated on the event loop; may throw {@link LatchkeyException}
+     * @param condition the condition, evaluated on the event loop; may throw {@link LatchkeyException}
      */
     public NodeConditionWait(
-            NodeWatches watches, String what, String path, Predicate<NodeState> wanted, Duration atMost) {
+            NodeWatches watches, String what, String path, Predicate<NodeState> condition, Duration atMost) {
         super(watches.core());
         this.watches = watches;
         this.what = what;
         this.path = path;
-        this.wanted = wanted;
+        this.condition = condition;
         this.millis = millis(atMost);
     }
 
@@ -50,14 +50,14 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
         watches.add(path, listener);
     }
 
-    private void onSight(NodeState sight) {
+    private void onNodeState(NodeState sight) {
         if (isDone()) {
             return;
         }
         try {
             if (sight.node() == null && !sight.absent()) {
                 throw ClientExceptions.of(core, what, sight.code());
-            } else if (wanted.test(sight)) {
+            } else if (condition.test(sight)) {
                 succeed(true);
             }
         } catch (LatchkeyException e) {
@@ -70,7 +70,7 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
             succeed(false);
         } else {
             fail(new ServiceUnavailableException(what + ": timed out while disconnected; last error: "
-                    + core.session().lastTrouble()));
+                    + core.session().lastError()));
         }
     }
 

@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
 public final class NodeRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
     private static final long PAUSE_MILLIS = 50;
-    private static final long REFUSED_PAUSE_MILLIS_MAX = 5_000;
+    private static final long REJECTED_PAUSE_MILLIS_MAX = 5_000;
 
     private final SharedClientState core;
     private final String path;
     private final ServerSession home;
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
-    private long refusedPauseMillis = PAUSE_MILLIS;
+    private long rejectedPauseMillis = PAUSE_MILLIS;
     private boolean maybeDone;
 
     private NodeRemoval(SharedClientState core, String path, ServerSession home, boolean maybeDone) {
@@ -48,7 +48,7 @@ public final class NodeRemoval {
     private static CompletableFuture<Boolean> begin(
             SharedClientState core, String path, ServerSession home, boolean maybeDone) {
         NodeRemoval removal = new NodeRemoval(core, path, home, maybeDone);
-        removal.ask();
+        removal.sendDelete();
         return removal.result;
     }
 
@@ -99,7 +99,7 @@ public final class NodeRemoval {
         }
     }
 
-    private void ask() {
+    private void sendDelete() {
         core.session().submit(ZkRequest.deleteNode(path, -1), home, outcome -> {
             switch (outcome.code()) {
                 case OK -> end(true);
@@ -107,10 +107,10 @@ public final class NodeRemoval {
                 case SESSION_EXPIRED, CLOSED -> end(false);
                 case CONNECTION_LOST -> {
                     maybeDone = true;
-                    ask();
+                    sendDelete();
                 }
-                case UNAVAILABLE, THROTTLED -> core.loop().after(PAUSE_MILLIS, this::ask);
-                default -> refused(outcome.code());
+                case UNAVAILABLE, THROTTLED -> core.loop().after(PAUSE_MILLIS, this::sendDelete);
+                default -> onRejected(outcome.code());
             }
         });
     }
@@ -121,12 +121,12 @@ public final class NodeRemoval {
         }
     }
 
-    private void refused(ResultCode code) {
-        String trouble = "cannot remove " + path + " yet: " + code.asAnswer();
-        if (result.completeExceptionally(new ServiceUnavailableException(trouble))) {
-            LOG.warn("{}; retrying until the session ends", trouble);
+    private void onRejected(ResultCode code) {
+        String error = "cannot remove " + path + " yet: " + code.description();
+        if (result.completeExceptionally(new ServiceUnavailableException(error))) {
+            LOG.warn("{}; retrying until the session ends", error);
         }
-        refusedPauseMillis = Math.min(REFUSED_PAUSE_MILLIS_MAX, 2 * refusedPauseMillis);
-        core.loop().after(refusedPauseMillis, this::ask);
+        rejectedPauseMillis = Math.min(REJECTED_PAUSE_MILLIS_MAX, 2 * rejectedPauseMillis);
+        core.loop().after(rejectedPauseMillis, this::sendDelete);
     }
 }

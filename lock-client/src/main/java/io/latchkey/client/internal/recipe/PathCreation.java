@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * rejection is reported as the cause. Confined to the event loop.
  */
 public final class PathCreation {
-    private @Nullable ResultCode refusal;
+    private @Nullable ResultCode rejection;
 
     private PathCreation() {}
 
@@ -34,17 +34,17 @@ public final class PathCreation {
      * @param containers the nodes under them, which the servers delete when empty
      * @param done receives {@link ResultCode#OK} if all exist
      */
-    public static void make(
+    public static void create(
             ZkSession session, List<String> lasting, List<String> containers, Consumer<ResultCode> done) {
-        session.makeRoot();
+        session.createChroot();
         PathCreation made = new PathCreation();
         lasting.forEach(path -> session.submit(
-                ZkRequest.createNode(path, null, ZkRequest.Mode.PERSISTENT),
+                ZkRequest.createNode(path, null, ZkRequest.NodeMode.PERSISTENT),
                 null,
                 outcome -> made.next(outcome.code())));
         String last = containers.get(containers.size() - 1);
         containers.forEach(path ->
-                session.submit(ZkRequest.createNode(path, null, ZkRequest.Mode.CONTAINER), null, outcome -> {
+                session.submit(ZkRequest.createNode(path, null, ZkRequest.NodeMode.CONTAINER), null, outcome -> {
                     ResultCode code = made.next(outcome.code());
                     if (path.equals(last)) {
                         done.accept(code == ResultCode.NODE_EXISTS ? ResultCode.OK : code);
@@ -54,11 +54,11 @@ public final class PathCreation {
 
     /** Takes the result of the next node and returns the result for the path so far. */
     private ResultCode next(ResultCode code) {
-        if (code == ResultCode.NO_NODE && refusal != null) {
-            return refusal;
+        if (code == ResultCode.NO_NODE && rejection != null) {
+            return rejection;
         }
         // An existing node is also rejected if the client lacks permission to create it, so its descendants decide.
-        refusal = code == ResultCode.OK || code == ResultCode.NODE_EXISTS ? null : code;
+        rejection = code == ResultCode.OK || code == ResultCode.NODE_EXISTS ? null : code;
         return code;
     }
 }

@@ -20,7 +20,7 @@ public abstract class PendingOperation<T> {
     protected final SharedClientState core;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private Loop.@Nullable Timer timer;
-    private boolean over;
+    private boolean done;
 
     /** Thread-safe. */
     protected PendingOperation(SharedClientState core) {
@@ -81,7 +81,7 @@ public abstract class PendingOperation<T> {
     // Timing and completion.
 
     public final boolean isDone() {
-        return over;
+        return done;
     }
 
     /** Runs a task after the delay unless the operation has completed. Replaces any previously scheduled task. */
@@ -94,8 +94,8 @@ public abstract class PendingOperation<T> {
 
     /** Ends the operation. {@link #succeed} or {@link #fail} delivers the result. */
     protected final void end() {
-        if (!over) {
-            over = true;
+        if (!done) {
+            done = true;
             if (timer != null) {
                 timer.cancel();
             }
@@ -110,10 +110,10 @@ public abstract class PendingOperation<T> {
     }
 
     /** Fails the operation unless it has ended. */
-    protected void fail(LatchkeyException why) {
-        if (!over) {
+    protected void fail(LatchkeyException reason) {
+        if (!done) {
             end();
-            result.completeExceptionally(why);
+            result.completeExceptionally(reason);
         }
     }
 }

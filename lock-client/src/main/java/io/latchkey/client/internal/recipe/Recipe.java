@@ -41,45 +41,45 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     protected @Nullable ServerSession home;
 
     protected final NodeWatches watches;
-    private final List<String> sights;
-    private final T nothing;
+    private final List<String> observedChildren;
+    private final T emptyResult;
     private final SessionListener sessionListener = this::onSession;
-    private final Consumer<NodeState> sightListener = this::onSight;
+    private final Consumer<NodeState> nodeListener = this::onNodeState;
     /** Whether session expiry ends the recipe, rather than only deleting its child. */
-    private boolean bound;
+    private boolean sessionBound;
 
     private long millis;
     private boolean started;
-    private boolean late;
+    private boolean timedOut;
     /** Whether the response to a write was lost. */
-    private boolean lost;
+    private boolean responseLost;
     /** The result, once only the own child remains to be deleted. */
-    private @Nullable T leaving;
+    private @Nullable T resultAfterLeave;
 
-    private @Nullable Until<T> awaited;
+    private @Nullable AwaitChange<T> awaited;
 
     // The observed state, accumulated until all responses have arrived.
     private ZkRequest.@Nullable NodeData node;
     private Map<String, @Nullable NodeStat> children = new HashMap<>();
     private List<String> names = List.of();
-    private ResultCode trouble = ResultCode.OK;
-    private int answers;
+    private ResultCode lastError = ResultCode.OK;
+    private int pendingResponses;
 
     /**
      * Thread-safe.
      *
      * @param what the subject, for error messages
-     * @param sights the children to read each time, in order, starting with the member's own
-     * @param nothing the result for a caller that has stopped waiting
+     * @param observedChildren the children to read each time, in order, starting with the member's own
+     * @param emptyResult the result for a caller that has stopped waiting
      */
-    protected Recipe(NodeWatches watches, String what, RecipePath at, List<String> sights, T nothing) {
+    protected Recipe(NodeWatches watches, String what, RecipePath at, List<String> observedChildren, T emptyResult) {
         super(watches.core());
         this.watches = watches;
         this.what = what;
         this.at = at;
-        this.own = sights.get(0);
-        this.sights = sights;
-        this.nothing = nothing;
+        this.own = observedChildren.get(0);
+        this.observedChildren = observedChildren;
+        this.emptyResult = emptyResult;
     }
 
     /**
@@ -89,15 +89,15 @@ public abstract class Recipe<T> extends PendingOperation<T> {
      * @param node null if it does not exist
      * @param children the children that were read, with null for missing ones
      * @param names the sorted names of all children
-     * @param late whether the deadline has passed, so that the member must stop waiting
-     * @param unwanted whether the caller has stopped waiting for the result
+     * @param timedOut whether the deadline has passed, so that the member must stop waiting
+     * @param cancelled whether the caller has stopped waiting for the result
      */
-    public record Folder(
+    public record ObservedState(
             ZkRequest.@Nullable NodeData node,
             Map<String, @Nullable NodeStat> children,
             List<String> names,
-            boolean late,
-            boolean unwanted) {
+            boolean timedOut,
+            boolean cancelled) {
 
         /** Returns a child's creation zxid, or 0 if it is missing or was not read. */
         public long czxid(String name) {
@@ -116,10 +116,10 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     public sealed interface Step<T> {}
 
     /** Reads more children before deciding. */
-    public record Look<T>(List<String> children) implements Step<T> {}
+    public record ReadChildren<T>(List<String> children) implements Step<T> {}
 
     /** Waits until the named child's creation zxid differs from this one, where 0 means absent. */
-    public record Until<T>(String child, long czxid) implements Step<T> {}
+    public record AwaitChange<T>(String child, long czxid) implements Step<T> {}
 
     /** Writes atomically. */
     public record Write<T>(List<ZkRequest<?>> parts) implements Step<T> {
@@ -140,10 +140,10 @@ public abstract class Recipe<T> extends PendingOperation<T> {
      *
      * @throws LatchkeyException to fail the recipe
      */
-    protected abstract Step<T> next(Folder seen);
+    protected abstract Step<T> next(ObservedState seen);
 
     /** Releases a result that the caller is no longer waiting for. */
-    protected abstract void giveBack(T result);
+    protected abstract void releaseUnclaimed(T result);
 
     // Helpers for steps.
 
@@ -158,22 +158,22 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     }
 
     /** Returns a check that the node's data is unchanged since it was observed. */
-    protected final ZkRequest<?> unchanged(Folder seen) {
+    protected final ZkRequest<?> checkUnchanged(ObservedState seen) {
         return ZkRequest.checkNode(at.path(), version(seen));
     }
 
     /** Returns the same check as a write, which fails all other transactions that make that check. */
-    protected final ZkRequest<?> changing(Folder seen) {
+    protected final ZkRequest<?> bumpVersion(ObservedState seen) {
         return ZkRequest.writeNode(
                 at.path(), seen.node() == null ? null : seen.node().data(), version(seen));
     }
 
-    private static int version(Folder seen) {
+    private static int version(ObservedState seen) {
         return seen.node() == null ? 0 : seen.node().stat().version();
     }
 
     /** Sets the timeout. Must be called before the start. */
-    public final void limit(long atMostMillis) {
+    public final void setTimeout(long atMostMillis) {
         millis = atMostMillis;
     }
 
@@ -186,58 +186,58 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         started = true;
         core.session().addListener(sessionListener);
         after(millis, this::onTimeUp);
-        bound = home == null;
-        if (bound) {
+        sessionBound = home == null;
+        if (sessionBound) {
             decide(); // This member cannot have created anything yet.
         } else {
-            look();
+            observe();
         }
     }
 
     // Reading.
 
-    private void look() {
+    private void observe() {
         unwatch();
         children = new HashMap<>();
-        trouble = ResultCode.OK;
-        answers = 1;
-        if (lost) { // This server may not have applied what the previous one forwarded.
-            lost = false;
-            ask(ZkRequest.sync(at.path()), done -> {});
+        lastError = ResultCode.OK;
+        pendingResponses = 1;
+        if (responseLost) { // This server may not have applied what the previous one forwarded.
+            responseLost = false;
+            submitRead(ZkRequest.sync(at.path()), done -> {});
         }
-        ask(ZkRequest.readNode(at.path(), null), data -> node = data);
-        sights.forEach(this::lookAt);
-        ask(
+        submitRead(ZkRequest.readNode(at.path(), null), data -> node = data);
+        observedChildren.forEach(this::readChildren);
+        submitRead(
                 ZkRequest.listChildren(at.path(), null),
                 list -> names =
                         list == null ? List.of() : list.stream().sorted().toList());
-        onAnswer();
+        onResponse();
     }
 
-    private void lookAt(String child) {
-        ask(ZkRequest.nodeExists(path(child), null), stat -> children.put(child, stat));
+    private void readChildren(String child) {
+        submitRead(ZkRequest.nodeExists(path(child), null), stat -> children.put(child, stat));
     }
 
-    private <R> void ask(ZkRequest<R> request, Consumer<@Nullable R> answer) {
-        answers++;
-        core.session().submit(request, bound ? home : null, outcome -> {
+    private <R> void submitRead(ZkRequest<R> request, Consumer<@Nullable R> response) {
+        pendingResponses++;
+        core.session().submit(request, sessionBound ? home : null, outcome -> {
             if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
-                answer.accept(outcome.reply());
-            } else if (trouble == ResultCode.OK) {
-                trouble = outcome.code();
+                response.accept(outcome.reply());
+            } else if (lastError == ResultCode.OK) {
+                lastError = outcome.code();
             }
-            onAnswer();
+            onResponse();
         });
     }
 
-    private void onAnswer() {
-        if (--answers > 0) {
+    private void onResponse() {
+        if (--pendingResponses > 0) {
             return;
         }
-        if (trouble == ResultCode.OK) {
+        if (lastError == ResultCode.OK) {
             decide();
         } else {
-            core.repeatAfter(trouble, this::look, this::stop);
+            core.retryIfTransient(lastError, this::observe, this::stop);
         }
     }
 
@@ -246,22 +246,22 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     private void decide() {
         Step<T> step;
         try {
-            step = next(new Folder(node, Collections.unmodifiableMap(children), names, late, isDone()));
+            step = next(new ObservedState(node, Collections.unmodifiableMap(children), names, timedOut, isDone()));
         } catch (LatchkeyException e) {
             stop(e);
             return;
         }
-        if (step instanceof Look<T> more) {
-            answers = 1;
-            more.children().forEach(this::lookAt);
-            onAnswer();
-        } else if (step instanceof Until<T> until) {
+        if (step instanceof ReadChildren<T> more) {
+            pendingResponses = 1;
+            more.children().forEach(this::readChildren);
+            onResponse();
+        } else if (step instanceof AwaitChange<T> until) {
             awaited = until;
-            watches.add(path(until.child()), sightListener);
+            watches.add(path(until.child()), nodeListener);
         } else if (step instanceof Write<T> write) {
             write(write.parts());
         } else if (step instanceof Leave<T> leave && home != null) {
-            leaving = leave.result();
+            resultAfterLeave = leave.result();
             // A rejected removal counts as done, since it can only be retried in the background.
             var unused = NodeRemoval.of(core, path(own), home).whenComplete((was, failure) -> finish(leave.result()));
         } else {
@@ -270,7 +270,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
     }
 
     private void write(List<ZkRequest<?>> parts) {
-        ServerSession session = bound || (home != null && home.alive()) ? home : null;
+        ServerSession session = sessionBound || (home != null && home.alive()) ? home : null;
         if (parts.size() == 1) {
             core.session().submit(parts.get(0), session, outcome -> onWritten(outcome, outcome.code()));
         } else {
@@ -288,9 +288,9 @@ public abstract class Recipe<T> extends PendingOperation<T> {
             home = outcome.serverSession();
         }
         if (code == ResultCode.NO_NODE && node == null) {
-            at.makeContainer(core.session(), made -> {
+            at.createContainer(core.session(), made -> {
                 if (made == ResultCode.OK || made == ResultCode.CONNECTION_LOST) {
-                    look();
+                    observe();
                 } else {
                     stop(made);
                 }
@@ -300,20 +300,20 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         } else {
             switch (code) {
                 // The next read reveals the outcome, including concurrent updates.
-                case OK, NO_NODE, NODE_EXISTS, BAD_VERSION, SESSION_EXPIRED -> look();
+                case OK, NO_NODE, NODE_EXISTS, BAD_VERSION, SESSION_EXPIRED -> observe();
                 case CONNECTION_LOST -> {
-                    lost = true;
-                    look();
+                    responseLost = true;
+                    observe();
                 }
-                default -> core.repeatAfter(code, this::look, this::stop);
+                default -> core.retryIfTransient(code, this::observe, this::stop);
             }
         }
     }
 
     // Waiting.
 
-    private void onSight(NodeState sight) {
-        Until<T> until = awaited;
+    private void onNodeState(NodeState sight) {
+        AwaitChange<T> until = awaited;
         if (until == null) {
             return;
         }
@@ -329,14 +329,14 @@ public abstract class Recipe<T> extends PendingOperation<T> {
 
     private void unwatch() {
         if (awaited != null) {
-            watches.remove(path(awaited.child()), sightListener);
+            watches.remove(path(awaited.child()), nodeListener);
             awaited = null;
         }
     }
 
     private void onSession(ConnectionState state, @Nullable ServerSession session) {
         if (state == ConnectionState.EXPIRED && awaited != null) {
-            look();
+            observe();
         }
     }
 
@@ -344,41 +344,41 @@ public abstract class Recipe<T> extends PendingOperation<T> {
 
     private void onTimeUp() {
         if (core.session().state() == ConnectionState.CONNECTED) {
-            after(GRACE_MILLIS, this::onNoAnswer);
+            after(GRACE_MILLIS, this::onNoResponse);
         } else {
-            onNoAnswer();
+            onNoResponse();
         }
         hurry();
     }
 
-    private void onNoAnswer() {
-        if (leaving != null) {
-            succeed(leaving);
+    private void onNoResponse() {
+        if (resultAfterLeave != null) {
+            succeed(resultAfterLeave);
         } else {
             fail(new ServiceUnavailableException(what + ": timed out waiting for a response; last error: "
-                    + core.session().lastTrouble()));
+                    + core.session().lastError()));
         }
     }
 
     @Override
     public void withdraw() {
-        if (!succeed(nothing)) {
-            var unused = result().thenAccept(this::giveBack);
+        if (!succeed(emptyResult)) {
+            var unused = result().thenAccept(this::releaseUnclaimed);
         }
         hurry();
     }
 
     private void hurry() {
-        late = true;
+        timedOut = true;
         if (awaited != null) {
-            look();
+            observe();
         }
     }
 
     private void finish(T result) {
         core.session().removeListener(sessionListener);
         if (!succeed(result)) {
-            giveBack(result);
+            releaseUnclaimed(result);
         }
     }
 
@@ -386,13 +386,13 @@ public abstract class Recipe<T> extends PendingOperation<T> {
         stop(ClientExceptions.of(core, what, code));
     }
 
-    private void stop(LatchkeyException why) {
+    private void stop(LatchkeyException reason) {
         unwatch();
         core.session().removeListener(sessionListener);
         if (home != null) {
             var unused = NodeRemoval.of(core, path(own), home);
         }
-        fail(why);
+        fail(reason);
     }
 
     @Override

@@ -33,23 +33,24 @@ public record RecipePath(String root, String kind, String name) {
     }
 
     /** Creates the ancestors, as containers under the root, and reports the result of the last. */
-    public void makeParents(ZkSession session, Consumer<ResultCode> done) {
-        make(session, path().lastIndexOf('/'), done);
+    public void createParents(ZkSession session, Consumer<ResultCode> done) {
+        create(session, path().lastIndexOf('/'), done);
     }
 
     /** Creates the ancestors and the node itself as containers. */
-    public void makeContainer(ZkSession session, Consumer<ResultCode> done) {
-        make(session, path().length(), done);
+    public void createContainer(ZkSession session, Consumer<ResultCode> done) {
+        create(session, path().length(), done);
     }
 
-    private void make(ZkSession session, int length, Consumer<ResultCode> done) {
+    private void create(ZkSession session, int length, Consumer<ResultCode> done) {
         String below = path().substring(root.length(), length);
-        PathCreation.make(session, PathCreation.levels("", root), PathCreation.levels(root, below), done);
+        PathCreation.create(session, PathCreation.levels("", root), PathCreation.levels(root, below), done);
     }
 
     /** Creates the persistent node if it is absent. Completes on the event loop. Thread-safe. */
-    public CompletableFuture<Void> make(SharedClientState core, String what) {
-        return write(core, what, ZkRequest.createNode(path(), null, ZkRequest.Mode.PERSISTENT), ResultCode.NODE_EXISTS);
+    public CompletableFuture<Void> create(SharedClientState core, String what) {
+        return write(
+                core, what, ZkRequest.createNode(path(), null, ZkRequest.NodeMode.PERSISTENT), ResultCode.NODE_EXISTS);
     }
 
     /** Deletes the node if it exists. Completes on the event loop. Thread-safe. */
@@ -83,7 +84,7 @@ public record RecipePath(String root, String kind, String name) {
             if (outcome.ok() || outcome.code() == settled) {
                 end.accept(settled);
             } else if (outcome.code() == ResultCode.NO_NODE) {
-                makeParents(core.session(), again);
+                createParents(core.session(), again);
             } else {
                 again.accept(outcome.code());
             }

@@ -9,9 +9,9 @@ final class DataLossDetector {
     private static final int PAUSES_MIN = 4;
 
     private final long limitNanos;
-    private boolean heard;
-    private long heardAtNanos;
-    private long heardForNanos;
+    private boolean reported;
+    private long lastReportNanos;
+    private long accumulatedNanos;
 
     /** @param limitNanos how long servers must keep reporting missing changes */
     DataLossDetector(long limitNanos) {
@@ -20,20 +20,20 @@ final class DataLossDetector {
 
     /** Records that a server lacks changes that the client has seen. */
     void serverIsBehind(long nowNanos) {
-        if (heard) {
-            heardForNanos += Math.min(nowNanos - heardAtNanos, limitNanos / PAUSES_MIN);
+        if (reported) {
+            accumulatedNanos += Math.min(nowNanos - lastReportNanos, limitNanos / PAUSES_MIN);
         }
-        heard = true;
-        heardAtNanos = nowNanos;
+        reported = true;
+        lastReportNanos = nowNanos;
     }
 
     boolean isCertain() {
-        return heardForNanos >= limitNanos;
+        return accumulatedNanos >= limitNanos;
     }
 
     /** Resets the detector because a server has all changes, or the client has given up on them. */
-    void forget() {
-        heard = false;
-        heardForNanos = 0;
+    void reset() {
+        reported = false;
+        accumulatedNanos = 0;
     }
 }

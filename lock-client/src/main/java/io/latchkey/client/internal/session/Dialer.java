@@ -45,7 +45,7 @@ final class Dialer {
     private int lookedUp;
 
     private int attempt;
-    private int sentAway;
+    private int onRedirected;
     private boolean stopped;
     private Loop.@Nullable Timer timer;
 
@@ -60,7 +60,7 @@ final class Dialer {
     }
 
     /** The pending connection request, which the next attempt replaces. */
-    private record Caller(int attempt, Consumer<Connection> connected, Consumer<String> failed) {}
+    private record DialRequest(int attempt, Consumer<Connection> connected, Consumer<String> failed) {}
 
     /**
      * Dials the next address, now or after a pause, abandoning any earlier attempt. Calls exactly one of the callbacks,
@@ -68,7 +68,7 @@ final class Dialer {
      */
     void dial(Consumer<Connection> connected, Consumer<String> failed) {
         cancelTimer();
-        Caller caller = new Caller(++attempt, connected, failed);
+        DialRequest caller = new DialRequest(++attempt, connected, failed);
         if (!addresses.isEmpty()) {
             connect(caller);
         } else if (lookedUp > 0 && lookedUp % servers.size() == 0) {
@@ -78,11 +78,11 @@ final class Dialer {
         }
     }
 
-    private boolean isDone(Caller caller) {
+    private boolean isDone(DialRequest caller) {
         return stopped || caller.attempt != attempt;
     }
 
-    private void lookUp(Caller caller) {
+    private void lookUp(DialRequest caller) {
         if (lookedUp++ % servers.size() == 0) {
             foundBefore = found;
             found = 0;
@@ -108,13 +108,13 @@ final class Dialer {
         });
     }
 
-    private void fail(Caller caller, String why) {
+    private void fail(DialRequest caller, String reason) {
         if (!isDone(caller)) {
-            caller.failed.accept(why);
+            caller.failed.accept(reason);
         }
     }
 
-    private void connect(Caller caller) {
+    private void connect(DialRequest caller) {
         InetSocketAddress address = addresses.remove();
         network.connect(
                 address,
@@ -126,25 +126,25 @@ final class Dialer {
                         caller.connected.accept(connection);
                     }
                 },
-                why -> fail(caller, address + ": " + why));
+                reason -> fail(caller, address + ": " + reason));
     }
 
     /** Resets the backoff after a server accepted the session. */
-    void succeeded() {
+    void onSessionEstablished() {
         lookedUp = 0;
         addresses.clear(); // They may have changed by the next connection.
-        sentAway = 0;
+        onRedirected = 0;
         backoff.reset();
     }
 
     /** Records that a usable server redirected the client to the leader. */
-    void sentAway() {
-        sentAway++;
+    void onRedirected() {
+        onRedirected++;
     }
 
     /** Returns whether another redirect is acceptable. Redirects are limited because the leader may be unreachable. */
-    boolean mayChoose() {
-        return sentAway < ROUNDS_TO_LEADER * (Math.max(servers.size(), Math.max(found, foundBefore)) - 1);
+    boolean mayAcceptRedirect() {
+        return onRedirected < ROUNDS_TO_LEADER * (Math.max(servers.size(), Math.max(found, foundBefore)) - 1);
     }
 
     void stop() {

@@ -8,5 +8,5 @@ public interface EntryListener {
     void onStatus(EntryStatus entry);
 
     /** Called if the current server does not push entry status. No further calls follow. */
-    void onUnfollowed();
+    void onPushUnsupported();
 }

@@ -23,25 +23,25 @@ final class EntryTable {
         listeners.remove(path);
     }
 
-    void tell(EntryStatus entry) {
+    void dispatch(EntryStatus entry) {
         EntryListener listener = listeners.get(entry.path());
         if (listener != null) {
             listener.onStatus(entry);
         }
     }
 
-    void unfollow(String path) {
+    void unsubscribeAll(String path) {
         EntryListener listener = listeners.remove(path);
         if (listener != null) {
-            listener.onUnfollowed();
+            listener.onPushUnsupported();
         }
     }
 
     /** Notifies all listeners that the server no longer pushes their status. */
-    void unfollow() {
+    void unsubscribeAll() {
         List<EntryListener> all = new ArrayList<>(listeners.values());
         listeners.clear();
-        all.forEach(EntryListener::onUnfollowed);
+        all.forEach(EntryListener::onPushUnsupported);
     }
 
     /** Requests the entries' status after a reconnect. If this connection is lost too, the next one retries. */
@@ -49,14 +49,14 @@ final class EntryTable {
         for (List<String> paths : paths()) {
             session.submit(LockRequest.rejoin(paths), current, outcome -> {
                 if (outcome.ok()) {
-                    outcome.get().forEach(this::tell);
+                    outcome.get().forEach(this::dispatch);
                 } else if (outcome.code() != ResultCode.CONNECTION_LOST
                         && outcome.code() != ResultCode.SESSION_EXPIRED) {
                     LOG.warn(
                             "the server does not report lock changes for session {} ({}); falling back to watches",
                             current,
                             outcome.code());
-                    paths.forEach(this::unfollow);
+                    paths.forEach(this::unsubscribeAll);
                 }
             });
         }

@@ -11,7 +11,7 @@ import io.latchkey.protocol.ProtocolExtension;
  * @param sessionId the session id, or 0 if rejected
  * @param password the credential for resuming the session on another connection
  * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
- * @param flags see {@link #leaderElsewhere} and {@link #behind}
+ * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
  */
 record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags) {
     private static final int PASSWORD_BYTES = 16;
@@ -64,16 +64,16 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
     }
 
     /** Returns whether the server redirects the client to the leader, leaving the session unchanged. */
-    boolean leaderElsewhere() {
+    boolean isRedirectToLeader() {
         return (flags & ProtocolExtension.LEADER_ELSEWHERE) != 0;
     }
 
     /** Returns whether the server lags behind what the client has seen, leaving the session unchanged. */
-    boolean behind() {
+    boolean isServerBehind() {
         return (flags & ProtocolExtension.BEHIND) != 0;
     }
 
-    boolean refused() {
+    boolean isRejected() {
         return timeoutMillis <= 0 || sessionId == 0;
     }
 }

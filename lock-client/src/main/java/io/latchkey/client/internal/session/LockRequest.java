@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.ZkRequest.Body;
+import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
@@ -12,7 +12,7 @@ import java.util.List;
 public final class LockRequest {
     private static final int ONLY_IF_FREE = 1;
     private static final int RETRIED = 2;
-    private static final int PLACE_BYTES_MIN = 16;
+    private static final int ENTRY_BYTES_MIN = 16;
 
     private LockRequest() {}
 
@@ -41,8 +41,8 @@ public final class LockRequest {
      * @param retried whether the request may already have been sent in this session
      */
     public static ZkRequest<List<EntryStatus>> acquire(List<NewEntry> wanted, boolean onlyIfFree, boolean retried) {
-        Body body = (out, chroot) -> {
-            writeHead(out, onlyIfFree, retried);
+        BodyWriter body = (out, chroot) -> {
+            writeHeader(out, onlyIfFree, retried);
             out.writeInt(wanted.size());
             wanted.forEach(entry -> entry.write(out, chroot));
         };
@@ -54,7 +54,7 @@ public final class LockRequest {
                     }
                     return entries;
                 })
-                .since(1);
+                .requiringExtension(1);
     }
 
     /**
@@ -69,8 +69,8 @@ public final class LockRequest {
      */
     public static ZkRequest<List<EntryStatus>> takePermits(
             NewEntry entry, int permits, int initialMax, boolean onlyIfFree, boolean retried) {
-        Body body = (out, chroot) -> {
-            writeHead(out, onlyIfFree, retried);
+        BodyWriter body = (out, chroot) -> {
+            writeHeader(out, onlyIfFree, retried);
             entry.write(out, chroot);
             out.writeInt(permits);
             out.writeInt(initialMax);
@@ -82,10 +82,10 @@ public final class LockRequest {
                     }
                     return entries;
                 })
-                .since(1);
+                .requiringExtension(1);
     }
 
-    private static void writeHead(FieldWriter out, boolean onlyIfFree, boolean retried) {
+    private static void writeHeader(FieldWriter out, boolean onlyIfFree, boolean retried) {
         out.writeInt((onlyIfFree ? ONLY_IF_FREE : 0) | (retried ? RETRIED : 0));
         out.writeOpenAcl();
     }
@@ -100,12 +100,12 @@ public final class LockRequest {
                         (out, chroot) -> out.writeStrings(
                                 paths.stream().map(chroot::toServer).toList()),
                         LockRequest::entries)
-                .since(1);
+                .requiringExtension(1);
     }
 
     private static List<EntryStatus> entries(FieldReader in, Chroot chroot) {
         int count = in.readInt();
-        if (count < 0 || count > in.remaining() / PLACE_BYTES_MIN) {
+        if (count < 0 || count > in.remaining() / ENTRY_BYTES_MIN) {
             throw new MalformedFrameException(count + " entries in " + in.remaining() + " bytes");
         }
         List<EntryStatus> entries = new ArrayList<>(count);
@@ -121,9 +121,9 @@ public final class LockRequest {
      * @param path the entry's path
      * @param czxid the entry's creation zxid, or 0 if it does not exist
      */
-    public record EntryStatus(String path, long czxid, State state) {
+    public record EntryStatus(String path, long czxid, EntryState state) {
         /** The state of an entry. */
-        public enum State {
+        public enum EntryState {
             /** Waiting behind other entries. */
             QUEUED,
             /** Holding the lock. */
@@ -134,7 +134,7 @@ public final class LockRequest {
             BESIDE_KAZOO
         }
 
-        private static final State[] STATES = State.values();
+        private static final EntryState[] STATES = EntryState.values();
 
         static EntryStatus read(FieldReader in, Chroot chroot) {
             String path = chroot.toClient(in.readString());

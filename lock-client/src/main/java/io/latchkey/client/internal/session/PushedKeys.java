@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param replaced whether the full set is sent because the cluster's data was replaced
  * @param last whether this batch completes the client's state up to the zxid
  */
-public record PushedKeys(int id, boolean first, boolean replaced, boolean last, long zxid, List<Key> keys) {
+public record PushedKeys(int id, boolean first, boolean replaced, boolean last, long zxid, List<PushedKey> keys) {
     private static final int KEY_BYTES_MIN = 20;
 
     /**
@@ -27,7 +27,7 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
      * @param name the key, relative to its namespace
      * @param value null if the key was deleted
      */
-    public record Key(String name, int version, long zxid, byte @Nullable [] value) {}
+    public record PushedKey(String name, int version, long zxid, byte @Nullable [] value) {}
 
     static PushedKeys read(FieldReader in, long zxid) {
         int id = in.readInt();
@@ -36,9 +36,9 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
         if (count < 0 || count > in.remaining() / KEY_BYTES_MIN) {
             throw new MalformedFrameException(count + " keys in " + in.remaining() + " bytes");
         }
-        List<Key> keys = new ArrayList<>(count);
+        List<PushedKey> keys = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            keys.add(new Key(in.readString(), in.readInt(), in.readLong(), in.readBuffer()));
+            keys.add(new PushedKey(in.readString(), in.readInt(), in.readLong(), in.readBuffer()));
         }
         return new PushedKeys(
                 id,
@@ -65,7 +65,7 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
             listeners.remove(id);
         }
 
-        void tell(PushedKeys pushed) {
+        void dispatch(PushedKeys pushed) {
             Consumer<PushedKeys> listener = listeners.get(pushed.id());
             if (listener != null) {
                 listener.accept(pushed);

@@ -44,12 +44,12 @@ final class RequestQueue {
     }
 
     /** Removes and returns the requests that are scoped to a session. */
-    List<PendingRequest<?>> takeOfSession() {
+    List<PendingRequest<?>> takeSessionScoped() {
         return take(pending -> pending.scope != null);
     }
 
     /** Removes and returns the requests that are not scoped to a session. */
-    List<PendingRequest<?>> takeOfNoSession() {
+    List<PendingRequest<?>> takeUnscoped() {
         return take(pending -> pending.scope == null);
     }
 

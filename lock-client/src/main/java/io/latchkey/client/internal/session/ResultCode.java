@@ -48,7 +48,7 @@ public enum ResultCode {
     }
 
     /** Returns a description for error messages. */
-    public String asAnswer() {
+    public String description() {
         return "the server returned " + this + (this == NO_AUTH ? " (permission denied)" : "");
     }
 

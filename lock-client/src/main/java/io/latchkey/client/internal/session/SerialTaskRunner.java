@@ -15,22 +15,22 @@ import org.jspecify.annotations.Nullable;
 public final class SerialTaskRunner<T> {
     private final Executor executor;
     private final Consumer<T> worker;
-    private final Consumer<Deque<T>> tidy;
+    private final Consumer<Deque<T>> compactor;
     private final ReentrantLock guard = new ReentrantLock();
     private final Deque<T> waiting = new ArrayDeque<>();
-    /** Incremented by {@link #passOn}. A drain with an older number stops after its current item. */
-    private int turn;
+    /** Incremented by {@link #skipCurrent}. A drain with an older number stops after its current item. */
+    private int generation;
 
     private boolean running;
 
     /**
      * @param worker processes one item
-     * @param tidy called after each addition, one call at a time; may coalesce the queued items
+     * @param compactor called after each addition, one call at a time; may coalesce the queued items
      */
-    public SerialTaskRunner(Executor executor, Consumer<T> worker, Consumer<Deque<T>> tidy) {
+    public SerialTaskRunner(Executor executor, Consumer<T> worker, Consumer<Deque<T>> compactor) {
         this.executor = executor;
         this.worker = worker;
-        this.tidy = tidy;
+        this.compactor = compactor;
     }
 
     /** Appends an item. */
@@ -39,12 +39,12 @@ public final class SerialTaskRunner<T> {
         guard.lock();
         try {
             waiting.add(next);
-            tidy.accept(waiting);
+            compactor.accept(waiting);
             if (running) {
                 return;
             }
             running = true;
-            mine = turn;
+            mine = generation;
         } finally {
             guard.unlock();
         }
@@ -52,11 +52,11 @@ public final class SerialTaskRunner<T> {
     }
 
     /** Continues with the remaining items without waiting for the current one, which may never finish. */
-    void passOn() {
+    void skipCurrent() {
         int next;
         guard.lock();
         try {
-            next = ++turn;
+            next = ++generation;
             running = !waiting.isEmpty();
             if (!running) {
                 return;
@@ -88,7 +88,7 @@ public final class SerialTaskRunner<T> {
     private @Nullable T next(int mine) {
         guard.lock();
         try {
-            if (mine != turn) {
+            if (mine != generation) {
                 return null;
             }
             T next = waiting.poll();
@@ -113,8 +113,8 @@ public final class SerialTaskRunner<T> {
         }
 
         /** Continues with the remaining tasks without waiting for the running one. */
-        public void passOn() {
-            tasks.passOn();
+        public void skipCurrent() {
+            tasks.skipCurrent();
         }
     }
 }

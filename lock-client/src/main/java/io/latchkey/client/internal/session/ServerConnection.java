@@ -29,11 +29,11 @@ final class ServerConnection {
 
     private static final int SET_WATCHES_BYTES_MAX = 64 * 1024;
 
-    private static final WatchEvent.Kind[] KINDS = WatchEvent.Kind.values();
+    private static final WatchEvent.EventType[] KINDS = WatchEvent.EventType.values();
 
     /** The highest zxids that a session has seen, in any message and in responses only. */
-    record Seen(long lastZxid, long answeredZxid) {
-        static final Seen NOTHING = new Seen(0, 0);
+    record SeenZxids(long lastZxid, long responseZxid) {
+        static final SeenZxids NOTHING = new SeenZxids(0, 0);
     }
 
     /** Receives connection events, but never after {@link #discard}. */
@@ -41,13 +41,13 @@ final class ServerConnection {
         void onHandshake(ServerConnection link, HandshakeReply reply);
 
         /** Called when the server responds, before the rest of the frame is parsed. */
-        void onAnswered(ServerConnection link);
+        void onResponse(ServerConnection link);
 
         /** Called when a response proves that the leader received a session heartbeat at or after that time. */
         void onAcknowledged(ServerConnection link, long sentNanos);
 
         /** Called when an in-flight request completes. */
-        void onRoom(ServerConnection link);
+        void onCapacityAvailable(ServerConnection link);
 
         void onEvent(WatchEvent event);
 
@@ -55,10 +55,10 @@ final class ServerConnection {
 
         void onPushed(PushedKeys pushed);
 
-        /** Reports whether the server accepted the credentials from {@link #sendSignIn}. */
-        void onSignedIn(ServerConnection link, boolean known);
+        /** Reports whether the server accepted the credentials from {@link #sendAuth}. */
+        void onAuthResult(ServerConnection link, boolean known);
 
-        void onBroken(ServerConnection link, String why);
+        void onBroken(ServerConnection link, String reason);
     }
 
     private final Loop loop;
@@ -71,7 +71,7 @@ final class ServerConnection {
     private final Deque<PendingRequest<?>> inFlight = new ArrayDeque<>();
     private final SessionWatches watches;
     private boolean attached;
-    private boolean signingIn;
+    private boolean authenticating;
     private int extension;
     private boolean closing;
     private boolean discarded;
@@ -85,7 +85,7 @@ final class ServerConnection {
      */
     private long lastSentNanos;
 
-    private long lastHeardNanos;
+    private long lastReceivedNanos;
     private long pingNanos;
     private boolean pinging;
     /** The highest zxid in any message from the server. A server that lags behind it must not serve this client. */
@@ -94,7 +94,7 @@ final class ServerConnection {
      * The highest zxid in a response, up to which all events have arrived. An event does not prove that, because more
      * events of its transaction may follow. If the connection fails between them, the next server must send the rest.
      */
-    private long answeredZxid;
+    private long responseZxid;
 
     ServerConnection(
             Loop loop,
@@ -109,16 +109,16 @@ final class ServerConnection {
         this.chroot = chroot;
         this.watches = watches;
         this.listener = listener;
-        this.lastHeardNanos = clock.nanos();
+        this.lastReceivedNanos = clock.nanos();
         connection.listen(this::onBytes, this::broken);
     }
 
     /** @param seen the zxids seen on earlier connections */
-    void sendHandshake(Seen seen, int timeoutMillis, long sessionId, byte[] password, RequestedFeatures offer) {
+    void sendHandshake(SeenZxids seen, int timeoutMillis, long sessionId, byte[] password, RequestedFeatures offer) {
         handshakeNanos = clock.nanos();
         lastSentNanos = handshakeNanos;
         lastZxid = seen.lastZxid();
-        answeredZxid = seen.answeredZxid();
+        responseZxid = seen.responseZxid();
         HandshakeReply.writeRequest(out, lastZxid, timeoutMillis, sessionId, password, offer);
         flushLater();
     }
@@ -154,8 +154,8 @@ final class ServerConnection {
     }
 
     /** Sends the credentials. The server processes no further request until it has checked them. */
-    void sendSignIn(SignIn signIn) {
-        signingIn = true;
+    void sendAuth(SignIn signIn) {
+        authenticating = true;
         int frame = header(Xid.SIGN_IN, OpCode.AUTH);
         out.writeInt(0);
         out.writeString(signIn.scheme());
@@ -168,7 +168,7 @@ final class ServerConnection {
     void sendWatches(SessionWatches table) {
         List<List<String>> kinds =
                 List.of(table.dataPaths(), table.existPaths(), table.childrenPaths(), table.treePaths());
-        long relativeZxid = answeredZxid;
+        long relativeZxid = responseZxid;
         List<List<String>> chunk = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         int bytes = 0;
         for (int kind = 0; kind < kinds.size(); kind++) {
@@ -227,7 +227,7 @@ final class ServerConnection {
         if (discarded) {
             return;
         }
-        lastHeardNanos = clock.nanos();
+        lastReceivedNanos = clock.nanos();
         try {
             splitter.accept(bytes);
         } catch (MalformedFrameException e) {
@@ -255,7 +255,7 @@ final class ServerConnection {
             case Xid.ENTRY -> listener.onStatus(EntryStatus.read(in, chroot));
             case Xid.PUSH -> listener.onPushed(PushedKeys.read(in, zxid));
             case Xid.PING -> onPong();
-            case Xid.SIGN_IN -> checkSignedIn(error);
+            case Xid.SIGN_IN -> checkAuthResult(error);
             case Xid.SET_WATCHES -> checkWatchesSet(error);
             default -> onReply(xid, zxid, error, in);
         }
@@ -272,15 +272,15 @@ final class ServerConnection {
 
     private void onPong() {
         pinging = false;
-        listener.onAnswered(this);
+        listener.onResponse(this);
         if (!discarded) {
             listener.onAcknowledged(this, pingNanos);
         }
     }
 
-    private void checkSignedIn(int error) {
-        signingIn = false;
-        listener.onSignedIn(this, error == 0);
+    private void checkAuthResult(int error) {
+        authenticating = false;
+        listener.onAuthResult(this, error == 0);
     }
 
     private void checkWatchesSet(int error) {
@@ -298,8 +298,8 @@ final class ServerConnection {
         if (pending == null || pending.xid() != xid) {
             throw new MalformedFrameException("reply " + xid + " is out of order");
         }
-        answeredZxid = Math.max(answeredZxid, zxid);
-        listener.onAnswered(this);
+        responseZxid = Math.max(responseZxid, zxid);
+        listener.onResponse(this);
         if (discarded) {
             return; // The session has expired and all in-flight requests have failed.
         }
@@ -312,15 +312,15 @@ final class ServerConnection {
             return;
         }
         inFlight.remove();
-        pending.answered(error, zxid, in, chroot, watches);
+        pending.complete(error, zxid, in, chroot, watches);
         if (!discarded) {
-            listener.onRoom(this);
+            listener.onCapacityAvailable(this);
         }
     }
 
-    private void broken(String why) {
+    private void broken(String reason) {
         if (!discarded) {
-            listener.onBroken(this, why);
+            listener.onBroken(this, reason);
         }
     }
 
@@ -335,13 +335,14 @@ final class ServerConnection {
 
     /** Returns how long the server has been silent with a response outstanding, or -1 if none is. */
     long silentNanos(long now) {
-        long asked =
-                !attached || signingIn ? handshakeNanos : closing ? closeNanos : pinging ? pingNanos : Long.MAX_VALUE;
+        long requested = !attached || authenticating
+                ? handshakeNanos
+                : closing ? closeNanos : pinging ? pingNanos : Long.MAX_VALUE;
         PendingRequest<?> oldest = inFlight.peek();
         if (oldest != null) {
-            asked = Math.min(asked, oldest.sentNanos());
+            requested = Math.min(requested, oldest.sentNanos());
         }
-        return asked == Long.MAX_VALUE ? -1 : now - Math.max(asked, lastHeardNanos);
+        return requested == Long.MAX_VALUE ? -1 : now - Math.max(requested, lastReceivedNanos);
     }
 
     /** Returns the negotiated version of Latchkey's extension, or 0 if unsupported. */
@@ -365,8 +366,8 @@ final class ServerConnection {
         return inFlight.size();
     }
 
-    Seen seen() {
-        return new Seen(lastZxid, answeredZxid);
+    SeenZxids seen() {
+        return new SeenZxids(lastZxid, responseZxid);
     }
 
     String server() {
@@ -405,7 +406,7 @@ final class ServerConnection {
             while (bytes.length - at >= Integer.BYTES) {
                 int length = new FieldReader(bytes, at, Integer.BYTES).readInt();
                 if (length < 0 || length > FRAME_BYTES_MAX) {
-                    throw new MalformedFrameException("a frame of " + length + " bytes" + speaker(length));
+                    throw new MalformedFrameException("a frame of " + length + " bytes" + guessProtocol(length));
                 }
                 if (bytes.length - at - Integer.BYTES < length) {
                     break;
@@ -417,7 +418,7 @@ final class ServerConnection {
         }
 
         /** Identifies the protocol of a port that is commonly mistaken for the client port. */
-        private static String speaker(int firstBytes) {
+        private static String guessProtocol(int firstBytes) {
             if (firstBytes == HTTP) {
                 return "; this is an HTTP port, so use the client port, usually 2181";
             }
@@ -460,7 +461,7 @@ final class ServerConnection {
             this.sentNanos = nanos;
         }
 
-        void answered(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
+        void complete(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
             ResultCode code = error == 0 ? ResultCode.OK : ResultCode.of(error);
             R reply = code == ResultCode.OK ? request.read(in, chroot) : null;
             request.watchIn(watches, code);

@@ -46,7 +46,7 @@ public final class ServerSession {
     }
 
     /** Adjusts the number of held locks that have a lock-delay. Confined to the event loop. */
-    public void delaysLocks(int more) {
+    public void adjustDelayedLocks(int more) {
         delayedLocks += more;
     }
 

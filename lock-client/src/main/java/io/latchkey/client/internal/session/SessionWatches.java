@@ -54,13 +54,13 @@ final class SessionWatches {
     /** Removes the one-shot watches that the event triggers, and returns all watchers to notify. */
     List<Watcher> take(WatchEvent event) {
         List<Watcher> hit = new ArrayList<>(2);
-        if (event.kind() == WatchEvent.Kind.DELETED || event.kind() == WatchEvent.Kind.DATA) {
+        if (event.kind() == WatchEvent.EventType.DELETED || event.kind() == WatchEvent.EventType.DATA) {
             addAll(hit, data.remove(event.path()));
         }
-        if (event.kind() == WatchEvent.Kind.DELETED || event.kind() == WatchEvent.Kind.CREATED) {
+        if (event.kind() == WatchEvent.EventType.DELETED || event.kind() == WatchEvent.EventType.CREATED) {
             addAll(hit, exist.remove(event.path()));
         }
-        if (event.kind() == WatchEvent.Kind.DELETED || event.kind() == WatchEvent.Kind.CHILDREN) {
+        if (event.kind() == WatchEvent.EventType.DELETED || event.kind() == WatchEvent.EventType.CHILDREN) {
             addAll(hit, children.remove(event.path()));
         }
         trees.forEach((root, watchers) -> {

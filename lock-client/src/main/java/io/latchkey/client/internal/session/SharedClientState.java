@@ -31,17 +31,17 @@ public final class SharedClientState {
     private static final int QUEUED_MAX = 100_000;
     private static final long LOOP_STOP_MILLIS = 2_000;
     private static final long LOOP_START_MILLIS = 60_000;
-    private static final long AGAIN_MILLIS = 50;
+    private static final long RETRY_MILLIS = 50;
 
     private final ClientOptions options;
     private final NetworkLoop loop;
     private final ZkSession session;
     private final Callbacks callbacks;
     private final String owner;
-    private final ShutdownNotifier farewell = new ShutdownNotifier(this);
+    private final ShutdownNotifier shutdownNotifier = new ShutdownNotifier(this);
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock afterClose = new ReentrantLock();
-    private volatile boolean refused;
+    private volatile boolean authRejected;
 
     private SharedClientState(ClientOptions options, RequestedFeatures offer) {
         this.options = options;
@@ -85,7 +85,7 @@ public final class SharedClientState {
         CompletableFuture<Boolean> connected = core.connect();
         boolean open = false;
         try {
-            open = connected.get(core.startMillisMax(), TimeUnit.MILLISECONDS) || (withoutServer && !core.refused);
+            open = connected.get(core.startMillisMax(), TimeUnit.MILLISECONDS) || (withoutServer && !core.authRejected);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while connecting");
@@ -115,7 +115,7 @@ public final class SharedClientState {
         CompletableFuture<SharedClientState> opened = new CompletableFuture<>();
         var unused = core.connect()
                 .thenAccept(open -> core.callbacks.execute(() -> {
-                    if ((!open && (!withoutServer || core.refused)) || !opened.complete(core)) {
+                    if ((!open && (!withoutServer || core.authRejected)) || !opened.complete(core)) {
                         core.close();
                         opened.completeExceptionally(core.noSession());
                     }
@@ -132,8 +132,8 @@ public final class SharedClientState {
                     connected.complete(true);
                 }
             });
-            session.whenRefused(() -> {
-                refused = true;
+            session.onAuthFailure(() -> {
+                authRejected = true;
                 connected.complete(false);
             });
             session.start();
@@ -144,9 +144,10 @@ public final class SharedClientState {
     }
 
     private ServiceUnavailableException noSession() {
-        String why = refused ? "" : " within " + options.connectTimeout().toMillis() + " ms";
+        String reason =
+                authRejected ? "" : " within " + options.connectTimeout().toMillis() + " ms";
         return new ServiceUnavailableException("cannot open a session on "
-                + options.servers().servers() + why + "; last error: " + session.lastTrouble());
+                + options.servers().servers() + reason + "; last error: " + session.lastError());
     }
 
     /** Returns how long the event loop may take to start before it is considered stuck. */
@@ -173,8 +174,8 @@ public final class SharedClientState {
     }
 
     /** Returns the shutdown notifier, which is confined to the event loop. */
-    public ShutdownNotifier farewell() {
-        return farewell;
+    public ShutdownNotifier shutdownNotifier() {
+        return shutdownNotifier;
     }
 
     /** Returns a source of unpredictable random numbers. Thread-safe. */
@@ -253,10 +254,10 @@ public final class SharedClientState {
      *
      * @param otherwise receives a code that is not retryable
      */
-    public void repeatAfter(ResultCode code, Runnable again, Consumer<ResultCode> otherwise) {
+    public void retryIfTransient(ResultCode code, Runnable again, Consumer<ResultCode> otherwise) {
         switch (code) {
             case CONNECTION_LOST -> again.run();
-            case THROTTLED, UNAVAILABLE -> loop.after(AGAIN_MILLIS, again);
+            case THROTTLED, UNAVAILABLE -> loop.after(RETRY_MILLIS, again);
             default -> otherwise.accept(code);
         }
     }
@@ -337,7 +338,7 @@ public final class SharedClientState {
          * Runs a callback on a user-supplied executor, independently of other callbacks. Callbacks may be reordered;
          * use {@link SerialTaskRunner} where order matters.
          */
-        public void handOver(Executor to, Runnable task) {
+        public void dispatchTo(Executor to, Runnable task) {
             handover.execute(() -> {
                 try {
                     to.execute(guarded(task));

@@ -18,7 +18,7 @@ public final class ShutdownNotifier {
     private static final long MILLIS_MAX = 1_000;
 
     private final SharedClientState core;
-    private final List<Supplier<CompletableFuture<?>>> parts = new ArrayList<>();
+    private final List<Supplier<CompletableFuture<?>>> notifications = new ArrayList<>();
     private @Nullable Runnable cancel;
 
     ShutdownNotifier(SharedClientState core) {
@@ -27,26 +27,26 @@ public final class ShutdownNotifier {
 
     /** @param part called on the event loop; shutdown waits for its result */
     public void add(Supplier<CompletableFuture<?>> part) {
-        parts.add(part);
+        notifications.add(part);
         if (cancel == null) {
-            cancel = core.loop().network().atExit(this::say);
+            cancel = core.loop().network().atExit(this::notifyServers);
         }
     }
 
     /** Unregisters a notification. */
     public void remove(Supplier<CompletableFuture<?>> part) {
-        parts.remove(part);
-        if (parts.isEmpty() && cancel != null) {
+        notifications.remove(part);
+        if (notifications.isEmpty() && cancel != null) {
             cancel.run();
             cancel = null;
         }
     }
 
-    private void say() {
+    private void notifyServers() {
         CompletableFuture<Void> said = new CompletableFuture<>();
         core.onLoop(() -> {
             CompletableFuture<?>[] all =
-                    List.copyOf(parts).stream().map(Supplier::get).toArray(CompletableFuture[]::new);
+                    List.copyOf(notifications).stream().map(Supplier::get).toArray(CompletableFuture[]::new);
             var unused = CompletableFuture.allOf(all).whenComplete((nothing, failure) -> said.complete(null));
         });
         try {

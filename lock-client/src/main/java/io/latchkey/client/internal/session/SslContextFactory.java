@@ -41,7 +41,7 @@ public final class SslContextFactory {
      * @throws IllegalArgumentException if a file is unusable
      */
     public static SSLContext trusting(Path authorities, KeyStoreSource own) {
-        return context(authorities, new KeyManager[] {OwnCertificate.of(own)});
+        return context(authorities, new KeyManager[] {ClientKeyManager.of(own)});
     }
 
     private static SSLContext context(Path authorities, KeyManager @Nullable [] own) {
@@ -50,7 +50,7 @@ public final class SslContextFactory {
         }
         KeyStoreSource file = new KeyStoreSource(authorities);
         try {
-            KeyStore store = file.authorities(file.contents());
+            KeyStore store = file.trustStore(file.contents());
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
@@ -67,34 +67,34 @@ public final class SslContextFactory {
      * The client certificate. Applications outlive certificates, so each handshake triggers a reload for the next one.
      * Thread-safe.
      */
-    static final class OwnCertificate extends X509ExtendedKeyManager {
-        private static final Logger log = LoggerFactory.getLogger(OwnCertificate.class);
+    static final class ClientKeyManager extends X509ExtendedKeyManager {
+        private static final Logger log = LoggerFactory.getLogger(ClientKeyManager.class);
 
         private final KeyStoreSource files;
         private final ReloadingKeyManager keys;
         private final Executor readers;
 
-        private OwnCertificate(KeyStoreSource files, ReloadingKeyManager keys, Executor readers) {
+        private ClientKeyManager(KeyStoreSource files, ReloadingKeyManager keys, Executor readers) {
             this.files = files;
             this.keys = keys;
             this.readers = readers;
         }
 
         /** @throws IllegalArgumentException if a file is unusable */
-        static OwnCertificate of(KeyStoreSource files) {
+        static ClientKeyManager of(KeyStoreSource files) {
             return of(files, ForkJoinPool.commonPool());
         }
 
         /** @param readers reads the files, off the event loop because that may be slow */
-        static OwnCertificate of(KeyStoreSource files, Executor readers) {
+        static ClientKeyManager of(KeyStoreSource files, Executor readers) {
             try {
-                return new OwnCertificate(files, ReloadingKeyManager.of(files), readers);
+                return new ClientKeyManager(files, ReloadingKeyManager.of(files), readers);
             } catch (IOException e) {
                 throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
             }
         }
 
-        private void readAgain() {
+        private void reload() {
             try {
                 if (keys.refresh()) {
                     log.info("reloaded {}; new connections use the updated certificate", files);
@@ -107,14 +107,14 @@ public final class SslContextFactory {
         @Override
         public @Nullable String chooseEngineClientAlias(
                 String[] keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-            readers.execute(this::readAgain);
+            readers.execute(this::reload);
             return keys.chooseEngineClientAlias(keyType, issuers, engine);
         }
 
         @Override
         public @Nullable String chooseClientAlias(
                 String[] keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-            readers.execute(this::readAgain);
+            readers.execute(this::reload);
             return keys.chooseClientAlias(keyType, issuers, socket);
         }
 

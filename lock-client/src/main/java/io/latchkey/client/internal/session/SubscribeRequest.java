@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.ZkRequest.Body;
+import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
@@ -10,8 +10,8 @@ import java.util.Map;
 public final class SubscribeRequest {
     private SubscribeRequest() {}
 
-    private static ZkRequest<Boolean> of(OpCode op, Body body) {
-        return ZkRequest.unordered(op, body, ZkRequest.DONE).since(ProtocolExtension.PUSHED);
+    private static ZkRequest<Boolean> of(OpCode op, BodyWriter body) {
+        return ZkRequest.unordered(op, body, ZkRequest.DONE).requiringExtension(ProtocolExtension.PUSH_VERSION);
     }
 
     /**
@@ -21,14 +21,14 @@ public final class SubscribeRequest {
      * @param application the application name shown to operators
      * @param instance the instance of the application
      */
-    public record Who(long client, String application, String instance, Map<String, String> labels) {}
+    public record SubscriberIdentity(long client, String application, String instance, Map<String, String> labels) {}
 
     /**
      * Subscribes to the keys under a path.
      *
      * @param held the zxid up to which the client has everything, or -1 if it has nothing
      */
-    public static ZkRequest<Boolean> follow(int id, String path, long held, Who who) {
+    public static ZkRequest<Boolean> subscribe(int id, String path, long held, SubscriberIdentity who) {
         return of(OpCode.FOLLOW, (out, chroot) -> {
             out.writeInt(id);
             out.writeString(chroot.toServer(path));
@@ -45,7 +45,7 @@ public final class SubscribeRequest {
     }
 
     /** Ends a subscription. */
-    public static ZkRequest<Boolean> unfollow(int id) {
+    public static ZkRequest<Boolean> unsubscribe(int id) {
         return of(OpCode.UNFOLLOW, (out, chroot) -> out.writeInt(id));
     }
 
@@ -54,7 +54,7 @@ public final class SubscribeRequest {
      *
      * @param key the key, relative to its namespace
      */
-    public record Refused(String key, int version, String reason) {}
+    public record RejectedValue(String key, int version, String reason) {}
 
     /**
      * Acknowledges delivery.
@@ -62,12 +62,12 @@ public final class SubscribeRequest {
      * @param zxid the zxid up to which the application has applied everything
      * @param refused the values that it has not applied
      */
-    public static ZkRequest<Boolean> taken(int id, long zxid, List<Refused> refused) {
+    public static ZkRequest<Boolean> acknowledge(int id, long zxid, List<RejectedValue> refused) {
         return of(OpCode.TAKEN, (out, chroot) -> {
             out.writeInt(id);
             out.writeLong(zxid);
             out.writeInt(refused.size());
-            for (Refused each : refused) {
+            for (RejectedValue each : refused) {
                 out.writeString(each.key());
                 out.writeInt(each.version());
                 out.writeString(each.reason());

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.ZkRequest.Body;
+import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
 import io.latchkey.client.internal.session.ZkRequest.Created;
 import io.latchkey.client.internal.session.ZkRequest.NodeData;
 import io.latchkey.protocol.FieldReader;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transaction {
     private Transaction() {}
 
-    private static Body body(List<? extends ZkRequest<?>> parts) {
+    private static BodyWriter body(List<? extends ZkRequest<?>> parts) {
         return (out, chroot) -> {
             for (ZkRequest<?> part : parts) {
                 writeHeader(out, part.op().type(), false);
@@ -38,7 +38,7 @@ public final class Transaction {
      *
      * @return null if the operation succeeded
      */
-    private static @Nullable ResultCode readTrouble(FieldReader in) {
+    private static @Nullable ResultCode readOpError(FieldReader in) {
         int opcode = in.readInt();
         in.readBool();
         in.readInt(); // The error code, repeated.
@@ -49,10 +49,10 @@ public final class Transaction {
      * The result of a multi.
      *
      * @param code the code of the failed operation
-     * @param faulty its zero-based index, or -1 if all succeeded
+     * @param failedIndex its zero-based index, or -1 if all succeeded
      * @param replies the responses of the operations, or empty unless all succeeded
      */
-    public record MultiReply(ResultCode code, int faulty, List<Object> replies) {
+    public record MultiReply(ResultCode code, int failedIndex, List<Object> replies) {
         /** Returns the response to a {@link ZkRequest#createNode}. */
         public Created created(int part) {
             return (Created) replies.get(part);
@@ -64,11 +64,11 @@ public final class Transaction {
         return ZkRequest.ordered(OpCode.MULTI, body(parts), (in, chroot) -> {
             List<Object> replies = new ArrayList<>(parts.size());
             for (int i = 0; i < parts.size(); i++) {
-                ResultCode trouble = readTrouble(in);
-                if (trouble == null) {
+                ResultCode error = readOpError(in);
+                if (error == null) {
                     replies.add(parts.get(i).read(in, chroot));
-                } else if (trouble != ResultCode.OK) {
-                    return new MultiReply(trouble, i, List.of());
+                } else if (error != ResultCode.OK) {
+                    return new MultiReply(error, i, List.of());
                 }
             }
             if (replies.size() != parts.size()) {
@@ -106,7 +106,7 @@ public final class Transaction {
                 W done = (W) reply.replies().get(guards.size());
                 return new GuardedReply<>(ResultCode.OK, null, done);
             }
-            Guard failed = reply.faulty() < guards.size() ? guards.get(reply.faulty()) : null;
+            Guard failed = reply.failedIndex() < guards.size() ? guards.get(reply.failedIndex()) : null;
             boolean gone = failed != null && failed.version() < 0 && reply.code() == ResultCode.NO_NODE;
             return new GuardedReply<>(gone ? ResultCode.UNGUARDED : reply.code(), failed, null);
         });
@@ -132,12 +132,12 @@ public final class Transaction {
         ZkRequest<NodeData> key = ZkRequest.readNode(path, null);
         ZkRequest<NodeData> counted = ZkRequest.readNode(history, null);
         return ZkRequest.unordered(OpCode.MULTI_READ, body(List.of(key, counted)), (in, chroot) -> {
-                    ResultCode trouble = readTrouble(in);
-                    NodeData value = trouble == null ? key.read(in, chroot) : null;
-                    NodeData past = readTrouble(in) == null ? counted.read(in, chroot) : null;
+                    ResultCode error = readOpError(in);
+                    NodeData value = error == null ? key.read(in, chroot) : null;
+                    NodeData past = readOpError(in) == null ? counted.read(in, chroot) : null;
                     return new KeyReply(
-                            trouble == null ? ResultCode.OK : trouble, value, past == null ? null : past.stat());
+                            error == null ? ResultCode.OK : error, value, past == null ? null : past.stat());
                 })
-                .since(1);
+                .requiringExtension(1);
     }
 }

@@ -7,9 +7,9 @@ package io.latchkey.client.internal.session;
  * @param path the changed node
  * @param zxid the transaction that changed it, or -1 if unknown, as for changes missed during a reconnect
  */
-public record WatchEvent(Kind kind, String path, long zxid) {
+public record WatchEvent(EventType kind, String path, long zxid) {
     /** The type of change. */
-    public enum Kind {
+    public enum EventType {
         CREATED,
         DELETED,
         DATA,

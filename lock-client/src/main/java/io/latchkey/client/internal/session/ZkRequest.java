@@ -14,34 +14,39 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ZkRequest<R> {
     /** For requests whose response has no content. */
-    static final Answer<Boolean> DONE = (in, chroot) -> true;
+    static final ResponseReader<Boolean> DONE = (in, chroot) -> true;
 
     private final OpCode op;
     /** The required extension version, or 0 for standard ZooKeeper requests. */
     final int extension;
 
     final boolean ordered;
-    private final Body body;
-    private final Answer<R> answer;
-    private final @Nullable Watching watching;
+    private final BodyWriter body;
+    private final ResponseReader<R> answer;
+    private final @Nullable WatchRegistration watching;
 
     /** Writes the request body. */
-    interface Body {
+    interface BodyWriter {
         void write(FieldWriter out, Chroot chroot);
     }
 
     /** Reads the body of a successful response. */
-    interface Answer<R> {
+    interface ResponseReader<R> {
         R read(FieldReader in, Chroot chroot);
     }
 
     /** Registers the watch that the server set for this request, if any. */
-    interface Watching {
+    interface WatchRegistration {
         void in(SessionWatches watches, ResultCode code);
     }
 
     private ZkRequest(
-            OpCode op, int extension, boolean ordered, Body body, Answer<R> answer, @Nullable Watching watching) {
+            OpCode op,
+            int extension,
+            boolean ordered,
+            BodyWriter body,
+            ResponseReader<R> answer,
+            @Nullable WatchRegistration watching) {
         this.op = op;
         this.extension = extension;
         this.ordered = ordered;
@@ -54,7 +59,7 @@ public final class ZkRequest<R> {
      * Creates a request that the leader orders, so that a successful response proves that the leader received a session
      * heartbeat.
      */
-    static <R> ZkRequest<R> ordered(OpCode op, Body body, Answer<R> answer) {
+    static <R> ZkRequest<R> ordered(OpCode op, BodyWriter body, ResponseReader<R> answer) {
         return new ZkRequest<>(op, 0, true, body, answer, null);
     }
 
@@ -62,7 +67,7 @@ public final class ZkRequest<R> {
      * Creates a request whose response proves nothing about the leader. Even a partitioned server serves reads, and a
      * sync may complete before the heartbeat reaches the leader.
      */
-    static <R> ZkRequest<R> unordered(OpCode op, Body body, Answer<R> answer) {
+    static <R> ZkRequest<R> unordered(OpCode op, BodyWriter body, ResponseReader<R> answer) {
         return new ZkRequest<>(op, 0, false, body, answer, null);
     }
 
@@ -70,11 +75,11 @@ public final class ZkRequest<R> {
      * Marks the request as requiring this version of Latchkey's extension or later. It must not be sent to other
      * servers.
      */
-    ZkRequest<R> since(int version) {
+    ZkRequest<R> requiringExtension(int version) {
         return new ZkRequest<>(op, version, ordered, body, answer, watching);
     }
 
-    private ZkRequest<R> watching(@Nullable Watching with) {
+    private ZkRequest<R> watching(@Nullable WatchRegistration with) {
         return new ZkRequest<>(op, extension, ordered, body, answer, with);
     }
 
@@ -101,7 +106,7 @@ public final class ZkRequest<R> {
     // Writes.
 
     /** The creation mode of a node. */
-    public enum Mode {
+    public enum NodeMode {
         PERSISTENT(0, OpCode.CREATE2),
         EPHEMERAL(1, OpCode.CREATE2),
         EPHEMERAL_SEQUENTIAL(3, OpCode.CREATE2),
@@ -110,7 +115,7 @@ public final class ZkRequest<R> {
         private final int flags;
         private final OpCode op;
 
-        Mode(int flags, OpCode op) {
+        NodeMode(int flags, OpCode op) {
             this.flags = flags;
             this.op = op;
         }
@@ -120,7 +125,7 @@ public final class ZkRequest<R> {
     public record Created(String path, NodeStat stat) {}
 
     /** Creates a node with an open ACL. */
-    public static ZkRequest<Created> createNode(String path, byte @Nullable [] data, Mode mode) {
+    public static ZkRequest<Created> createNode(String path, byte @Nullable [] data, NodeMode mode) {
         return ordered(
                 mode.op,
                 (out, chroot) -> writeNew(out, chroot.toServer(path), data, mode),
@@ -129,10 +134,11 @@ public final class ZkRequest<R> {
 
     /** Creates one of the chroot's nodes. */
     static ZkRequest<Boolean> createRoot(String serverPath) {
-        return ordered(Mode.PERSISTENT.op, (out, chroot) -> writeNew(out, serverPath, null, Mode.PERSISTENT), DONE);
+        return ordered(
+                NodeMode.PERSISTENT.op, (out, chroot) -> writeNew(out, serverPath, null, NodeMode.PERSISTENT), DONE);
     }
 
-    private static void writeNew(FieldWriter out, String serverPath, byte @Nullable [] data, Mode mode) {
+    private static void writeNew(FieldWriter out, String serverPath, byte @Nullable [] data, NodeMode mode) {
         out.writeString(serverPath);
         out.writeBuffer(data);
         out.writeOpenAcl();
@@ -149,7 +155,7 @@ public final class ZkRequest<R> {
         return ordered(OpCode.CHECK, withNumber(path, version), DONE);
     }
 
-    private static Body withNumber(String path, int number) {
+    private static BodyWriter withNumber(String path, int number) {
         return (out, chroot) -> {
             out.writeString(chroot.toServer(path));
             out.writeInt(number);
@@ -158,7 +164,7 @@ public final class ZkRequest<R> {
 
     /** Replaces a node's data. Version -1 matches any. */
     public static ZkRequest<NodeStat> writeNode(String path, byte @Nullable [] data, int version) {
-        Body body = (out, chroot) -> {
+        BodyWriter body = (out, chroot) -> {
             out.writeString(chroot.toServer(path));
             out.writeBuffer(data);
             out.writeInt(version);
@@ -167,14 +173,14 @@ public final class ZkRequest<R> {
     }
 
     /** Attaches an author and comment, for the history of a configuration key, to a write. */
-    public static <R> ZkRequest<R> noted(String author, String comment, ZkRequest<R> write) {
-        Body body = (out, chroot) -> {
+    public static <R> ZkRequest<R> withMetadata(String author, String comment, ZkRequest<R> write) {
+        BodyWriter body = (out, chroot) -> {
             out.writeString(author);
             out.writeString(comment);
             out.writeInt(write.op.type());
             write.write(out, chroot);
         };
-        return ordered(OpCode.NOTED, body, write.answer).since(ProtocolExtension.NOTED);
+        return ordered(OpCode.NOTED, body, write.answer).requiringExtension(ProtocolExtension.METADATA_VERSION);
     }
 
     // Reads. If a watcher is given, the server sets a one-shot watch.
@@ -184,7 +190,7 @@ public final class ZkRequest<R> {
 
     /** Checks whether a node exists, and sets the watch in either case. */
     public static ZkRequest<NodeStat> nodeExists(String path, @Nullable Watcher watcher) {
-        return look(OpCode.EXISTS, path, watcher != null, (in, chroot) -> NodeStat.read(in))
+        return readRequest(OpCode.EXISTS, path, watcher != null, (in, chroot) -> NodeStat.read(in))
                 .watching(
                         watcher == null
                                 ? null
@@ -202,8 +208,8 @@ public final class ZkRequest<R> {
         return readNode(path, watcher, (in, chroot) -> new NodeData(in.readBuffer(), NodeStat.read(in)));
     }
 
-    static <R> ZkRequest<R> readNode(String path, @Nullable Watcher watcher, Answer<R> answer) {
-        return look(OpCode.GET_DATA, path, watcher != null, answer)
+    static <R> ZkRequest<R> readNode(String path, @Nullable Watcher watcher, ResponseReader<R> answer) {
+        return readRequest(OpCode.GET_DATA, path, watcher != null, answer)
                 .watching(
                         watcher == null
                                 ? null
@@ -219,8 +225,8 @@ public final class ZkRequest<R> {
         return listChildren(OpCode.GET_CHILDREN, path, watcher, (in, chroot) -> in.readStrings());
     }
 
-    static <R> ZkRequest<R> listChildren(OpCode op, String path, @Nullable Watcher watcher, Answer<R> answer) {
-        return look(op, path, watcher != null, answer)
+    static <R> ZkRequest<R> listChildren(OpCode op, String path, @Nullable Watcher watcher, ResponseReader<R> answer) {
+        return readRequest(op, path, watcher != null, answer)
                 .watching(
                         watcher == null
                                 ? null
@@ -231,8 +237,8 @@ public final class ZkRequest<R> {
                                 });
     }
 
-    static <R> ZkRequest<R> look(OpCode op, String path, boolean watch, Answer<R> answer) {
-        Body body = (out, chroot) -> {
+    static <R> ZkRequest<R> readRequest(OpCode op, String path, boolean watch, ResponseReader<R> answer) {
+        BodyWriter body = (out, chroot) -> {
             out.writeString(chroot.toServer(path));
             out.writeBool(watch);
         };

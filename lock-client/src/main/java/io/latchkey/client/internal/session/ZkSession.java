@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A session with a cluster that spans reconnections and is replaced when it expires.
  *
- * <p>Confined to the event loop, except for {@link #state}, {@link #serverSession} and {@link #lastTrouble}.
+ * <p>Confined to the event loop, except for {@link #state}, {@link #serverSession} and {@link #lastError}.
  *
  * <p>Once the local clock indicates that a session may have expired, it <em>is</em> expired, even if a server would
  * still accept it. The old session is closed on the server before a new one is opened, so that none of its ephemerals
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class ZkSession {
     private static final Logger LOG = LoggerFactory.getLogger(ZkSession.class);
     /** A ping is sent after a third of the timeout, and an unresponsive server is abandoned after another third. */
-    private static final int PARTS = 3;
+    private static final int TIMEOUT_DIVISOR = 3;
 
     /** The in-flight limit per connection. More could delay pings until the session expires. */
     private static final int IN_FLIGHT_MAX = 1_024;
@@ -39,7 +39,7 @@ public final class ZkSession {
      * The number of rejections after which credentials are considered invalid. One server may not know a new user or
      * token yet.
      */
-    private static final int REFUSALS = 2;
+    private static final int AUTH_FAILURES_MAX = 2;
 
     private static final String REFUSED =
             "authentication failed: the access token is unknown, revoked or expired, or the password is"
@@ -61,18 +61,18 @@ public final class ZkSession {
     private final RequestQueue queue;
     private volatile ConnectionState state = ConnectionState.CONNECTING;
     private volatile @Nullable ServerSession serverSession;
-    private volatile String lastTrouble = "no server has responded yet";
+    private volatile String lastError = "no server has responded yet";
     private @Nullable ServerSession sessionToClose;
     private @Nullable ServerConnection link;
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
-    private long lookedNanos;
+    private long lastCheckNanos;
     /** Authentication failures since the last successful connection. */
-    private int refusals;
+    private int authFailures;
 
-    private Runnable whenRefused = () -> {};
+    private Runnable onAuthFailure = () -> {};
 
-    private ServerConnection.Seen seen = ServerConnection.Seen.NOTHING;
-    private final DataLossDetector lostHistory;
+    private ServerConnection.SeenZxids seen = ServerConnection.SeenZxids.NOTHING;
+    private final DataLossDetector dataLossDetector;
 
     private Loop.@Nullable Timer housekeeping;
     private @Nullable Runnable whenClosed;
@@ -82,9 +82,9 @@ public final class ZkSession {
         this.config = config;
         this.loop = loop;
         this.clock = clock;
-        this.lookedNanos = clock.nanos();
+        this.lastCheckNanos = clock.nanos();
         this.chroot = new Chroot(config.servers().chroot());
-        this.lostHistory = new DataLossDetector(config.timeoutMillis() * 1_000_000L);
+        this.dataLossDetector = new DataLossDetector(config.timeoutMillis() * 1_000_000L);
         this.queue = new RequestQueue(config.requestMillis() * 1_000_000L, clock.nanos());
         // Allows two servers to be tried in the margin left after abandoning an unresponsive one.
         this.dialer = new Dialer(
@@ -105,8 +105,8 @@ public final class ZkSession {
     }
 
     /** Sets the callback for authentication failure. Must be called before {@link #start}. */
-    void whenRefused(Runnable then) {
-        whenRefused = then;
+    void onAuthFailure(Runnable then) {
+        onAuthFailure = then;
     }
 
     /** Returns the current state. Thread-safe. */
@@ -120,16 +120,16 @@ public final class ZkSession {
     }
 
     /** Returns why the last connection failed. Thread-safe. */
-    public String lastTrouble() {
-        return lastTrouble;
+    public String lastError() {
+        return lastError;
     }
 
     /**
      * Returns whether the servers reject the credentials, so that waiting for a connection is pointless. Confined to
      * the event loop.
      */
-    public boolean isRefused() {
-        return refusals >= REFUSALS;
+    public boolean isAuthRejected() {
+        return authFailures >= AUTH_FAILURES_MAX;
     }
 
     /** Adds a listener. Listeners are called in registration order. */
@@ -151,7 +151,7 @@ public final class ZkSession {
     }
 
     /** Returns the number of queue entries whose status the servers push to this session. */
-    public int followedCount() {
+    public int subscribedEntryCount() {
         return entries.size();
     }
 
@@ -160,14 +160,14 @@ public final class ZkSession {
      * no connection. If the next server lacks it, the request fails with {@link ResultCode#UNIMPLEMENTED} without being
      * sent.
      */
-    public boolean mayBeExtended() {
+    public boolean maySupportExtension() {
         return config.offer() != RequestedFeatures.STOCK
                 && (state != ConnectionState.CONNECTED || link == null || link.extension() > 0);
     }
 
     /** Returns whether the current server pushes keys to subscribers. */
-    public boolean isPushedTo() {
-        return link != null && link.extension() >= ProtocolExtension.PUSHED;
+    public boolean supportsPush() {
+        return link != null && link.extension() >= ProtocolExtension.PUSH_VERSION;
     }
 
     /** Returns the listeners for pushed keys. */
@@ -179,12 +179,12 @@ public final class ZkSession {
      * Sets the listener, one per path, for an entry whose status is pushed after this session's {@link
      * LockRequest#acquire}.
      */
-    public void follow(String path, EntryListener listener) {
+    public void subscribeEntry(String path, EntryListener listener) {
         entries.add(path, listener);
     }
 
     /** Removes the listener of an entry. */
-    public void unfollow(String path) {
+    public void unsubscribeEntry(String path) {
         entries.remove(path);
     }
 
@@ -211,7 +211,7 @@ public final class ZkSession {
     }
 
     /** Creates the missing nodes of the chroot. Must be called before the first node under it is created. */
-    public void makeRoot() {
+    public void createChroot() {
         for (String level : chroot.levels()) {
             submit(ZkRequest.createRoot(level), null, outcome -> {
                 if (outcome.code() == ResultCode.NO_AUTH) {
@@ -256,7 +256,7 @@ public final class ZkSession {
         serverSession = null;
         List<PendingRequest<?>> rest = queue.takeAll();
         boolean polite = state == ConnectionState.CONNECTED && link != null;
-        become(ConnectionState.CLOSED, last);
+        transitionTo(ConnectionState.CLOSED, last);
         rest.forEach(pending -> pending.failed(ResultCode.CLOSED));
         whenClosed = closed;
         if (polite && link != null) {
@@ -294,21 +294,22 @@ public final class ZkSession {
         }
     }
 
-    private void onUnreachable(String why) {
-        lastTrouble = why;
-        LOG.debug("cannot connect to {}", why);
+    private void onUnreachable(String reason) {
+        lastError = reason;
+        LOG.debug("cannot connect to {}", reason);
         dial();
     }
 
     private void onConnected(Connection connection) {
-        ServerConnection opened = new ServerConnection(loop, clock, connection, chroot, watches, new Events());
+        ServerConnection opened =
+                new ServerConnection(loop, clock, connection, chroot, watches, new ConnectionEvents());
         link = opened;
         ServerSession wanted = sessionToClose != null ? sessionToClose : serverSession;
         if (wanted == null) {
             // Send the last seen zxid so that a lagging server cannot serve older data.
-            opened.sendHandshake(seen, config.timeoutMillis(), 0, new byte[0], wishFor(null));
+            opened.sendHandshake(seen, config.timeoutMillis(), 0, new byte[0], featuresFor(null));
         } else {
-            opened.sendHandshake(seen, wanted.timeoutMillis(), wanted.id(), wanted.password, wishFor(wanted));
+            opened.sendHandshake(seen, wanted.timeoutMillis(), wanted.id(), wanted.password, featuresFor(wanted));
         }
     }
 
@@ -316,45 +317,45 @@ public final class ZkSession {
      * Requests redirection to the leader only if there is time. A session close to expiry uses the first server that
      * accepts it.
      */
-    private RequestedFeatures wishFor(@Nullable ServerSession wanted) {
+    private RequestedFeatures featuresFor(@Nullable ServerSession wanted) {
         if (config.offer() != RequestedFeatures.LEADER) {
             return config.offer();
         }
         boolean hasTime = wanted == null || wanted.remainingNanos() > wanted.timeoutMillis() * 1_000_000L / 2;
-        return hasTime && dialer.mayChoose() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
+        return hasTime && dialer.mayAcceptRedirect() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
     }
 
     private void onHandshake(ServerConnection link, HandshakeReply reply) {
-        if (reply.leaderElsewhere()) {
-            dialer.sentAway();
+        if (reply.isRedirectToLeader()) {
+            dialer.onRedirected();
             broken("reconnecting to the leader");
             return;
         }
-        if (reply.behind()) {
+        if (reply.isServerBehind()) {
             onBehind(link);
             return;
         }
-        lostHistory.forget();
+        dataLossDetector.reset();
         if (sessionToClose != null) {
             closeOldSession(link, reply);
             return;
         }
         ServerSession current = serverSession;
         if (current == null) {
-            if (reply.refused()) {
+            if (reply.isRejected()) {
                 broken("the server rejected the session request");
                 return;
             }
             ServerSession opened = new ServerSession(clock, reply, link.handshakeNanos());
             serverSession = opened;
-            signIn(link, opened);
-        } else if (reply.refused()) {
+            authenticate(link, opened);
+        } else if (reply.isRejected()) {
             sessionToClose = null;
             expire(current, "the server reported the expiry");
             dial();
         } else if (checkAlive()) {
             current.acknowledged(link.handshakeNanos());
-            signIn(link, current);
+            authenticate(link, current);
         }
     }
 
@@ -364,20 +365,20 @@ public final class ZkSession {
      * over, since it could otherwise never connect.
      */
     private void onBehind(ServerConnection link) {
-        lostHistory.serverIsBehind(clock.nanos());
-        if (serverSession == null && lostHistory.isCertain()) {
+        dataLossDetector.serverIsBehind(clock.nanos());
+        if (serverSession == null && dataLossDetector.isCertain()) {
             LOG.error(
                     "{} does not have zxid 0x{}, which this client has seen: the cluster has lost data or was restored"
                             + " from an older backup. The client's locks and pending requests are lost, and it starts a new session",
                     link.server(),
                     Long.toHexString(link.seen().lastZxid()));
-            lostHistory.forget();
+            dataLossDetector.reset();
             sessionToClose = null;
             List<PendingRequest<?>> none = discardLink();
             if (!none.isEmpty()) {
                 throw new IllegalStateException("requests were sent before the session was open");
             }
-            seen = ServerConnection.Seen.NOTHING;
+            seen = ServerConnection.SeenZxids.NOTHING;
             dial();
         } else {
             broken("the server lags behind the changes that this client has seen");
@@ -386,7 +387,7 @@ public final class ZkSession {
 
     /** Closes a locally expired session on the server. */
     private void closeOldSession(ServerConnection link, HandshakeReply reply) {
-        if (reply.refused()) {
+        if (reply.isRejected()) {
             sessionToClose = null;
             broken("the previous session has been closed");
         } else {
@@ -398,39 +399,39 @@ public final class ZkSession {
      * Authenticates before the connection is used. A server that rejects the credentials is treated like an
      * unresponsive one.
      */
-    private void signIn(ServerConnection link, ServerSession current) {
+    private void authenticate(ServerConnection link, ServerSession current) {
         if (config.signIn() == null) {
             attached(link, current);
         } else {
-            link.sendSignIn(config.signIn());
+            link.sendAuth(config.signIn());
         }
     }
 
     private void attached(ServerConnection link, ServerSession current) {
-        dialer.succeeded();
-        refusals = 0;
+        dialer.onSessionEstablished();
+        authFailures = 0;
         LOG.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
         // Change the state first, so that what listeners submit is sent after the queued requests.
-        become(ConnectionState.CONNECTED, current);
+        transitionTo(ConnectionState.CONNECTED, current);
         sendQueued();
         if (link.extension() > 0) {
             entries.rejoin(this, current);
         } else {
-            entries.unfollow();
+            entries.unsubscribeAll();
         }
     }
 
     // Connection loss.
 
-    private final class Events implements ServerConnection.Listener {
+    private final class ConnectionEvents implements ServerConnection.Listener {
         @Override
         public void onHandshake(ServerConnection from, HandshakeReply reply) {
             ZkSession.this.onHandshake(from, reply);
         }
 
         @Override
-        public void onAnswered(ServerConnection from) {
+        public void onResponse(ServerConnection from) {
             checkAlive();
         }
 
@@ -443,7 +444,7 @@ public final class ZkSession {
         }
 
         @Override
-        public void onRoom(ServerConnection from) {
+        public void onCapacityAvailable(ServerConnection from) {
             sendQueued();
         }
 
@@ -456,58 +457,58 @@ public final class ZkSession {
 
         @Override
         public void onStatus(EntryStatus entry) {
-            entries.tell(entry);
+            entries.dispatch(entry);
         }
 
         @Override
         public void onPushed(PushedKeys keys) {
-            pushes.tell(keys);
+            pushes.dispatch(keys);
         }
 
         @Override
-        public void onSignedIn(ServerConnection from, boolean known) {
+        public void onAuthResult(ServerConnection from, boolean known) {
             ServerSession current = serverSession;
             if (known && current != null && checkAlive()) {
                 attached(from, current);
             } else if (!known) {
-                refused(from);
+                onAuthRejected(from);
             }
         }
 
         @Override
-        public void onBroken(ServerConnection from, String why) {
-            broken(why);
+        public void onBroken(ServerConnection from, String reason) {
+            broken(reason);
         }
     }
 
     /** Handles rejected credentials. From the second rejection, requests waiting for a connection fail immediately. */
-    private void refused(ServerConnection by) {
-        if (++refusals == 1) {
+    private void onAuthRejected(ServerConnection by) {
+        if (++authFailures == 1) {
             LOG.error("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
         broken(REFUSED);
-        if (refusals >= REFUSALS) {
-            whenRefused.run();
+        if (authFailures >= AUTH_FAILURES_MAX) {
+            onAuthFailure.run();
         }
     }
 
-    private void broken(String why) {
+    private void broken(String reason) {
         // After too many failures, servers close the connection without responding.
-        boolean refused = isRefused();
-        lastTrouble = (link == null ? "" : link.server() + ": ") + (refused ? REFUSED : why);
+        boolean refused = isAuthRejected();
+        lastError = (link == null ? "" : link.server() + ": ") + (refused ? REFUSED : reason);
         if (state == ConnectionState.CLOSED) {
             finishClose();
             return;
         }
-        LOG.debug("connection lost: {}", lastTrouble);
+        LOG.debug("connection lost: {}", lastError);
         List<PendingRequest<?>> lost = discardLink();
-        if (why.equals(ServerConnection.SESSION_CLOSED)) {
+        if (reason.equals(ServerConnection.SESSION_CLOSED)) {
             sessionToClose = null;
         }
         ServerSession current = serverSession;
         if (state == ConnectionState.CONNECTED && current != null) {
-            LOG.info("session {} is suspended: {}", current, lastTrouble);
-            become(ConnectionState.SUSPENDED, current);
+            LOG.info("session {} is suspended: {}", current, lastError);
+            transitionTo(ConnectionState.SUSPENDED, current);
         }
         // Retries of sent requests go before the unsent ones.
         List<PendingRequest<?>> unsent = queue.takeAll();
@@ -518,7 +519,7 @@ public final class ZkSession {
             queue.addAll(unsent);
         }
         if (refused) {
-            queue.takeOfNoSession().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
+            queue.takeUnscoped().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
         }
         dial();
     }
@@ -529,30 +530,30 @@ public final class ZkSession {
             return true;
         }
         sessionToClose = current.mustExpire() ? null : current;
-        long stillMillis = (clock.nanos() - lookedNanos) / 1_000_000;
+        long stillMillis = (clock.nanos() - lastCheckNanos) / 1_000_000;
         if (stillMillis > current.timeoutMillis() / 2) {
-            lastTrouble = "this process was paused for " + stillMillis
+            lastError = "this process was paused for " + stillMillis
                     + " ms (for example by garbage collection, system sleep or CPU starvation)";
         }
-        expire(current, "no server responded within the session timeout; last error: " + lastTrouble);
+        expire(current, "no server responded within the session timeout; last error: " + lastError);
         dial();
         return false;
     }
 
-    private void expire(ServerSession ended, String why) {
-        LOG.warn("session {} has expired: {}", ended, why);
+    private void expire(ServerSession ended, String reason) {
+        LOG.warn("session {} has expired: {}", ended, reason);
         ended.end();
         serverSession = null;
         List<PendingRequest<?>> lost = new ArrayList<>(discardLink());
-        lost.addAll(queue.takeOfSession());
+        lost.addAll(queue.takeSessionScoped());
         watches.clear();
         entries.clear();
-        become(ConnectionState.EXPIRED, ended);
+        transitionTo(ConnectionState.EXPIRED, ended);
         for (PendingRequest<?> pending : lost) {
             pending.failed(pending.scope == null ? ResultCode.CONNECTION_LOST : ResultCode.SESSION_EXPIRED);
         }
         if (state == ConnectionState.EXPIRED) {
-            become(ConnectionState.CONNECTING, null);
+            transitionTo(ConnectionState.CONNECTING, null);
         }
     }
 
@@ -566,7 +567,7 @@ public final class ZkSession {
         return old.discard();
     }
 
-    private void become(ConnectionState next, @Nullable ServerSession about) {
+    private void transitionTo(ConnectionState next, @Nullable ServerSession about) {
         state = next;
         for (SessionListener listener : List.copyOf(listeners)) {
             listener.onState(next, about);
@@ -580,9 +581,10 @@ public final class ZkSession {
             return;
         }
         long now = clock.nanos();
-        lookedNanos = now;
+        lastCheckNanos = now;
         ServerSession current = serverSession;
-        long partNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / PARTS;
+        long partNanos =
+                (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / TIMEOUT_DIVISOR;
         ServerConnection open = link;
         if (open != null && open.silentNanos(now) > partNanos) {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");

@@ -32,7 +32,7 @@ public final class ConfigSnapshotFile {
     private static final String SUFFIX = ".snapshot";
     private static final String UNFINISHED = ".tmp";
     private static final Duration ABANDONED = Duration.ofHours(1);
-    private static final int MARK = 0x4c6b4366; // "LkCf" in ASCII.
+    private static final int MAGIC = 0x4c6b4366; // "LkCf" in ASCII.
     private static final int FORMAT = 1;
     private static final int CHECKSUM_BYTES = Long.BYTES;
     private static final int KEY_BYTES_MIN = 4 + Integer.BYTES + Long.BYTES + 4;
@@ -64,7 +64,7 @@ public final class ConfigSnapshotFile {
     }
 
     /** Returns whether the directory contains any snapshot file. */
-    public static boolean isIn(Path dir) {
+    public static boolean existsIn(Path dir) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SUFFIX)) {
             return files.iterator().hasNext();
         } catch (IOException e) {
@@ -108,7 +108,7 @@ public final class ConfigSnapshotFile {
     private byte[] encode(List<SnapshotEntry> keys) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
-        out.writeInt(MARK);
+        out.writeInt(MAGIC);
         out.writeInt(FORMAT);
         write(out, path.getBytes(StandardCharsets.UTF_8));
         out.writeInt(keys.size());
@@ -153,7 +153,7 @@ public final class ConfigSnapshotFile {
 
     private List<SnapshotEntry> decode(byte[] bytes) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        if (in.getInt() != MARK) {
+        if (in.getInt() != MAGIC) {
             throw new IOException(file() + " is not a configuration snapshot");
         }
         int format = in.getInt();

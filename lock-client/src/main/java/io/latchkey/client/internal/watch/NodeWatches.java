@@ -25,7 +25,7 @@ public final class NodeWatches {
         this.core = core;
         core.onLoop(() -> core.session().addListener((state, serverSession) -> {
             if (state == ConnectionState.CONNECTED || state == ConnectionState.CLOSED) {
-                List.copyOf(watches.values()).forEach(NodeWatch::look);
+                List.copyOf(watches.values()).forEach(NodeWatch::refresh);
             }
         }));
     }
@@ -60,17 +60,17 @@ public final class NodeWatches {
 
     /** Watches one node until its last listener is removed. Confined to the event loop. */
     private static final class NodeWatch {
-        private static final long AGAIN_MILLIS = 100;
+        private static final long RETRY_MILLIS = 100;
 
         private final SharedClientState core;
         private final String path;
         private final NodeWatches all;
         private final List<Consumer<NodeState>> listeners = new ArrayList<>(1);
-        private final Watcher watcher = event -> look();
+        private final Watcher watcher = event -> refresh();
         /** Only the result of the latest read is used. */
-        private int looks;
+        private int readGeneration;
 
-        private int underWay;
+        private int inFlight;
 
         NodeWatch(SharedClientState core, String path, NodeWatches all) {
             this.core = core;
@@ -80,7 +80,7 @@ public final class NodeWatches {
 
         void add(Consumer<NodeState> listener) {
             listeners.add(listener);
-            look();
+            refresh();
         }
 
         void remove(Consumer<NodeState> listener) {
@@ -89,27 +89,27 @@ public final class NodeWatches {
         }
 
         /** Reads the node and sets a watch. Does nothing while disconnected, since each new connection calls it. */
-        void look() {
+        void refresh() {
             ConnectionState state = core.session().state();
             if (listeners.isEmpty()) {
                 return;
             } else if (state == ConnectionState.CLOSED) {
-                tell(new NodeState(ResultCode.CLOSED, null));
+                notifyListeners(new NodeState(ResultCode.CLOSED, null));
                 return;
             } else if (state != ConnectionState.CONNECTED) {
                 return;
             }
-            int mine = ++looks;
-            underWay += 2;
+            int mine = ++readGeneration;
+            inFlight += 2;
             // Set the watch first, so that every change is either in the read or reported afterwards.
             core.session()
                     .submit(ZkRequest.nodeExists(path, watcher), core.session().serverSession(), outcome -> {
-                        underWay--;
+                        inFlight--;
                         retireIfDone();
                     });
             core.session().submit(ZkRequest.readNode(path, null), core.session().serverSession(), outcome -> {
-                underWay--;
-                if (mine == looks) {
+                inFlight--;
+                if (mine == readGeneration) {
                     onRead(outcome);
                 }
                 retireIfDone();
@@ -118,15 +118,15 @@ public final class NodeWatches {
 
         private void onRead(RequestResult<ZkRequest.NodeData> outcome) {
             switch (outcome.code()) {
-                case OK, NO_NODE, NO_AUTH, CLOSED -> tell(new NodeState(outcome.code(), outcome.reply()));
+                case OK, NO_NODE, NO_AUTH, CLOSED -> notifyListeners(new NodeState(outcome.code(), outcome.reply()));
                 case CONNECTION_LOST, SESSION_EXPIRED -> {
                     // The next connection starts with a read.
                 }
-                default -> core.loop().after(AGAIN_MILLIS, this::look);
+                default -> core.loop().after(RETRY_MILLIS, this::refresh);
             }
         }
 
-        private void tell(NodeState sight) {
+        private void notifyListeners(NodeState sight) {
             List.copyOf(listeners).forEach(listener -> listener.accept(sight));
         }
 
@@ -135,7 +135,7 @@ public final class NodeWatches {
          * removed.
          */
         private void retireIfDone() {
-            if (!listeners.isEmpty() || underWay > 0 || !all.retire(path, this)) {
+            if (!listeners.isEmpty() || inFlight > 0 || !all.retire(path, this)) {
                 return;
             }
             core.session().unwatch(path, watcher);

@@ -62,9 +62,9 @@ public final class TreeWatches {
     private final class Tree {
         private final String path;
         private final List<Consumer<@Nullable WatchEvent>> listeners = new ArrayList<>(1);
-        private final Watcher watcher = this::tell;
+        private final Watcher watcher = this::notifyListeners;
         private @Nullable ServerSession watchedIn;
-        private int underWay;
+        private int inFlight;
 
         Tree(String path) {
             this.path = path;
@@ -72,10 +72,10 @@ public final class TreeWatches {
 
         void connected(ServerSession serverSession) {
             watch(serverSession);
-            tell(null);
+            notifyListeners(null);
         }
 
-        private void tell(@Nullable WatchEvent event) {
+        private void notifyListeners(@Nullable WatchEvent event) {
             List.copyOf(listeners).forEach(listener -> listener.accept(event));
         }
 
@@ -84,9 +84,9 @@ public final class TreeWatches {
                 return;
             }
             watchedIn = serverSession;
-            underWay++;
+            inFlight++;
             core.session().submit(ZkRequest.watchTree(path, watcher), serverSession, outcome -> {
-                underWay--;
+                inFlight--;
                 if (!outcome.ok() && watchedIn == serverSession) {
                     watchedIn = null; // The next connection sets it again.
                 }
@@ -100,7 +100,7 @@ public final class TreeWatches {
         }
 
         private void retireIfDone() {
-            if (!listeners.isEmpty() || underWay > 0 || trees.get(path) != this) {
+            if (!listeners.isEmpty() || inFlight > 0 || trees.get(path) != this) {
                 return;
             }
             trees.remove(path);

@@ -13,7 +13,7 @@ class DocumentParserTest {
 
     private static Map<String, String> texts(String key, String text) throws ValueConversionException {
         Map<String, String> texts = new TreeMap<>();
-        DocumentParser.of(key).read(text).eachText((name, leaf) -> texts.put(name, leaf.textOrNothing()));
+        DocumentParser.of(key).read(text).forEachText((name, leaf) -> texts.put(name, leaf.textOrNothing()));
         return texts;
     }
 
@@ -61,7 +61,7 @@ class DocumentParserTest {
     @Test
     void records_are_made_of_documents_too() throws Exception {
         PropertyTree tree = DocumentParser.of("a.yaml").read("zone:\n  name: eu\n  ports: [80, x]\n");
-        assertThatThrownBy(() -> RecordBinder.bind(Zone.class, tree.at("zone", ""), "zone"))
+        assertThatThrownBy(() -> RecordBinder.bind(Zone.class, tree.getOrCreate("zone", ""), "zone"))
                 .hasMessage("zone.ports[1] (line 3) is not a 32-bit integer");
     }
 }

@@ -2,7 +2,7 @@ package io.latchkey.client.internal.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.internal.binding.Placeholders.Filled;
+import io.latchkey.client.internal.binding.Placeholders.Resolved;
 import io.latchkey.client.internal.binding.Placeholders.Source;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 class PlaceholdersTest {
     private final Map<String, String> keys = new HashMap<>();
 
-    private Filled fill(String text) {
+    private Resolved fill(String text) {
         keys.put("it", text);
         return new Placeholders(key -> keys.containsKey(key) ? new Source(keys.get(key), key.equals("password")) : null)
-                .fill("it");
+                .resolve("it");
     }
 
     private void assertFault(String text, String fault) {
-        Filled filled = fill(text);
+        Resolved filled = fill(text);
         assertThat(filled.text()).isNull();
         assertThat(filled.fault()).isEqualTo(fault);
     }
@@ -29,7 +29,7 @@ class PlaceholdersTest {
         keys.put("host", "db.example");
         keys.put("url", "jdbc:${host}:${port:5432}");
         assertThat(fill("<${url}> ${host}").text()).isEqualTo("<jdbc:db.example:5432> db.example");
-        assertThat(fill("${url}").uses()).containsExactlyInAnyOrder("it", "url", "host", "port");
+        assertThat(fill("${url}").dependencies()).containsExactlyInAnyOrder("it", "url", "host", "port");
         assertThat(fill("${a:${b:${host}}}").text()).isEqualTo("db.example");
         assertThat(fill("${a:}").text()).isEmpty();
         assertThat(fill("\\${host} and $host").text()).isEqualTo("${host} and $host");
@@ -48,8 +48,8 @@ class PlaceholdersTest {
     void a_secret_is_not_looked_into() {
         keys.put("password", "x7${tiger42}q${");
         assertThat(fill("user:${password}").text()).isEqualTo("user:x7${tiger42}q${");
-        assertThat(new Placeholders(key -> new Source(keys.get(key), true)).fill("password"))
-                .isEqualTo(new Filled("x7${tiger42}q${", null, true, Set.of("password")));
+        assertThat(new Placeholders(key -> new Source(keys.get(key), true)).resolve("password"))
+                .isEqualTo(new Resolved("x7${tiger42}q${", null, true, Set.of("password")));
     }
 
     /** As Windows writes accounts. */

@@ -48,8 +48,8 @@ class RecordBinderTest {
 
     private static <T> T bind(Class<T> type, Map<String, String> keys) throws ValueConversionException {
         PropertyTree tree = new PropertyTree("pool");
-        keys.forEach(
-                (key, text) -> tree.at(PropertyTree.levels(key), "pool." + key).set(text));
+        keys.forEach((key, text) ->
+                tree.getOrCreate(PropertyTree.levels(key), "pool." + key).set(text));
         return type.cast(RecordBinder.bind(type, tree, "pool"));
     }
 

@@ -28,13 +28,13 @@ class BacklogTest {
 
     @Test
     void a_listener_that_keeps_up_hears_every_change_in_order() {
-        for (int i = 0; i < ListenerDispatcher.Backlog.APART_MAX; i++) {
+        for (int i = 0; i < ListenerDispatcher.Backlog.UNCOALESCED_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();
-        backlog.add(change("a", ListenerDispatcher.Backlog.APART_MAX));
+        backlog.add(change("a", ListenerDispatcher.Backlog.UNCOALESCED_MAX));
         run();
-        assertThat(heard).hasSize(ListenerDispatcher.Backlog.APART_MAX + 1);
+        assertThat(heard).hasSize(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 1);
         assertThat(heard).extracting(ConfigChange::version).isSorted();
     }
 
@@ -45,7 +45,7 @@ class BacklogTest {
             assertThat(tasks).hasSizeLessThanOrEqualTo(1);
         }
         run();
-        assertThat(heard).hasSizeLessThanOrEqualTo(ListenerDispatcher.Backlog.APART_MAX + 3);
+        assertThat(heard).hasSizeLessThanOrEqualTo(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 3);
         assertThat(heard.get(0).before()).isNull();
         for (int key = 0; key < 3; key++) {
             String name = "key-" + key;
@@ -88,7 +88,7 @@ class BacklogTest {
     void what_came_and_went_meanwhile_is_not_told() {
         backlog.add(new ConfigChange("brief", null, "x", 0, 1));
         backlog.add(new ConfigChange("brief", "x", null, -1, 2));
-        for (int i = 0; i < ListenerDispatcher.Backlog.APART_MAX; i++) {
+        for (int i = 0; i < ListenerDispatcher.Backlog.UNCOALESCED_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();

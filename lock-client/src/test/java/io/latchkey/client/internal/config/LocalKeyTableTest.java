@@ -30,7 +30,7 @@ class LocalKeyTableTest {
     void what_changes_together_is_read_together() {
         release("1", 1);
         AtomicInteger reads = new AtomicInteger(1);
-        String both = store.consistently(stamp -> {
+        String both = store.readConsistently(stamp -> {
             String a = text("a");
             if (reads.incrementAndGet() <= 3) {
                 release(String.valueOf(reads.get()), reads.get());

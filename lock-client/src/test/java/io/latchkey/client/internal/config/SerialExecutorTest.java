@@ -69,19 +69,19 @@ class SerialExecutorTest {
         bad.add(change);
         stuck.await();
         good.add(change);
-        assertThat(bad.turnsOutStuck(10)).as("at the first look").isFalse();
-        assertThat(good.turnsOutStuck(10)).isFalse();
+        assertThat(bad.detectStuck(10)).as("at the first look").isFalse();
+        assertThat(good.detectStuck(10)).isFalse();
         assertThat(heard.getCount()).isEqualTo(2);
-        assertThat(bad.turnsOutStuck(10)).as("at the second look").isTrue();
-        turns.passOn();
+        assertThat(bad.detectStuck(10)).as("at the second look").isTrue();
+        turns.skipCurrent();
         good.add(change);
         heard.await();
-        assertThat(bad.turnsOutStuck(10)).as("said before").isFalse();
+        assertThat(bad.detectStuck(10)).as("said before").isFalse();
         never.countDown();
     }
 
     /** Wants to hear nothing. */
-    private static final ListenerDispatcher.Outcome NOBODY = new ListenerDispatcher.Outcome() {
+    private static final ListenerDispatcher.DispatchCallback NOBODY = new ListenerDispatcher.DispatchCallback() {
         @Override
         public void ready() {}
 
@@ -89,7 +89,7 @@ class SerialExecutorTest {
         public void failed(@Nullable ConfigChange on, Throwable problem) {}
 
         @Override
-        public void heard() {}
+        public void processedZxid() {}
     };
 
     private static void awaitQuietly(CountDownLatch latch) {

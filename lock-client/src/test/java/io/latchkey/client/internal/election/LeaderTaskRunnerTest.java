@@ -34,17 +34,17 @@ class LeaderTaskRunnerTest {
         });
         thread.start();
         begun.await();
-        work.lose();
+        work.interruptWork();
         assertThat(interrupted.get()).isTrue();
         assertThat(after.get()).isFalse();
         thread.join();
-        work.lose();
+        work.interruptWork();
     }
 
     @Test
     void a_term_that_is_lost_before_the_work_begins_interrupts_it_at_once() {
         LeaderTaskRunner work = new LeaderTaskRunner();
-        work.lose();
+        work.interruptWork();
         boolean[] interrupted = new boolean[1];
         work.run(() -> interrupted[0] = isInterruptedWhileWaiting(new CountDownLatch(1)));
         assertThat(interrupted[0]).isTrue();
@@ -55,7 +55,7 @@ class LeaderTaskRunnerTest {
     void work_that_ends_by_itself_interrupts_nobody() {
         LeaderTaskRunner work = new LeaderTaskRunner();
         work.run(() -> {});
-        work.lose();
+        work.interruptWork();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
@@ -63,12 +63,12 @@ class LeaderTaskRunnerTest {
     void work_that_ends_by_the_interrupt_has_not_failed_and_any_other_has() {
         IllegalStateException wrapped = new IllegalStateException("wrapped", new InterruptedException());
         LeaderTaskRunner lost = new LeaderTaskRunner();
-        lost.lose();
+        lost.interruptWork();
         lost.run(() -> {
             throw wrapped;
         });
         LeaderTaskRunner alsoLost = new LeaderTaskRunner();
-        alsoLost.lose();
+        alsoLost.interruptWork();
         assertThatThrownBy(() -> alsoLost.run(() -> {
                     throw new IllegalStateException("no disk");
                 }))

@@ -33,8 +33,8 @@ class QueueTest {
             Collections.shuffle(children, new Random(seed));
             QueueSnapshot queue = QueueSnapshot.of(children);
             assertThat(queue.entries).extracting(EntryName::name).containsExactlyElementsOf(expected);
-            assertThat(queue.before(expected.get(0))).isNull();
-            assertThat(queue.before(node(Integer.MIN_VALUE)))
+            assertThat(queue.blockerOf(expected.get(0))).isNull();
+            assertThat(queue.blockerOf(node(Integer.MIN_VALUE)))
                     .isEqualTo(new EntryName(node(Integer.MAX_VALUE), EntryKind.LOCK, Integer.MAX_VALUE));
         }
     }
@@ -80,11 +80,11 @@ class QueueTest {
                 "a-__READ__0000000001",
                 "b-__READ__0000000002",
                 "f-lock-0000000006"));
-        assertThat(queue.before("a-__READ__0000000001")).isNull();
-        assertThat(queue.before("c-__READ__0000000003")).isNull();
-        assertThat(queue.before("d-__WRIT__0000000004").name()).isEqualTo("c-__READ__0000000003");
-        assertThat(queue.before("e-__READ__0000000005").name()).isEqualTo("d-__WRIT__0000000004");
-        assertThat(queue.before("f-lock-0000000006").name()).isEqualTo("e-__READ__0000000005");
+        assertThat(queue.blockerOf("a-__READ__0000000001")).isNull();
+        assertThat(queue.blockerOf("c-__READ__0000000003")).isNull();
+        assertThat(queue.blockerOf("d-__WRIT__0000000004").name()).isEqualTo("c-__READ__0000000003");
+        assertThat(queue.blockerOf("e-__READ__0000000005").name()).isEqualTo("d-__WRIT__0000000004");
+        assertThat(queue.blockerOf("f-lock-0000000006").name()).isEqualTo("e-__READ__0000000005");
         assertThat(queue.holders()).hasSize(3);
         assertThat(queue.isFree(EntryKind.READER)).isFalse();
         assertThat(QueueSnapshot.of(List.of("a-__READ__0000000001")).isFree(EntryKind.READER))
@@ -105,7 +105,7 @@ class QueueTest {
     void a_name_may_have_levels() {
         QueuePath path = new QueuePath("/a/locks", "orders/42");
         assertThat(path.path()).isEqualTo("/a/locks/orders/42");
-        assertThat(path.fixedParents()).containsExactly("/a", "/a/locks");
+        assertThat(path.persistentParents()).containsExactly("/a", "/a/locks");
         assertThat(path.containers()).containsExactly("/a/locks/orders", "/a/locks/orders/42");
     }
 

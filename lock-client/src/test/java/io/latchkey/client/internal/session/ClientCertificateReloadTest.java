@@ -28,11 +28,11 @@ class ClientCertificateReloadTest {
     }
 
     /** As a handshake does, which asks for certificate and key one after the other. */
-    private static String shown(SslContextFactory.OwnCertificate own, Runnable meanwhile) throws Exception {
+    private static String shown(SslContextFactory.ClientKeyManager own, Runnable meanwhile) throws Exception {
         String alias = Objects.requireNonNull(own.chooseEngineClientAlias(new String[] {"EC"}, null, null));
         X509Certificate shown = Objects.requireNonNull(own.getCertificateChain(alias))[0];
         meanwhile.run();
-        assertThat(KeyPairs.fit(Objects.requireNonNull(own.getPrivateKey(alias)), shown.getPublicKey()))
+        assertThat(KeyPairs.matches(Objects.requireNonNull(own.getPrivateKey(alias)), shown.getPublicKey()))
                 .as("certificate and key are a pair")
                 .isTrue();
         return shown.getSubjectX500Principal().getName();
@@ -43,7 +43,7 @@ class ClientCertificateReloadTest {
         put("one.crt", "own.crt");
         put("one.key", "own.key");
         Queue<Runnable> readers = new ArrayDeque<>();
-        SslContextFactory.OwnCertificate own = SslContextFactory.OwnCertificate.of(
+        SslContextFactory.ClientKeyManager own = SslContextFactory.ClientKeyManager.of(
                 new KeyStoreSource(dir.resolve("own.crt"), dir.resolve("own.key"), null), readers::add);
         assertThat(shown(own, () -> {})).isEqualTo("CN=one");
         readers.remove().run();

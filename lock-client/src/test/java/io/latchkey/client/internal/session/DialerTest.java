@@ -157,11 +157,11 @@ class DialerTest {
     void one_name_for_three_servers_is_enough_to_look_for_the_leader() {
         Dialer dialer = dialer("many:2");
         dial(dialer);
-        dialer.sentAway();
-        assertThat(dialer.mayChoose()).isTrue();
+        dialer.onRedirected();
+        assertThat(dialer.mayAcceptRedirect()).isTrue();
         for (int i = 0; i < 3; i++) {
-            dialer.sentAway();
+            dialer.onRedirected();
         }
-        assertThat(dialer.mayChoose()).isFalse();
+        assertThat(dialer.mayAcceptRedirect()).isFalse();
     }
 }

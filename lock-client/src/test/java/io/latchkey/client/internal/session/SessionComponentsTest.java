@@ -85,7 +85,7 @@ class SessionComponentsTest {
         history.serverIsBehind(millis(5)); // both were cut off from the leader
         history.serverIsBehind(millis(60_000)); // this one again, after a minute in which nobody answered
         assertThat(history.isCertain()).isFalse();
-        history.forget();
+        history.reset();
         for (int at = 0; at <= 1_000; at += 100) {
             assertThat(history.isCertain()).isFalse();
             history.serverIsBehind(millis(at));
@@ -166,17 +166,17 @@ class SessionComponentsTest {
         Watcher tree = event -> heard.add("tree " + event.path());
         table.addTree("/a", tree);
         table.addTree("/a", tree);
-        fire(table, WatchEvent.Kind.CREATED, "/a/b");
-        fire(table, WatchEvent.Kind.CREATED, "/ab");
-        fire(table, WatchEvent.Kind.DATA, "/a");
-        fire(table, WatchEvent.Kind.DATA, "/a");
-        fire(table, WatchEvent.Kind.CREATED, "/a");
+        fire(table, WatchEvent.EventType.CREATED, "/a/b");
+        fire(table, WatchEvent.EventType.CREATED, "/ab");
+        fire(table, WatchEvent.EventType.DATA, "/a");
+        fire(table, WatchEvent.EventType.DATA, "/a");
+        fire(table, WatchEvent.EventType.CREATED, "/a");
         assertThat(heard).containsExactly("tree /a/b", "data", "tree /a", "tree /a", "exist", "tree /a");
         table.remove("/a", tree);
         assertThat(table.size()).isZero();
     }
 
-    private static void fire(SessionWatches table, WatchEvent.Kind kind, String path) {
+    private static void fire(SessionWatches table, WatchEvent.EventType kind, String path) {
         WatchEvent event = new WatchEvent(kind, path, 1);
         table.take(event).forEach(watcher -> watcher.onEvent(event));
     }

@@ -33,12 +33,12 @@ class ConfigSnapshotFileTest {
     void what_is_written_is_read_again() throws Exception {
         ConfigSnapshotFile view = new ConfigSnapshotFile(dir.resolve("new"), "/config/orders/db");
         assertThat(view.read()).isNull();
-        assertThat(ConfigSnapshotFile.isIn(dir.resolve("new"))).isFalse();
+        assertThat(ConfigSnapshotFile.existsIn(dir.resolve("new"))).isFalse();
         view.write(List.of(key("pool.max", "30"), key("", ""), key("grüße", "\u0000\n")));
         view.write(List.of(key("pool.max", "40"), key("grüße", "\u0000\n")));
         assertThat(texts(view.read())).containsExactly("pool.max=40", "grüße=\u0000\n");
         assertThat(view.read().keys().get(0).zxid()).isEqualTo(77);
-        assertThat(ConfigSnapshotFile.isIn(dir.resolve("new"))).isTrue();
+        assertThat(ConfigSnapshotFile.existsIn(dir.resolve("new"))).isTrue();
         try (Stream<Path> files = Files.list(dir.resolve("new"))) {
             assertThat(files).containsExactly(view.file());
         }

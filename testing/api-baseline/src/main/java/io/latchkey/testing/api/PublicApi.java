@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class PublicApi {
     private static final String OURS = "io.latchkey.";
     /** The implicit supertypes of every class or record. */
-    private static final Set<String> LANGUAGE = Set.of(
+    private static final Set<String> IMPLICIT_SUPERTYPES = Set.of(
             "java.lang.Record",
             "java.lang.Enum",
             "java.lang.Comparable",
@@ -93,8 +93,8 @@ public final class PublicApi {
         if (extensible) {
             lines.add(name + " may be extended");
         }
-        for (Class<?> above : family(type)) {
-            if (above != type && isOpen(above) && !LANGUAGE.contains(above.getName())) {
+        for (Class<?> above : typeHierarchy(type)) {
+            if (above != type && isOpen(above) && !IMPLICIT_SUPERTYPES.contains(above.getName())) {
                 lines.add(name + " is a " + text(above));
             }
             if (above.getName().startsWith(OURS)) {
@@ -134,13 +134,13 @@ public final class PublicApi {
     }
 
     /** Returns the type and all its supertypes. */
-    private static Collection<Class<?>> family(Class<?> type) {
+    private static Collection<Class<?>> typeHierarchy(Class<?> type) {
         Set<Class<?>> family = new LinkedHashSet<>(List.of(type));
         if (type.getSuperclass() != null && type.getSuperclass() != Object.class) {
-            family.addAll(family(type.getSuperclass()));
+            family.addAll(typeHierarchy(type.getSuperclass()));
         }
         for (Class<?> above : type.getInterfaces()) {
-            family.addAll(family(above));
+            family.addAll(typeHierarchy(above));
         }
         return family;
     }

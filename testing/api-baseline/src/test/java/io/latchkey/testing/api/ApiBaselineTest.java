@@ -21,10 +21,10 @@ public class ApiBaselineTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("""
 
-                        Released, and gone. It must come back, as it was; mark it as deprecated:
+                        Released API was removed. Restore it and mark it as deprecated:
                           cup handle
 
-                        Released, and now needs what nobody gives it. It must do without:
+                        Released API has new requirements. Make them optional:
                           cup needs sugar
                         """);
     }

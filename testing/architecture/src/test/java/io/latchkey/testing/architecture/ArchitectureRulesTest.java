@@ -206,7 +206,7 @@ class ArchitectureRulesTest {
             .dependOnClassesThat(resideInAnyPackage(CORE, STORAGE, RUNTIME)
                     .and(not(type(QuorumConfig.class)))
                     .and(not(type(Member.class)))
-                    .and(not(type(Member.Kind.class))));
+                    .and(not(type(Member.MemberType.class))));
 
     @ArchTest
     static final ArchRule STORAGE_KNOWS_CORE_ALONE = noClasses()

@@ -228,7 +228,7 @@ final class Checkers {
     }
 
     private void checkPromise(SimNode node, int to, Message.AckEpoch ack) {
-        Long epoch = offered.get(node.index()).get(ack.bond());
+        Long epoch = offered.get(node.index()).get(ack.followerSession());
         verdict.that(epoch != null, "PromisedOnce", () -> node.id() + " promises what nobody asked for: " + ack);
         if (ack.promised()) {
             terms.onPromise(node.id(), disks[node.index()], epoch, to);
@@ -244,7 +244,7 @@ final class Checkers {
         sightings.onReceive(node, m);
         if (m instanceof Message.LeaderInfo info) {
             offered.get(node.index())
-                    .putIfAbsent(info.bond(), info.newEpoch()); // later ones come to a bond that is left
+                    .putIfAbsent(info.followerSession(), info.newEpoch()); // later ones come to a bond that is left
         }
     }
 

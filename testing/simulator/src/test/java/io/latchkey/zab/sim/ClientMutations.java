@@ -10,7 +10,7 @@ enum ClientMutations {
     ENTRY_TAKEN_TWICE(
             1,
             "an entry is asked for again as if for the first time",
-            edit("lock/EntryRequest", "asker.request(session != null)", "asker.request(false)")),
+            edit("lock/EntryRequest", "requester.request(session != null)", "requester.request(false)")),
     TOKEN_FROM_NUMBER(
             1,
             "the number in an entry's name is taken for a token",
@@ -21,7 +21,7 @@ enum ClientMutations {
     READS_COUNTED(
             762,
             "a client takes answers to reads for a sign that its session lives",
-            edit("session/Link", "error == 0 && pending.request.ordered", "error == 0")),
+            edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
             80,
             "a client counts the life of its session from when an answer came",
@@ -29,11 +29,11 @@ enum ClientMutations {
     VALID_WITHOUT_SESSION(
             3,
             "a lease does not end with the session by itself",
-            edit("lock/Hold", "Math.min(home.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
+            edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
     RELEASED_ONCE(
             17,
             "a lost answer to a release is taken for a good one",
-            edit("watch/NodeRemoval", "maybeDone = true;\n                    ask();", "end(true);")),
+            edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),
     WITHDRAWN_LEFT(
             1,
             "an entry whose making was under way when its wait was given up stays",
@@ -55,9 +55,9 @@ enum ClientMutations {
             edit("lock/SingleLease", "private final String readerPath;", "private String readerPath;"),
             edit(
                     "lock/SingleLease",
-                    "ZkRequest.createNode(readerPath, queues.ownerBytes(writer.options), ZkRequest.Mode.EPHEMERAL)",
+                    "ZkRequest.createNode(readerPath, queues.ownerBytes(writer.options), ZkRequest.NodeMode.EPHEMERAL)",
                     "ZkRequest.createNode(readerPath.substring(0, readerPath.length() - 10), null,"
-                            + " ZkRequest.Mode.EPHEMERAL_SEQUENTIAL)"),
+                            + " ZkRequest.NodeMode.EPHEMERAL_SEQUENTIAL)"),
             edit(
                     "lock/SingleLease",
                     "case OK -> granted(",
@@ -65,20 +65,26 @@ enum ClientMutations {
     DOWNGRADED_ONCE(
             306,
             "a writer that has stepped down, and asks again, takes that for a failure",
-            edit("lock/SingleLease", "case NODE_EXISTS -> look();", "case NODE_EXISTS -> result.cancel(false);")),
+            edit(
+                    "lock/SingleLease",
+                    "case NODE_EXISTS -> readReaderEntry();",
+                    "case NODE_EXISTS -> result.cancel(false);")),
     VALID_PAST_LIMIT(
             3,
             "a lock that was held for as long as it may be is gone before its lease is lost",
-            edit("lock/Hold", "Math.min(home.remainingNanos(), untilLimitNanos())", "home.remainingNanos()"),
-            edit("lock/Hold", "lose(LossReason.MAX_HOLD);", "")),
+            edit(
+                    "lock/HeldLock",
+                    "Math.min(ownerSession.remainingNanos(), untilLimitNanos())",
+                    "ownerSession.remainingNanos()"),
+            edit("lock/HeldLock", "lose(LossReason.MAX_HOLD);", "")),
     WRITTEN_UNGUARDED(
             2,
             "a value is published after a look whether the lease is valid, without the guard",
-            edit("config/Publication", "if (options.guard() != null)", "if (false)")),
+            edit("config/PublishOperation", "if (options.guard() != null)", "if (false)")),
     EVENT_COUNTED(
             7,
             "an event is taken for an answer: the second one of a transaction is lost with the connection",
-            edit("session/Link", "long relativeZxid = answeredZxid;", "long relativeZxid = lastZxid;")),
+            edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;")),
     CONDITION_ON_NODE(
             1,
             "a condition is on the version of the node, which comes again when a key is deleted and made anew",

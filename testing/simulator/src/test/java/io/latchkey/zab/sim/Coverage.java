@@ -28,7 +28,7 @@ final class Coverage {
             return NO_BOND;
         }
         if (m instanceof Message.LeaderInfo info) {
-            epochs.put(new Bond(from, to, info.bond()), info.newEpoch());
+            epochs.put(new Bond(from, to, info.followerSession()), info.newEpoch());
             return info.newEpoch();
         }
         long bond = bond(m);
@@ -44,25 +44,25 @@ final class Coverage {
 
     private static long bond(Message m) {
         if (m instanceof Message.Propose p) {
-            return p.bond();
+            return p.followerSession();
         } else if (m instanceof Message.Commit c) {
-            return c.bond();
+            return c.followerSession();
         } else if (m instanceof Message.CommitIfDurable c) {
-            return c.bond();
+            return c.followerSession();
         } else if (m instanceof Message.Ack a) {
-            return a.bond();
+            return a.followerSession();
         } else if (m instanceof Message.AckEpoch a) {
-            return a.bond();
+            return a.followerSession();
         } else if (m instanceof Message.Ping p) {
-            return p.bond();
+            return p.followerSession();
         } else if (m instanceof Message.Trunc t) {
-            return t.bond();
+            return t.followerSession();
         } else if (m instanceof Message.Snap s) {
-            return s.bond();
+            return s.followerSession();
         } else if (m instanceof Message.NewLeader n) {
-            return n.bond();
+            return n.followerSession();
         } else if (m instanceof Message.UpToDate u) {
-            return u.bond();
+            return u.followerSession();
         }
         return NO_BOND;
     }

@@ -21,7 +21,7 @@ final class EpochMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             return m instanceof Message.AckEpoch a
-                    ? new Message.AckEpoch(a.bond(), a.currentEpoch(), a.epochEnds(), a.committed(), true)
+                    ? new Message.AckEpoch(a.followerSession(), a.currentEpoch(), a.epochEnds(), a.committed(), true)
                     : m;
         }
     }
@@ -30,7 +30,7 @@ final class EpochMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.AckEpoch a) {
-                return new Message.AckEpoch(a.bond(), 0, a.epochEnds(), a.committed(), a.promised());
+                return new Message.AckEpoch(a.followerSession(), 0, a.epochEnds(), a.committed(), a.promised());
             }
             if (m instanceof Message.Notification n
                     && n.role() == Role.LOOKING
@@ -74,7 +74,7 @@ final class EpochMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.AckEpoch a) {
-                return new Message.AckEpoch(a.bond(), 0, a.epochEnds(), a.committed(), a.promised());
+                return new Message.AckEpoch(a.followerSession(), 0, a.epochEnds(), a.committed(), a.promised());
             }
             if (m instanceof Message.Notification n
                     && n.role() == Role.LOOKING
@@ -104,7 +104,7 @@ final class EpochMutations {
                 long zxid = p.proposal().zxid();
                 long rolled = Zxid.of(Zxid.epoch(zxid) + 1, Zxid.counter(zxid) - ROLLS_AT);
                 return new Message.Propose(
-                        p.bond(), new Proposal(rolled, p.proposal().txn()));
+                        p.followerSession(), new Proposal(rolled, p.proposal().txn()));
             }
             return m;
         }

@@ -41,18 +41,18 @@ final class FollowerSessionMutations {
             Map<Integer, Bond> here = bonds.computeIfAbsent(node.id(), id -> new HashMap<>());
             Bond bond = here.get(from);
             if (m instanceof Message.FollowerInfo info) {
-                if (bond == null || bond.asked() != info.bond()) {
-                    bond = new Bond(info.bond(), ++given);
+                if (bond == null || bond.asked() != info.followerSession()) {
+                    bond = new Bond(info.followerSession(), ++given);
                     here.put(from, bond);
                     asked.put(bond.given(), bond.asked());
                 }
                 return new Message.FollowerInfo(bond.given(), info.acceptedEpoch(), info.disk());
             }
-            if (m instanceof Message.AckEpoch a && bond != null && bond.asked() == a.bond()) {
+            if (m instanceof Message.AckEpoch a && bond != null && bond.asked() == a.followerSession()) {
                 return new Message.AckEpoch(bond.given(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
-            } else if (m instanceof Message.Ack a && bond != null && bond.asked() == a.bond()) {
+            } else if (m instanceof Message.Ack a && bond != null && bond.asked() == a.followerSession()) {
                 return new Message.Ack(bond.given(), a.zxid());
-            } else if (m instanceof Message.Ping p && bond != null && bond.asked() == p.bond()) {
+            } else if (m instanceof Message.Ping p && bond != null && bond.asked() == p.followerSession()) {
                 return new Message.Ping(bond.given(), p.round());
             }
             return m;
@@ -61,25 +61,25 @@ final class FollowerSessionMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.LeaderInfo i) {
-                return new Message.LeaderInfo(asked(i.bond()), i.newEpoch());
+                return new Message.LeaderInfo(asked(i.followerSession()), i.newEpoch());
             } else if (m instanceof Message.Trunc t) {
-                return new Message.Trunc(asked(t.bond()), t.keepTo());
+                return new Message.Trunc(asked(t.followerSession()), t.keepTo());
             } else if (m instanceof Message.Snap s) {
-                return new Message.Snap(asked(s.bond()), s.zxid(), s.image(), s.config());
+                return new Message.Snap(asked(s.followerSession()), s.zxid(), s.image(), s.config());
             } else if (m instanceof Message.NewLeader n) {
-                return new Message.NewLeader(asked(n.bond()), n.epoch());
+                return new Message.NewLeader(asked(n.followerSession()), n.epoch());
             } else if (m instanceof Message.UpToDate u) {
-                return new Message.UpToDate(asked(u.bond()), u.committed());
+                return new Message.UpToDate(asked(u.followerSession()), u.committed());
             } else if (m instanceof Message.Propose p) {
-                return new Message.Propose(asked(p.bond()), p.proposal());
+                return new Message.Propose(asked(p.followerSession()), p.proposal());
             } else if (m instanceof Message.Commit c) {
-                return new Message.Commit(asked(c.bond()), c.zxid());
+                return new Message.Commit(asked(c.followerSession()), c.zxid());
             } else if (m instanceof Message.CommitIfDurable c) {
-                return new Message.CommitIfDurable(asked(c.bond()), c.zxid());
+                return new Message.CommitIfDurable(asked(c.followerSession()), c.zxid());
             } else if (m instanceof Message.Abdicate a) {
-                return new Message.Abdicate(asked(a.bond()), a.successor());
+                return new Message.Abdicate(asked(a.followerSession()), a.successor());
             } else if (m instanceof Message.Ping p) {
-                return new Message.Ping(asked(p.bond()), p.round());
+                return new Message.Ping(asked(p.followerSession()), p.round());
             }
             return m;
         }
@@ -95,7 +95,7 @@ final class FollowerSessionMutations {
 
         @Override
         Message onSend(SimNode node, int to, Message m) {
-            if (!(m instanceof Message.Abdicate a) || a.successor() == Message.Abdicate.NOBODY) {
+            if (!(m instanceof Message.Abdicate a) || a.successor() == Message.Abdicate.NO_SUCCESSOR) {
                 return m;
             }
             int laggard = node.sim().nodes().stream()
@@ -106,13 +106,13 @@ final class FollowerSessionMutations {
                     .map(SimNode::id)
                     .orElse(a.successor());
             named.add(laggard);
-            return new Message.Abdicate(a.bond(), laggard);
+            return new Message.Abdicate(a.followerSession(), laggard);
         }
 
         @Override
         Message onReceive(SimNode node, int from, Message m) {
             return m instanceof Message.AckEpoch a && named.contains(node.id())
-                    ? new Message.AckEpoch(a.bond(), 0, a.epochEnds(), a.committed(), a.promised())
+                    ? new Message.AckEpoch(a.followerSession(), 0, a.epochEnds(), a.committed(), a.promised())
                     : m;
         }
 

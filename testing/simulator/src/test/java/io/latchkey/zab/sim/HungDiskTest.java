@@ -49,7 +49,7 @@ class HungDiskTest {
         run(sim, 2 * NOTICED_MS);
         SimNode next = leader(sim);
         assertThat(next).isNotSameAs(hung);
-        assertThat(hung.zab().diskHangs()).isTrue();
+        assertThat(hung.zab().isDiskStalled()).isTrue();
         int committed = sim.checkers().deliveries().size();
         run(sim, 10_000);
         assertThat(sim.checkers().deliveries().size()).isGreaterThan(committed);
@@ -71,10 +71,10 @@ class HungDiskTest {
         hang(hung);
         run(sim, 5 * NOTICED_MS);
         assertThat(leader(sim)).isSameAs(hung);
-        assertThat(hung.zab().diskHangs()).isTrue();
+        assertThat(hung.zab().isDiskStalled()).isTrue();
         hung.disk().queue().mend();
         run(sim, 100);
-        assertThat(hung.zab().diskHangs()).isFalse();
+        assertThat(hung.zab().isDiskStalled()).isFalse();
         assertThat(sim.stats().epochs).isEqualTo(epochs);
         new FinalChecks(sim).run();
     }
@@ -104,7 +104,7 @@ class HungDiskTest {
                 .orElseThrow();
         hang(hung);
         run(sim, NOTICED_MS);
-        assertThat(hung.zab().diskHangs()).isTrue();
+        assertThat(hung.zab().isDiskStalled()).isTrue();
         leader(sim).crash();
         run(sim, 600); // as long as any failover, see FailoverTest
         assertThat(leader(sim)).isNotSameAs(hung);

@@ -45,7 +45,7 @@ final class MembershipFaults {
         return switch (s.dice().below(6)) {
             case 0 -> null;
             case 1 -> Member.observer(node.id(), "");
-            case 2 -> new Member(node.id(), Member.Kind.VOTER, s.dice().between(1, 3), 0, "");
+            case 2 -> new Member(node.id(), Member.MemberType.VOTER, s.dice().between(1, 3), 0, "");
             default -> Member.voter(node.id(), "");
         };
     }

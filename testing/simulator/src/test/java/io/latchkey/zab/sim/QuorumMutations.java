@@ -40,7 +40,7 @@ final class QuorumMutations {
         @Override
         Message onReceive(SimNode node, int from, Message m) {
             return m instanceof Message.CommitIfDurable c && node.isServing()
-                    ? new Message.Commit(c.bond(), c.zxid())
+                    ? new Message.Commit(c.followerSession(), c.zxid())
                     : m;
         }
     }
@@ -54,7 +54,8 @@ final class QuorumMutations {
                     && follower.isServing()
                     && follower.zab().acceptedEpoch() == node.zab().acceptedEpoch();
             return m instanceof Message.Ping p && follows
-                    ? new Message.CommitIfDurable(p.bond(), node.disk().last())
+                    ? new Message.CommitIfDurable(
+                            p.followerSession(), node.disk().last())
                     : m;
         }
     }
@@ -79,7 +80,7 @@ final class QuorumMutations {
         void afterReceive(SimNode node, int from, Message m) {
             Map<Integer, Long> here = sessions.computeIfAbsent(node.id(), id -> new HashMap<>());
             if (m instanceof Message.FollowerInfo info) {
-                here.put(from, info.bond());
+                here.put(from, info.followerSession());
             } else if (m instanceof Message.Ack ack) {
                 here.forEach((peer, session) -> {
                     if (peer != from && node.zab().role() == Role.LEADING && counts(node, from, peer)) {

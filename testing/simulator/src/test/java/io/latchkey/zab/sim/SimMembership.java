@@ -18,7 +18,7 @@ final class SimMembership {
     /** Goes to these members, if that can be now, and leaves enough sound disks. */
     void changeTo(List<Member> members) {
         node.drain();
-        QuorumConfig next = node.isLeading() ? node.zab().towards(members) : null;
+        QuorumConfig next = node.isLeading() ? node.zab().nextConfigTowards(members) : null;
         if (next != null && node.sim().atlas().mayBecome(next)) {
             service.proposeConfig(next);
         }

@@ -95,7 +95,7 @@ final class SimSyncs {
 
     private void asked(int from, long number) {
         boolean here = sim.mistake().forgetsFollowersCommits();
-        long zxid = here ? node.zab().history().committed() : node.zab().committedAnywhere();
+        long zxid = here ? node.zab().history().committed() : node.zab().maxPossiblyCommitted();
         next.add(new Asked(from, number, zxid));
     }
 

@@ -18,7 +18,8 @@ final class SyncMutations {
         @Override
         Message onReceive(SimNode node, int from, Message m) {
             return m instanceof Message.Trunc t
-                    ? new Message.Trunc(t.bond(), node.zab().history().last())
+                    ? new Message.Trunc(
+                            t.followerSession(), node.zab().history().last())
                     : m;
         }
     }
@@ -60,7 +61,7 @@ final class SyncMutations {
     static final class CommitsLost extends Mutation {
         @Override
         Message onReceive(SimNode node, int from, Message m) {
-            return m instanceof Message.UpToDate u ? new Message.UpToDate(u.bond(), 0) : m;
+            return m instanceof Message.UpToDate u ? new Message.UpToDate(u.followerSession(), 0) : m;
         }
     }
 
@@ -96,7 +97,7 @@ final class SyncMutations {
                 return m;
             }
             List<Long> lastOnly = a.epochEnds().subList(0, 1);
-            return new Message.AckEpoch(a.bond(), a.currentEpoch(), lastOnly, a.committed(), a.promised());
+            return new Message.AckEpoch(a.followerSession(), a.currentEpoch(), lastOnly, a.committed(), a.promised());
         }
     }
 
@@ -104,7 +105,8 @@ final class SyncMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             return m instanceof Message.Trunc t
-                    ? new Message.Trunc(t.bond(), node.zab().history().last())
+                    ? new Message.Trunc(
+                            t.followerSession(), node.zab().history().last())
                     : m;
         }
     }
@@ -115,7 +117,7 @@ final class SyncMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.FollowerInfo info) {
-                present.put(node.id(), info.bond());
+                present.put(node.id(), info.followerSession());
             }
             return m;
         }
@@ -144,7 +146,7 @@ final class SyncMutations {
             }
             long last = node.zab().history().last();
             long named = node.sim().node(from).zab().history().last(); // whatever this node has
-            return new Message.Trunc(t.bond(), node.disk().holds(named) ? Math.min(named, last) : last);
+            return new Message.Trunc(t.followerSession(), node.disk().holds(named) ? Math.min(named, last) : last);
         }
     }
 
@@ -163,10 +165,13 @@ final class SyncMutations {
                     .onMessage(
                             from,
                             new Message.Snap(
-                                    t.bond(), at, Snapshots.image(leader.tree()), QuorumNode.of(leader.tree())));
+                                    t.followerSession(),
+                                    at,
+                                    Snapshots.image(leader.tree()),
+                                    QuorumNode.of(leader.tree())));
             for (Proposal p : held) {
                 if (p.zxid() > at && p.zxid() <= t.keepTo()) {
-                    node.zab().onMessage(from, new Message.Propose(t.bond(), p));
+                    node.zab().onMessage(from, new Message.Propose(t.followerSession(), p));
                 }
             }
             return null;

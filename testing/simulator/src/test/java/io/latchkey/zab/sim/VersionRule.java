@@ -33,7 +33,7 @@ final class VersionRule implements WriteRule {
     }
 
     @Override
-    public List<Txn> also(DataTree before, Txn op, Context context) {
+    public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
         String path = changed(op);
         String counter = path == null ? null : counter(path);
         if (counter == null) {

@@ -14,7 +14,7 @@ public final class DeferredTurn implements TurnRunner {
     }
 
     /** Runs the scheduled turn, if any. */
-    public void keep() {
+    public void runIfScheduled() {
         Runnable promised = turn;
         if (promised != null) {
             turn = null;

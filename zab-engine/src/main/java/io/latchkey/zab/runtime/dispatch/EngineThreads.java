@@ -15,23 +15,23 @@ public final class EngineThreads {
         if (thread == null || thread == Thread.currentThread()) {
             return;
         }
-        untilDone(thread::join);
+        runUninterruptibly(thread::join);
     }
 
     public static void await(CountDownLatch latch) {
-        untilDone(latch::await);
+        runUninterruptibly(latch::await);
     }
 
     private interface Waiting {
-        void untilDone() throws InterruptedException;
+        void runUninterruptibly() throws InterruptedException;
     }
 
-    private static void untilDone(Waiting waiting) {
+    private static void runUninterruptibly(Waiting waiting) {
         boolean interrupted = false;
         boolean done = false;
         while (!done) {
             try {
-                waiting.untilDone();
+                waiting.runUninterruptibly();
                 done = true;
             } catch (InterruptedException e) {
                 interrupted = true;

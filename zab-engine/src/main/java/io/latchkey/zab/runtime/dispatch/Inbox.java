@@ -26,9 +26,9 @@ public final class Inbox implements PeerTransport.Listener {
     private static final int TOUCHES_MAX = 1 << 20;
     private static final int SUBSCRIBERS_MAX = 1 << 10;
     /** More work than this goes to the engine thread, because a {@code TurnRunner} has clients to serve. */
-    private static final int LENT_SUBMISSIONS_MAX = 64;
+    private static final int BORROWED_SUBMISSIONS_MAX = 64;
 
-    private static final long LENT_BYTES_MAX = 256 << 10;
+    private static final long BORROWED_BYTES_MAX = 256 << 10;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition arrival = lock.newCondition();
@@ -36,8 +36,8 @@ public final class Inbox implements PeerTransport.Listener {
     private final long pendingBytesMax;
     private final long mailBytesMax;
     private final PeerTransport peers;
-    private final PeerFrameQueue[] mailboxes = new PeerFrameQueue[256]; // By server id.
-    private final List<PeerFrameQueue> mailboxesUsed = new ArrayList<>();
+    private final PeerFrameQueue[] frameQueues = new PeerFrameQueue[256]; // By server id.
+    private final List<PeerFrameQueue> activeFrameQueues = new ArrayList<>();
     private Set<Long> touches = new HashSet<>();
     private List<TurnInput.QueuedSubmission> submissions = new ArrayList<>();
     private final List<ReplyTo> syncs = new ArrayList<>();
@@ -74,11 +74,11 @@ public final class Inbox implements PeerTransport.Listener {
     /**
      * Initializes the inbox. Called once, before the engine thread starts.
      *
-     * @param aTurn takes the input with {@link #lend} and processes it
+     * @param aTurn takes the input with {@link #beginBorrowedTurn} and processes it
      * @param diskIsLate whether to hold back submissions and peer messages because the disk is lagging; called under
      *     the lock
      */
-    public void serve(Runnable aTurn, BooleanSupplier diskIsLate) {
+    public void init(Runnable aTurn, BooleanSupplier diskIsLate) {
         turn = aTurn;
         diskLags = diskIsLate;
     }
@@ -139,7 +139,7 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /** Starts rejecting submissions and discards the queued ones. Confined to the engine's turn. */
-    public void refuseSubmissions() {
+    public void rejectSubmissions() {
         lock.lock();
         try {
             serving = false;
@@ -247,7 +247,7 @@ public final class Inbox implements PeerTransport.Listener {
     @Override
     public void onLinkUp(int peer, long link, int version) {
         put(() -> {
-            mailbox(peer).up(link, version);
+            frameQueue(peer).up(link, version);
             mail = true;
         });
     }
@@ -255,7 +255,7 @@ public final class Inbox implements PeerTransport.Listener {
     @Override
     public void onLinkDown(int peer, long link) {
         put(() -> {
-            mailbox(peer).down(link);
+            frameQueue(peer).down(link);
             mail = true;
         });
     }
@@ -265,7 +265,7 @@ public final class Inbox implements PeerTransport.Listener {
         boolean overflowed;
         lock.lock();
         try {
-            overflowed = mailbox(peer).add(link, frame);
+            overflowed = frameQueue(peer).add(link, frame);
             mail = true;
             wake(peers);
         } finally {
@@ -278,17 +278,17 @@ public final class Inbox implements PeerTransport.Listener {
 
     public void snapshotSent(int peer, long link) {
         put(() -> {
-            mailbox(peer).snapshotSent(link);
+            frameQueue(peer).snapshotSent(link);
             mail = true;
         });
     }
 
-    private PeerFrameQueue mailbox(int peer) {
-        PeerFrameQueue box = mailboxes[peer];
+    private PeerFrameQueue frameQueue(int peer) {
+        PeerFrameQueue box = frameQueues[peer];
         if (box == null) {
             box = new PeerFrameQueue(peer, mailBytesMax);
-            mailboxes[peer] = box;
-            mailboxesUsed.add(box);
+            frameQueues[peer] = box;
+            activeFrameQueues.add(box);
         }
         return box;
     }
@@ -345,7 +345,7 @@ public final class Inbox implements PeerTransport.Listener {
             boolean begun = owner == TurnOwner.UNFINISHED;
             owner = TurnOwner.ENGINE_THREAD;
             if (!begun) {
-                hand(input);
+                drainTo(input);
             }
         } finally {
             lock.unlock();
@@ -353,11 +353,11 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /**
-     * Moves all input to a {@code TurnRunner} that scheduled a turn. It must call {@link #giveBack} afterwards.
+     * Moves all input to a {@code TurnRunner} that scheduled a turn. It must call {@link #endBorrowedTurn} afterwards.
      *
      * @return false if nothing was moved because the engine thread has run the turn or must run it
      */
-    public boolean lend(TurnInput input) {
+    public boolean beginBorrowedTurn(TurnInput input) {
         lock.lock();
         try {
             if (owner != TurnOwner.PROMISED) {
@@ -367,12 +367,12 @@ public final class Inbox implements PeerTransport.Listener {
             if (!hasWork()) {
                 return false;
             }
-            if (!isEveryday()) {
+            if (!isRoutineWork()) {
                 arrival.signal();
                 return false;
             }
             owner = TurnOwner.TURN_RUNNER;
-            hand(input);
+            drainTo(input);
             return true;
         } finally {
             lock.unlock();
@@ -384,7 +384,7 @@ public final class Inbox implements PeerTransport.Listener {
      *
      * @param whole false if the engine thread must resume this turn where it stopped
      */
-    public void giveBack(boolean whole) {
+    public void endBorrowedTurn(boolean whole) {
         lock.lock();
         try {
             owner = whole ? TurnOwner.NOBODY : TurnOwner.UNFINISHED;
@@ -396,27 +396,31 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    private boolean isEveryday() {
+    private boolean isRoutineWork() {
         long bytes = 0;
         boolean links = false;
-        for (int i = 0; i < mailboxesUsed.size(); i++) { // Avoids an iterator because this runs in every turn.
-            bytes += mailboxesUsed.get(i).bytes();
-            links |= mailboxesUsed.get(i).hasInput();
+        for (int i = 0; i < activeFrameQueues.size(); i++) { // Avoids an iterator because this runs in every turn.
+            bytes += activeFrameQueues.get(i).bytes();
+            links |= activeFrameQueues.get(i).hasInput();
         }
-        return serving && !links && !isRare() && submissions.size() <= LENT_SUBMISSIONS_MAX && bytes <= LENT_BYTES_MAX;
+        return serving
+                && !links
+                && !hasRareWork()
+                && submissions.size() <= BORROWED_SUBMISSIONS_MAX
+                && bytes <= BORROWED_BYTES_MAX;
     }
 
-    private boolean isRare() {
+    private boolean hasRareWork() {
         boolean urgent = closed || failure != null || snapshot != null;
         return urgent || !subscribers.isEmpty() || !unsubscribers.isEmpty();
     }
 
     private boolean hasWork() {
         boolean fresh = mail || !submissions.isEmpty() || !syncs.isEmpty();
-        return tick || isRare() || durableTicket > 0 || (fresh && !diskLags.getAsBoolean());
+        return tick || hasRareWork() || durableTicket > 0 || (fresh && !diskLags.getAsBoolean());
     }
 
-    private void hand(TurnInput input) {
+    private void drainTo(TurnInput input) {
         input.clear();
         input.closed = closed;
         input.failure = failure;
@@ -441,8 +445,8 @@ public final class Inbox implements PeerTransport.Listener {
             input.submissions = taken;
             move(syncs, input.syncs);
             if (mail) {
-                for (int i = 0; i < mailboxesUsed.size(); i++) {
-                    mailboxesUsed.get(i).handTo(input);
+                for (int i = 0; i < activeFrameQueues.size(); i++) {
+                    activeFrameQueues.get(i).drainTo(input);
                 }
                 mail = false;
             }

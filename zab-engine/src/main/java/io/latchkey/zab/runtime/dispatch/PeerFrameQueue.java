@@ -16,7 +16,7 @@ public final class PeerFrameQueue {
     private final int peer;
     private final long bytesMax;
     private Queue<byte[]> frames = new ArrayDeque<>();
-    private Queue<byte[]> handed = new ArrayDeque<>(); // The queue passed to the last turn.
+    private Queue<byte[]> drained = new ArrayDeque<>(); // The queue passed to the last turn.
     private long bytes;
     private long link = NO_LINK;
     private int version;
@@ -84,13 +84,13 @@ public final class PeerFrameQueue {
     }
 
     /** Moves the frames to {@code input}. The previous turn has ended, so its queue is reused. */
-    void handTo(TurnInput input) {
+    void drainTo(TurnInput input) {
         if (changed || snapshotSent || !frames.isEmpty()) {
             Queue<byte[]> now = frames;
-            input.mails.add(new TurnInput.Mail(peer, link, version, up, snapshotSent, now));
-            frames = handed;
+            input.peerInputs.add(new TurnInput.PeerInput(peer, link, version, up, snapshotSent, now));
+            frames = drained;
             frames.clear();
-            handed = now;
+            drained = now;
             bytes = 0;
             changed = false;
             snapshotSent = false;

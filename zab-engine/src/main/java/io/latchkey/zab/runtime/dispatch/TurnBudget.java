@@ -12,24 +12,24 @@ import io.latchkey.zab.tree.Submission;
  */
 public final class TurnBudget {
     /** The budget in tree changes. Each takes a few microseconds, about one millisecond in total. */
-    static final int LENT_MAX = 256;
+    static final int BORROWED_TURN_BUDGET = 256;
 
     /** The number of bytes that take about as long to copy and checksum as one change. */
     private static final int BYTES_PER_CHANGE = 4 << 10;
 
-    private long left = Long.MAX_VALUE;
+    private long remaining = Long.MAX_VALUE;
     private boolean whole = true;
     private boolean spent;
 
     public void unlimited() {
         whole = true;
-        left = Long.MAX_VALUE;
+        remaining = Long.MAX_VALUE;
         spent = false;
     }
 
     public void limited() {
         whole = false;
-        left = LENT_MAX;
+        remaining = BORROWED_TURN_BUDGET;
         spent = false;
     }
 
@@ -37,8 +37,9 @@ public final class TurnBudget {
      * Charges the cost of applying a proposal. Returns false if it exceeds the budget, in which case it and everything
      * after it must be deferred.
      */
-    public boolean take(Proposal committed) {
-        return whole || take(TxnFormat.changes(committed.bytes(), committed.from()), committed.txnBytes());
+    public boolean tryCharge(Proposal committed) {
+        return whole
+                || tryCharge(TxnFormat.estimateChanges(committed.bytes(), committed.offset()), committed.txnBytes());
     }
 
     /**
@@ -46,20 +47,20 @@ public final class TurnBudget {
      *
      * @param tree used to count the ephemerals that closing a session deletes
      */
-    public boolean take(Submission submission, long bytes, DataTree tree) {
+    public boolean tryCharge(Submission submission, long bytes, DataTree tree) {
         int changes = 1;
         if (submission.request() instanceof Request.CloseSession r) {
             changes += tree.ephemeralCount(r.id());
         } else if (submission.request() instanceof Request.Multi r) {
             changes += r.ops().size();
         }
-        return take(changes, bytes);
+        return tryCharge(changes, bytes);
     }
 
-    private boolean take(long changes, long bytes) {
+    private boolean tryCharge(long changes, long bytes) {
         long cost = changes + bytes / BYTES_PER_CHANGE;
-        spent |= cost > left;
-        left -= spent ? 0 : cost;
+        spent |= cost > remaining;
+        remaining -= spent ? 0 : cost;
         return !spent;
     }
 
@@ -67,7 +68,7 @@ public final class TurnBudget {
      * Charges for work of unknown length. Returns false on a {@code TurnRunner}, which must leave it to the engine
      * thread.
      */
-    public boolean takeAll() {
+    public boolean tryChargeUnbounded() {
         spent |= !whole;
         return !spent;
     }

@@ -23,19 +23,19 @@ public final class TurnInput {
      * @param up whether the link is believed to be up
      * @param snapshotSent whether a snapshot was completely sent on the link
      */
-    public record Mail(int peer, long link, int version, boolean up, boolean snapshotSent, Queue<byte[]> frames) {}
+    public record PeerInput(int peer, long link, int version, boolean up, boolean snapshotSent, Queue<byte[]> frames) {}
 
     /** The outcome of writing a snapshot. The failure is null on success. */
     public record SnapshotOutcome(long zxid, @Nullable Throwable failure) {}
 
     public List<QueuedSubmission> submissions = new ArrayList<>();
     public final List<ReplyTo> syncs = new ArrayList<>();
-    public final List<Mail> mails = new ArrayList<>();
+    public final List<PeerInput> peerInputs = new ArrayList<>();
     public final List<Subscriber> subscribers = new ArrayList<>();
     public final List<Subscriber> unsubscribers = new ArrayList<>();
-    private static final long[] NOBODY = {};
+    private static final long[] NO_SESSIONS = {};
 
-    public long[] touches = NOBODY;
+    public long[] touches = NO_SESSIONS;
     public long durableTicket;
     public boolean tick;
     public boolean closed;
@@ -49,10 +49,10 @@ public final class TurnInput {
     public void clear() {
         submissions.clear();
         syncs.clear();
-        mails.clear();
+        peerInputs.clear();
         subscribers.clear();
         unsubscribers.clear();
-        touches = NOBODY;
+        touches = NO_SESSIONS;
         durableTicket = 0;
         tick = false;
         snapshot = null;

@@ -41,7 +41,7 @@ final class BatchPublisher {
     void add(Subscriber subscriber) {
         flush(); // Flush first, so that the new subscriber receives nothing twice.
         subscribers.add(subscriber);
-        tell(subscriber, new Batch(tree, List.of(), state));
+        notifySubscriber(subscriber, new Batch(tree, List.of(), state));
     }
 
     /** Removes a subscriber, which may still receive a batch in flight. Thread-safe. */
@@ -107,11 +107,11 @@ final class BatchPublisher {
         synced.clear();
         changed = false;
         for (Subscriber subscriber : subscribers) {
-            tell(subscriber, batch);
+            notifySubscriber(subscriber, batch);
         }
     }
 
-    private static void tell(Subscriber subscriber, Batch batch) {
+    private static void notifySubscriber(Subscriber subscriber, Batch batch) {
         try {
             subscriber.onBatch(batch);
         } catch (RuntimeException e) {

@@ -11,28 +11,28 @@ import org.slf4j.LoggerFactory;
  */
 final class EmptyDiskLogger {
     private static final Logger log = LoggerFactory.getLogger(EmptyDiskLogger.class);
-    private static final int PATIENCE_MS = 5_000;
+    private static final int LOG_DELAY_MS = 5_000;
 
-    private final int patienceTicks;
+    private final int logDelayTicks;
     private int ticks;
-    private List<Integer> told = List.of();
+    private List<Integer> lastLogged = List.of();
 
     EmptyDiskLogger(int tickMs) {
-        patienceTicks = Math.max(1, PATIENCE_MS / tickMs);
+        logDelayTicks = Math.max(1, LOG_DELAY_MS / tickMs);
     }
 
     void onTick(Zab zab) {
-        if (++ticks % patienceTicks != 0) {
+        if (++ticks % logDelayTicks != 0) {
             return;
         }
         List<Integer> awaited = zab.awaitedVoters();
-        if (!awaited.isEmpty() && !awaited.equals(told)) {
+        if (!awaited.isEmpty() && !awaited.equals(lastLogged)) {
             log.info(
                     "the data directory is empty. A new cluster starts once all its servers are running, and {} not"
                             + " reachable yet. An existing cluster admits this server automatically. If the other servers were"
                             + " restored or imported, stop them all and give this server the same data",
                     awaited.size() == 1 ? "server " + awaited.get(0) + " is" : "servers " + awaited + " are");
         }
-        told = awaited;
+        lastLogged = awaited;
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 /**
  * The engine's components, created at startup.
  *
- * @param gotBack the number of lost journal transactions recovered from peers
+ * @param repairedTxns the number of lost journal transactions recovered from peers
  */
 record EngineComponents(
         EngineConfig config,
@@ -22,10 +22,10 @@ record EngineComponents(
         Inbox inbox,
         LogWriter log,
         PeerTransport peers,
-        PendingSubmissions openSubmissions,
+        PendingSubmissions pendingSubmissions,
         Primary primary,
         SnapshotManager snapshots,
         PastDivergences past,
         SnapshotDownloads downloads,
         LongSupplier nanoClock,
-        long gotBack) {}
+        long repairedTxns) {}

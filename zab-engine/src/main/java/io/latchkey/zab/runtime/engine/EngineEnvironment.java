@@ -42,12 +42,12 @@ public record EngineEnvironment(
         return new EngineEnvironment(storage, peers, ticker, System::currentTimeMillis);
     }
 
-    public EngineEnvironment with(PastDivergences earlier) {
+    public EngineEnvironment withDiskIo(PastDivergences earlier) {
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax);
     }
 
     /** Returns a copy that delegates small journal writes to the given loop. */
-    public EngineEnvironment with(AsyncDiskIo writing) {
+    public EngineEnvironment withDiskIo(AsyncDiskIo writing) {
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, writing, dataBytesMax);
     }
 

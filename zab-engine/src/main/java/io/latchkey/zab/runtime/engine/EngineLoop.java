@@ -68,7 +68,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final Inbox inbox;
     private final TurnInput input = new TurnInput();
     private final TurnBudget budget = new TurnBudget();
-    private final Predicate<Proposal> affordable = budget::take;
+    private final Predicate<Proposal> withinBudget = budget::tryCharge;
     private final JournalBatch journal;
     private final LogWriter logWriter;
     private final KeepAlive keepAlive;
@@ -76,7 +76,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final SubmissionRouter submissions;
     private final SyncRequests syncs;
     private final ElectionGrace electionGrace;
-    private final IdleReporter idleReport;
+    private final IdleReporter idleReporter;
     private final Primary primary;
     final BatchPublisher publisher;
     private final SnapshotManager snapshots;
@@ -84,11 +84,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final long inFlightMax;
     private final DeferredTurn clockTurn = new DeferredTurn(); // Confined to the ticker thread.
     private DataTree tree;
-    private final EngineMetrics work;
-    private final EngineStatusHolder board;
-    private final EmptyDiskLogger emptyDiskNotice;
-    private final RoleChangeLogger leaderNotice;
-    private final LowDiskLeadershipTransfer fullDiskHandOver;
+    private final EngineMetrics metrics;
+    private final EngineStatusHolder statusHolder;
+    private final EmptyDiskLogger emptyDiskLogger;
+    private final RoleChangeLogger roleChangeLogger;
+    private final LowDiskLeadershipTransfer lowDiskTransfer;
 
     EngineLoop(EngineComponents parts, DataTree tree) {
         zab = parts.zab();
@@ -108,14 +108,14 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                 * parts.config().zab().quorum().ids().size();
         this.tree = tree;
         publisher = new BatchPublisher(tree, ServerState.isolated(self, zab.acceptedEpoch()));
-        idleReport = new IdleReporter(links, submissions, publisher);
-        fullDiskHandOver = new LowDiskLeadershipTransfer(primary);
-        emptyDiskNotice = new EmptyDiskLogger(parts.config().tickMs());
-        leaderNotice = new RoleChangeLogger(parts.config().tickMs());
+        idleReporter = new IdleReporter(links, submissions, publisher);
+        lowDiskTransfer = new LowDiskLeadershipTransfer(primary);
+        emptyDiskLogger = new EmptyDiskLogger(parts.config().tickMs());
+        roleChangeLogger = new RoleChangeLogger(parts.config().tickMs());
         syncs = new SyncRequests(parts, links, submissions, publisher, inFlightMax);
-        work = new EngineMetrics(parts);
-        board = new EngineStatusHolder(parts, work, publisher.state());
-        inbox.serve(this::runBorrowedTurn, () -> logWriter.queuedBytes() > logLagBytesMax);
+        metrics = new EngineMetrics(parts);
+        statusHolder = new EngineStatusHolder(parts, metrics, publisher.state());
+        inbox.init(this::runBorrowedTurn, () -> logWriter.queuedBytes() > logLagBytesMax);
     }
 
     private PeerLinks links(EngineComponents parts) {
@@ -133,13 +133,13 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     /** Returns a status that is at most one tick old. Thread-safe. */
     EngineStatus status() {
-        return board.status();
+        return statusHolder.status();
     }
 
     /** Handles one tick, on the ticker thread. */
     void onClock() {
         inbox.tick(clockTurn);
-        clockTurn.keep();
+        clockTurn.runIfScheduled();
         keepAlive.onTick();
     }
 
@@ -149,10 +149,10 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         Throwable problem = null;
         try {
             do {
-                settle();
-                keepAlive.end();
+                dispatchEffects();
+                keepAlive.onTurnEnd();
                 inbox.take(input);
-                keepAlive.begin();
+                keepAlive.onTurnStart();
                 budget.unlimited();
                 problem = input.failure;
                 if (problem == null && !input.closed) {
@@ -171,23 +171,23 @@ final class EngineLoop implements Effects, LinkReader.Handler {
      * taken it. Errors are passed to the engine thread, which stops the server.
      */
     private void runBorrowedTurn() {
-        if (!inbox.lend(input)) {
+        if (!inbox.beginBorrowedTurn(input)) {
             return;
         }
         boolean whole = true;
-        keepAlive.begin();
+        keepAlive.onTurnStart();
         try {
             budget.limited();
             process();
             if (!budget.isSpent()) {
-                settle();
+                dispatchEffects();
             }
             whole = !budget.isSpent();
         } catch (RuntimeException | Error e) {
             inbox.fail(e);
         } finally {
-            keepAlive.end();
-            inbox.giveBack(whole);
+            keepAlive.onTurnEnd();
+            inbox.endBorrowedTurn(whole);
         }
     }
 
@@ -195,7 +195,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
      * Steps the core for each input item. Processed items are removed, so the next call resumes if the budget runs out.
      */
     private void process() {
-        work.turnBegins();
+        metrics.onTurnStart();
         if (input.durableTicket > 0) {
             zab.onDurable(input.durableTicket);
             input.durableTicket = 0;
@@ -208,15 +208,15 @@ final class EngineLoop implements Effects, LinkReader.Handler {
             // After the additions, since a subscriber may have been added and removed in the same turn.
             input.unsubscribers.forEach(publisher::remove);
         }
-        for (int i = 0; i < input.mails.size(); i++) {
-            receive(input.mails.get(i));
+        for (int i = 0; i < input.peerInputs.size(); i++) {
+            receive(input.peerInputs.get(i));
         }
         submit(input.submissions);
-        if (budget.isSpent() || (input.tick && primary.hasDuties() && !budget.takeAll())) {
+        if (budget.isSpent() || (input.tick && primary.hasDueWork() && !budget.tryChargeUnbounded())) {
             return;
         }
         submissions.touch(input.touches, publisher.state());
-        syncs.take(input.syncs);
+        syncs.enqueue(input.syncs);
         if (input.tick) {
             tick();
         }
@@ -226,7 +226,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private void submit(List<TurnInput.QueuedSubmission> waiting) {
         int done = 0;
         while (done < waiting.size()
-                && budget.take(waiting.get(done).submission(), waiting.get(done).bytes(), tree)) {
+                && budget.tryCharge(
+                        waiting.get(done).submission(), waiting.get(done).bytes(), tree)) {
             submissions.submit(waiting.get(done++), publisher.state());
         }
         if (done > 0) {
@@ -235,28 +236,29 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     /** Performs the effects of the steps, as far as the budget allows. */
-    private void settle() {
+    private void dispatchEffects() {
         drain();
         if (budget.isSpent()) {
             return;
         }
-        syncs.release(tree.zxid());
-        idleReport.settle();
+        syncs.completeUpTo(tree.zxid());
+        idleReporter.onTurnEnd();
         links.flush(); // First, because more work follows on the peers than here.
         journal.flush();
-        submissions.release(); // First, so that a client that receives its response has capacity for its next request.
+        submissions.releaseCapacity(); // First, so that a client that receives its response has capacity for its next
+        // request.
         publisher.flush();
-        snapshots.keepUp(tree);
+        snapshots.maintain(tree);
     }
 
     private void drain() {
         do {
-            zab.outbox().drainTo(this, affordable);
+            zab.outbox().drainTo(this, withinBudget);
             if (budget.isSpent()) {
                 return;
             }
             submissions.resend(publisher.state());
-            syncs.ask();
+            syncs.sendRequest();
         } while (!zab.outbox().isEmpty());
     }
 
@@ -266,7 +268,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         submissions.end();
         primary.resign();
         ServerState apart = ServerState.isolated(self, zab.acceptedEpoch());
-        board.update(apart);
+        statusHolder.update(apart);
         publisher.stateChanged(apart);
         inbox.take(input);
         input.subscribers.forEach(publisher::add);
@@ -279,32 +281,32 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         primary.onTick();
         primary.reconfigureIfDue();
         if (electionGrace.onTick()) {
-            change(publisher.state().withElectionGrace(false));
+            changeState(publisher.state().withElectionGrace(false));
         }
         snapshots.onTick();
-        emptyDiskNotice.onTick(zab);
-        leaderNotice.onTick(publisher.state(), zab);
-        fullDiskHandOver.onTick(logWriter.disk());
+        emptyDiskLogger.onTick(zab);
+        roleChangeLogger.onTick(publisher.state(), zab);
+        lowDiskTransfer.onTick(logWriter.disk());
         logWriter.onTick();
-        idleReport.onTick();
-        board.onTick(publisher.state());
+        idleReporter.onTick();
+        statusHolder.onTick(publisher.state());
     }
 
-    private void receive(TurnInput.Mail mail) {
+    private void receive(TurnInput.PeerInput mail) {
         int peer = mail.peer();
-        long known = links.number(peer);
+        long known = links.linkNumber(peer);
         boolean lost = known != PeerFrameQueue.NO_LINK && (known != mail.link() || !mail.up());
         boolean found = mail.up() && known != mail.link();
         if (lost || found) {
             drain(); // Messages for the lost link must not be sent on the next one.
         }
         if (lost) {
-            links.down(peer);
+            links.onLinkDown(peer);
             zab.onLinkDown(peer);
         }
         if (found) {
             drain();
-            links.up(peer, mail.link(), mail.version());
+            links.onLinkUp(peer, mail.link(), mail.version());
             zab.onLinkUp(peer, mail.version() >= PeerTransport.IF_DURABLE_VERSION);
         }
         if (mail.snapshotSent()) {
@@ -324,13 +326,13 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void onSnapshot(int from, Message.Snap snap) {
         zab.onMessage(from, snap);
         zab.outbox().drainTo(this);
-        links.settle();
+        links.discardUnclaimedSnapshot();
     }
 
     @Override
     public void onForwarded(int from, PeerFrame.Forwarded forwarded) {
-        Submission submission = SubmissionFormat.decode(forwarded.frame(), PeerCodec.FORWARDED_HEAD_BYTES);
-        if (!budget.take(submission, forwarded.frame().length, tree)) {
+        Submission submission = SubmissionFormat.decode(forwarded.frame(), PeerCodec.FORWARDED_HEADER_BYTES);
+        if (!budget.tryCharge(submission, forwarded.frame().length, tree)) {
             return; // The frame will be read again.
         }
         if (primary.pending() >= inFlightMax) { // Only if a peer ignores its own limit.
@@ -341,32 +343,33 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     @Override
-    public void onSyncAsked(int from, PeerFrame.SyncAsked asked) {
-        syncs.asked(from, asked);
+    public void onSyncRequest(int from, PeerFrame.SyncRequest requested) {
+        syncs.onRequest(from, requested);
     }
 
     @Override
-    public void onSyncAnswered(PeerFrame.SyncAnswered answered) {
-        syncs.answered(answered);
+    public void onSyncResponse(PeerFrame.SyncResponse answered) {
+        syncs.onResponse(answered);
     }
 
     @Override
-    public void onProposalsAsked(int from, PeerFrame.ProposalsAsked asked) {
+    public void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest requested) {
         boolean serves = publisher.state().inBroadcast();
-        if (asked.from() > zab.history().floor()) {
-            links.answerProposals(from, ProposalFetchHandler.answer(asked, zab.history(), serves));
+        if (requested.from() > zab.history().floor()) {
+            links.sendProposalsResponse(from, ProposalFetchHandler.respond(requested, zab.history(), serves));
             return;
         }
-        long link = links.number(from); // They are no longer in memory, but the journal may still have them.
-        logWriter.afterwards(disk -> {
+        long link = links.linkNumber(from); // They are no longer in memory, but the journal may still have them.
+        logWriter.afterDurable(disk -> {
             try {
-                links.answerProposals(
+                links.sendProposalsResponse(
                         from,
                         link,
-                        ProposalFetchHandler.answer(asked, disk.proposals(asked.from(), asked.to()), serves));
+                        ProposalFetchHandler.respond(
+                                requested, disk.proposals(requested.from(), requested.to()), serves));
             } catch (IOException | UncheckedIOException e) { // This server's old data is corrupt too.
                 log.warn("cannot send server {} the proposals missing from its journal: {}", from, e.getMessage());
-                links.answerProposals(from, link, ProposalFetchHandler.answer(asked, List.of(), serves));
+                links.sendProposalsResponse(from, link, ProposalFetchHandler.respond(requested, List.of(), serves));
             }
         });
     }
@@ -389,14 +392,14 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     }
 
     @Override
-    public void sendSnapshot(int to, long bond) {
-        links.sendSnapshot(to, bond, tree);
+    public void sendSnapshot(int to, long followerSession) {
+        links.sendSnapshot(to, followerSession, tree);
     }
 
     @Override
     public void append(long ticket, Proposal proposal) {
         journal.append(ticket, proposal);
-        work.appended(proposal.zxid());
+        metrics.appended(proposal.zxid());
     }
 
     @Override
@@ -422,12 +425,12 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         journal.flush(); // Likewise for the disk.
         long zxid = committed.zxid();
         Preparer.Prepared own = primary.takeCommitted(zxid);
-        TxnRecord txn = own == null ? TxnFormat.decode(committed.bytes(), committed.from(), submissions) : own.txn();
+        TxnRecord txn = own == null ? TxnFormat.decode(committed.bytes(), committed.offset(), submissions) : own.txn();
         Applied applied = own == null ? apply(zxid, txn) : own.applied();
         tree = applied.tree();
         primary.onCommitted(txn.timeMs(), applied);
         snapshots.onCommitted(committed.txnBytes());
-        work.applied(zxid);
+        metrics.applied(zxid);
         ReplyTo replyTo = submissions.takeCommitted(txn);
         publisher.committed(
                 new Committed(zxid, txn, tree, applied.result(), applied.changes(), replyTo), committed.txnBytes());
@@ -444,7 +447,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     @Override
     public void restore(long zxid, SnapshotHandle image) {
         electionGrace.end(); // It is unknown which submissions the snapshot includes, and how watched nodes changed.
-        change(publisher.state().withElectionGrace(false));
+        changeState(publisher.state().withElectionGrace(false));
         tree = ((ReceivedSnapshot) image).tree();
         publisher.restored(tree);
     }
@@ -462,10 +465,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void roleChanged(Role role, Phase phase, long epoch, int leader) {
-        change(electionGrace.stateForClients(publisher.state(), new ServerState(self, role, phase, epoch, leader)));
+        changeState(
+                electionGrace.stateForClients(publisher.state(), new ServerState(self, role, phase, epoch, leader)));
     }
 
-    private void change(ServerState now) {
+    private void changeState(ServerState now) {
         ServerState was = publisher.state();
         if (was.equals(now)) {
             return;
@@ -477,11 +481,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
             primary.lead(tree, now.epoch());
         }
         submissions.stateChanged(now);
-        work.stateChanged(was, now);
+        metrics.stateChanged(was, now);
         syncs.stateChanged(was, now);
-        idleReport.stateChanged();
-        board.update(now); // First, so that subscribers already see the new state in the status.
+        idleReporter.stateChanged();
+        statusHolder.update(now); // First, so that subscribers already see the new state in the status.
         publisher.stateChanged(now);
-        leaderNotice.onChange(was, now);
+        roleChangeLogger.onChange(was, now);
     }
 }

@@ -11,29 +11,29 @@ import java.util.function.LongSupplier;
  * Confined to the engine's turn.
  */
 final class EngineMetrics {
-    private static final int OPEN_MAX = 100_000;
+    private static final int IN_FLIGHT_MAX = 100_000;
 
-    private record Open(long zxid, long sinceNanos) {}
+    private record InFlightProposal(long zxid, long sinceNanos) {}
 
     private final LongSupplier nanoClock;
     private final DurationCounts syncs;
     private final PendingSubmissions submissions;
     private final DurationCounts commits = new DurationCounts();
-    private final ArrayDeque<Open> open = new ArrayDeque<>();
+    private final ArrayDeque<InFlightProposal> inFlight = new ArrayDeque<>();
     private boolean clockRead;
     private long nowNanos;
     private long applied;
     private long leaders;
-    private final long gotBack;
+    private final long repairedTxns;
 
     EngineMetrics(EngineComponents parts) {
         nanoClock = parts.nanoClock();
         syncs = parts.log().syncs();
-        submissions = parts.openSubmissions();
-        gotBack = parts.gotBack();
+        submissions = parts.pendingSubmissions();
+        repairedTxns = parts.repairedTxns();
     }
 
-    void turnBegins() {
+    void onTurnStart() {
         clockRead = false;
     }
 
@@ -46,20 +46,20 @@ final class EngineMetrics {
     }
 
     void appended(long zxid) {
-        if (open.size() < OPEN_MAX) {
-            open.add(new Open(zxid, now()));
+        if (inFlight.size() < IN_FLIGHT_MAX) {
+            inFlight.add(new InFlightProposal(zxid, now()));
         }
     }
 
     void applied(long zxid) {
         applied++;
-        Open first = open.peek();
+        InFlightProposal first = inFlight.peek();
         while (first != null && first.zxid() <= zxid) {
-            open.remove();
+            inFlight.remove();
             if (first.zxid() == zxid) {
                 commits.record(now() - first.sinceNanos());
             }
-            first = open.peek();
+            first = inFlight.peek();
         }
     }
 
@@ -69,11 +69,11 @@ final class EngineMetrics {
         if (found) {
             leaders++;
         } else if (!now.inBroadcast()) {
-            open.clear();
+            inFlight.clear();
         }
     }
 
     EngineWork work() {
-        return new EngineWork(syncs, commits, applied, submissions.lost(), leaders, gotBack);
+        return new EngineWork(syncs, commits, applied, submissions.lost(), leaders, repairedTxns);
     }
 }

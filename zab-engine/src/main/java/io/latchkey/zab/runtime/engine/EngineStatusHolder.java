@@ -25,14 +25,14 @@ final class EngineStatusHolder {
     private final Primary primary;
     private final SnapshotManager snapshots;
     private final PastDivergences past;
-    private final EngineMetrics work;
+    private final EngineMetrics metrics;
     private final int tickMs;
     private final LearnerLags lags = new LearnerLags();
-    private final HungDiskNotice hungDiskNotice = new HungDiskNotice();
+    private final DiskStallLogger diskStallLogger = new DiskStallLogger();
     private volatile EngineStatus status;
 
-    EngineStatusHolder(EngineComponents parts, EngineMetrics work, ServerState state) {
-        this.work = work;
+    EngineStatusHolder(EngineComponents parts, EngineMetrics metrics, ServerState state) {
+        this.metrics = metrics;
         zab = parts.zab();
         inbox = parts.inbox();
         log = parts.log();
@@ -40,7 +40,7 @@ final class EngineStatusHolder {
         snapshots = parts.snapshots();
         past = parts.past();
         tickMs = parts.config().tickMs();
-        status = figures(state, zab.status());
+        status = buildStatus(state, zab.status());
     }
 
     /** Thread-safe. */
@@ -50,21 +50,25 @@ final class EngineStatusHolder {
 
     /** Confined to the engine's turn. */
     void update(ServerState state) {
-        status = figures(state, zab.status());
+        status = buildStatus(state, zab.status());
     }
 
     /** Confined to the engine's turn. */
     void onTick(ServerState state) {
         ZabStatus core = zab.status();
         lags.onTick(core);
-        status = figures(state, core);
-        hungDiskNotice.onTick(status.disk());
+        status = buildStatus(state, core);
+        diskStallLogger.onTick(status.disk());
     }
 
-    private EngineStatus figures(ServerState state, ZabStatus core) {
+    private EngineStatus buildStatus(ServerState state, ZabStatus core) {
         List<EngineStatus.LearnerStatus> learners = core.learners().stream()
                 .map(l -> new EngineStatus.LearnerStatus(
-                        l.id(), l.linked(), l.upToDate(), l.ackedZxid(), tickMs * lags.of(l, core.committedZxid())))
+                        l.id(),
+                        l.linked(),
+                        l.upToDate(),
+                        l.ackedZxid(),
+                        tickMs * lags.lagTicks(l, core.committedZxid())))
                 .toList();
         return new EngineStatus(
                 state,
@@ -74,17 +78,17 @@ final class EngineStatusHolder {
                 log.journalBytes(),
                 snapshots.lastZxid(),
                 learners,
-                log.disk().writing((long) tickMs * core.diskQuietTicks(), zab.diskHangs()),
+                log.disk().writing((long) tickMs * core.diskQuietTicks(), zab.isDiskStalled()),
                 past,
                 log.syncNanos(),
                 primary.proposalBytes(),
-                work.work(),
+                metrics.work(),
                 null,
-                snapshots.trouble());
+                snapshots.lastError());
     }
 
     /** Logs when the disk stalls and when it recovers. Confined to the engine's turn. */
-    private static final class HungDiskNotice {
+    private static final class DiskStallLogger {
         private static final Logger log = LoggerFactory.getLogger(EngineStatusHolder.class);
 
         private DiskStatus before = DiskStatus.UNKNOWN;
@@ -108,11 +112,11 @@ final class EngineStatusHolder {
      * the learner last had everything that was committed a moment earlier. Confined to the engine's turn.
      */
     private static final class LearnerLags {
-        private final Map<Integer, Mark> marks = new HashMap<>();
+        private final Map<Integer, CommitMark> marks = new HashMap<>();
         private long ticks;
 
         /** The commit point at a given tick. */
-        private record Mark(long zxid, long tick) {}
+        private record CommitMark(long zxid, long tick) {}
 
         void onTick(ZabStatus leader) {
             ticks++;
@@ -120,16 +124,16 @@ final class EngineStatusHolder {
                 marks.clear();
             }
             for (LearnerStatus l : leader.learners()) {
-                Mark mark = marks.get(l.id());
+                CommitMark mark = marks.get(l.id());
                 if (mark == null || l.ackedZxid() >= mark.zxid()) {
-                    marks.put(l.id(), new Mark(leader.committedZxid(), ticks));
+                    marks.put(l.id(), new CommitMark(leader.committedZxid(), ticks));
                 }
             }
         }
 
         /** Returns the lag in ticks, or 0 if the learner is caught up. */
-        long of(LearnerStatus l, long committed) {
-            Mark mark = marks.get(l.id());
+        long lagTicks(LearnerStatus l, long committed) {
+            CommitMark mark = marks.get(l.id());
             return mark == null || l.ackedZxid() >= committed ? 0 : ticks - mark.tick();
         }
     }

@@ -18,7 +18,7 @@ final class IdleReporter {
     private final BatchPublisher publisher;
     private int quietTicks;
     /** Whether the leader may still consider this server idle. */
-    private boolean believed;
+    private boolean reportedIdle;
 
     IdleReporter(PeerLinks links, SubmissionRouter submissions, BatchPublisher publisher) {
         this.links = links;
@@ -28,21 +28,21 @@ final class IdleReporter {
 
     /** Handles a state change. A new leader may have led before and still remember an earlier report. */
     void stateChanged() {
-        believed = true;
+        reportedIdle = true;
         quietTicks = 0;
     }
 
     void onTick() {
         quietTicks = isWaiting() ? 0 : quietTicks + 1;
         if (quietTicks == QUIET_TICKS) {
-            tell(true);
+            report(true);
         }
     }
 
     /** Notifies the leader immediately if a client is waiting again. Called at the end of each turn. */
-    void settle() {
-        if (believed && isWaiting()) {
-            tell(false);
+    void onTurnEnd() {
+        if (reportedIdle && isWaiting()) {
+            report(false);
         }
     }
 
@@ -50,11 +50,11 @@ final class IdleReporter {
         return submissions.isWaiting() || publisher.isAwaited();
     }
 
-    private void tell(boolean idle) {
+    private void report(boolean idle) {
         ServerState state = publisher.state();
         if (state.inBroadcast() && !state.leading()) {
-            links.tellIdle(state.leader(), idle);
-            believed = idle;
+            links.sendIdle(state.leader(), idle);
+            reportedIdle = idle;
         }
     }
 }

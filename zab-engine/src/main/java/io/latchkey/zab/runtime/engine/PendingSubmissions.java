@@ -50,7 +50,7 @@ final class PendingSubmissions {
         if (entry == null) {
             return null;
         }
-        free(entry.bytes());
+        markCompleted(entry.bytes());
         return entry.replyTo();
     }
 
@@ -70,7 +70,7 @@ final class PendingSubmissions {
     }
 
     /** Records the completion of one submission counted by the inbox. */
-    void free(int bytes) {
+    void markCompleted(int bytes) {
         releasedCount++;
         releasedBytes += bytes;
     }
@@ -78,7 +78,7 @@ final class PendingSubmissions {
     /** Abandons all submissions without a response. */
     void clear() {
         lost += entries.size();
-        entries.values().forEach(e -> free(e.bytes()));
+        entries.values().forEach(e -> markCompleted(e.bytes()));
         entries.clear();
     }
 
@@ -88,7 +88,7 @@ final class PendingSubmissions {
     }
 
     /** Releases inbox capacity for the submissions completed since the last call. */
-    void release() {
+    void releaseCapacity() {
         if (releasedCount > 0) {
             inbox.release(releasedCount, releasedBytes);
             releasedCount = 0;

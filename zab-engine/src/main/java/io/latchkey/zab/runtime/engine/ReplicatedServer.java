@@ -55,7 +55,7 @@ public final class ReplicatedServer implements ZabServer {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedServer.class);
 
     /** Larger requests and transactions might not fit in a frame. */
-    private static final int FORWARDED_BYTES_MAX = PeerTransport.FRAME_BYTES_MAX - PeerCodec.FORWARDED_HEAD_BYTES;
+    private static final int FORWARDED_BYTES_MAX = PeerTransport.FRAME_BYTES_MAX - PeerCodec.FORWARDED_HEADER_BYTES;
 
     /** Losses smaller than this are always repaired. */
     private static final long REPAIR_BYTES_MIN = 8 << 20;
@@ -69,7 +69,7 @@ public final class ReplicatedServer implements ZabServer {
     private final CountDownLatch released = new CountDownLatch(1);
     private boolean started;
     private boolean closed;
-    private long gotBack; // Number of lost proposals recovered from peers.
+    private long repairedTxns; // Number of lost proposals recovered from peers.
     private volatile @Nullable LogWriter logWriter;
     private volatile @Nullable SnapshotWriter snapshotWriter;
     private volatile @Nullable Thread thread;
@@ -103,7 +103,8 @@ public final class ReplicatedServer implements ZabServer {
         this.environment = environment;
         this.rules = List.copyOf(rules);
         this.onFatal = onFatal;
-        inbox = new Inbox(config.pendingMax(), config.pendingBytesMax(), config.mailBytesMax(), environment.peers());
+        inbox = new Inbox(
+                config.pendingMax(), config.pendingBytesMax(), config.peerQueueBytesMax(), environment.peers());
     }
 
     /**
@@ -129,7 +130,7 @@ public final class ReplicatedServer implements ZabServer {
 
     private void recover() throws IOException {
         try {
-            begin(RecoveredState.from(
+            startEngine(RecoveredState.from(
                     environment.storage(), config.zab().quorum().ids().size() == 1));
         } catch (MissingProposalsException lost) {
             PeerRepair peers = new PeerRepair(
@@ -158,7 +159,7 @@ public final class ReplicatedServer implements ZabServer {
             lifecycle.lock();
             try {
                 if (!closed) {
-                    begin(repaired);
+                    startEngine(repaired);
                 }
             } finally {
                 lifecycle.unlock();
@@ -172,12 +173,12 @@ public final class ReplicatedServer implements ZabServer {
         environment.storage().repair(found);
         try {
             RecoveredState repaired = RecoveredState.from(environment.storage(), false);
-            gotBack = found.size();
+            repairedTxns = found.size();
             log.warn(
                     "server {} recovered {} transactions from other servers that were missing from its journal; check"
                             + " its disk",
                     config.zab().self(),
-                    gotBack);
+                    repairedTxns);
             return repaired;
         } catch (MissingProposalsException again) {
             return emptied(again); // A disk that loses what was just written is unusable.
@@ -185,11 +186,11 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     private RecoveredState emptied(MissingProposalsException lost) throws IOException {
-        environment.storage().setAside(lost.what());
+        environment.storage().quarantine(lost.description());
         return RecoveredState.from(environment.storage(), false);
     }
 
-    private void begin(RecoveredState recovered) throws IOException {
+    private void startEngine(RecoveredState recovered) throws IOException {
         DataTree tree = recovered.tree();
         long freshLabel = (new SecureRandom().nextLong() >>> 2) + 1;
         DurableState disk = recovered.disk().labelled(freshLabel).withConfig(QuorumNode.of(tree));
@@ -224,7 +225,7 @@ public final class ReplicatedServer implements ZabServer {
                         environment.past(),
                         new SnapshotDownloads(storage.snapshots(), environment.peers()),
                         System::nanoTime,
-                        gotBack),
+                        repairedTxns),
                 tree);
         loop = engine;
         Thread engineThread = new Thread(() -> run(engine), "latchkey-engine-" + self);
@@ -235,7 +236,7 @@ public final class ReplicatedServer implements ZabServer {
         if (peerRepair == null) {
             environment.peers().start(inbox);
         } else {
-            peerRepair.handOver(inbox);
+            peerRepair.redirectTo(inbox);
         }
         environment.ticker().start(engine::onClock);
     }

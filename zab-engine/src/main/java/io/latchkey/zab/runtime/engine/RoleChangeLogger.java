@@ -8,13 +8,13 @@ import org.slf4j.LoggerFactory;
 /** Logs client-visible role changes, and intermediate states at debug level. Confined to the engine's turn. */
 final class RoleChangeLogger {
     private static final Logger log = LoggerFactory.getLogger(RoleChangeLogger.class);
-    private static final int PATIENCE_MS = 10_000;
+    private static final int LOG_DELAY_MS = 10_000;
 
-    private final int patienceTicks;
+    private final int logDelayTicks;
     private int ticks; // Ticks without a leader.
 
     RoleChangeLogger(int tickMs) {
-        patienceTicks = Math.max(1, PATIENCE_MS / tickMs);
+        logDelayTicks = Math.max(1, LOG_DELAY_MS / tickMs);
     }
 
     void onChange(ServerState was, ServerState now) {
@@ -30,13 +30,13 @@ final class RoleChangeLogger {
     }
 
     void onTick(ServerState state, Zab zab) {
-        ticks = state.inBroadcast() || zab.diskHangs() ? 0 : ticks + 1;
-        if (ticks == patienceTicks) {
+        ticks = state.inBroadcast() || zab.isDiskStalled() ? 0 : ticks + 1;
+        if (ticks == logDelayTicks) {
             log.warn(
                     "server {} has had no leader for {} s and is not serving clients. A quorum of the servers {} must be"
                             + " running and connected; service then resumes automatically",
                     state.serverId(),
-                    PATIENCE_MS / 1_000,
+                    LOG_DELAY_MS / 1_000,
                     zab.quorum().ids());
         }
     }

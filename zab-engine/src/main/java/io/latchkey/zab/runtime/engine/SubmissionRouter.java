@@ -28,32 +28,32 @@ import org.jspecify.annotations.Nullable;
  * link and rejoins the same leader in the same epoch. That leader ignores the duplicates ({@code DuplicateFilter}).
  * Confined to the engine's turn.
  */
-final class SubmissionRouter implements TxnFormat.Origins {
+final class SubmissionRouter implements TxnFormat.PendingRequestData {
     private final int self;
     private final Inbox inbox;
-    private final PendingSubmissions openSubmissions;
+    private final PendingSubmissions pendingSubmissions;
     private final PeerLinks links;
     private final Primary primary;
     private final Encoder encoder = new Encoder();
     /** Sessions that sent heartbeats while there was no leader. */
-    private final Set<Long> untoldSessions = new LinkedHashSet<>();
+    private final Set<Long> unreportedSessions = new LinkedHashSet<>();
 
     private boolean mustResend;
 
     SubmissionRouter(EngineComponents parts, PeerLinks links) {
         self = parts.config().zab().self();
         inbox = parts.inbox();
-        openSubmissions = parts.openSubmissions();
+        pendingSubmissions = parts.pendingSubmissions();
         primary = parts.primary();
         this.links = links;
     }
 
     void submit(TurnInput.QueuedSubmission submitted, ServerState state) {
         if (!state.serving()) {
-            openSubmissions.free(submitted.bytes());
+            pendingSubmissions.markCompleted(submitted.bytes());
             return;
         }
-        long number = openSubmissions.add(submitted);
+        long number = pendingSubmissions.add(submitted);
         if (state.inBroadcast()) {
             send(number, submitted.submission(), state);
         }
@@ -67,9 +67,10 @@ final class SubmissionRouter implements TxnFormat.Origins {
         if (state.leading()) {
             primary.submit(self, number, submission);
         } else {
-            byte[] frame = encoder.encode(PeerCodec.FORWARDED_HEAD_BYTES, forVersionOf(submission, state.leader()));
+            byte[] frame =
+                    encoder.encode(PeerCodec.FORWARDED_HEADER_BYTES, adaptToLeaderVersion(submission, state.leader()));
             links.forward(
-                    state.leader(), new PeerFrame.Forwarded(state.epoch(), openSubmissions.startId, number, frame));
+                    state.leader(), new PeerFrame.Forwarded(state.epoch(), pendingSubmissions.startId, number, frame));
         }
     }
 
@@ -77,7 +78,7 @@ final class SubmissionRouter implements TxnFormat.Origins {
      * Replaces a lock request that an older leader cannot parse with a request that it rejects. The client then falls
      * back to plain ZooKeeper requests.
      */
-    private Submission forVersionOf(Submission s, int leader) {
+    private Submission adaptToLeaderVersion(Submission s, int leader) {
         boolean locks = s.request() instanceof Request.Acquire || s.request() instanceof Request.TakePermits;
         return locks && links.version(leader) < PeerTransport.ACQUIRE_VERSION
                 ? new Submission(
@@ -91,18 +92,18 @@ final class SubmissionRouter implements TxnFormat.Origins {
 
     /** Returns whether any local submission is pending. */
     boolean isWaiting() {
-        return !openSubmissions.isEmpty();
+        return !pendingSubmissions.isEmpty();
     }
 
     /** Returns the requester of a committed transaction if it was submitted on this server. */
     @Nullable
     ReplyTo takeCommitted(TxnRecord txn) {
-        return txn.originServer() == self ? openSubmissions.remove(txn.originNumber()) : null;
+        return txn.originServer() == self ? pendingSubmissions.remove(txn.originNumber()) : null;
     }
 
     @Override
     public byte @Nullable [] data(int server, long number) {
-        return server == self ? openSubmissions.data(number) : null;
+        return server == self ? pendingSubmissions.data(number) : null;
     }
 
     /**
@@ -114,9 +115,9 @@ final class SubmissionRouter implements TxnFormat.Origins {
         if (now.inBroadcast()) {
             inbox.acceptSubmissions();
         } else if (!now.serving()) {
-            inbox.refuseSubmissions();
-            openSubmissions.clear();
-            untoldSessions.clear();
+            inbox.rejectSubmissions();
+            pendingSubmissions.clear();
+            unreportedSessions.clear();
         }
     }
 
@@ -126,17 +127,17 @@ final class SubmissionRouter implements TxnFormat.Origins {
             return;
         }
         mustResend = false;
-        openSubmissions.forEach((number, submission) -> send(number, submission, state));
-        if (!untoldSessions.isEmpty()) {
-            touch(untoldSessions.stream().mapToLong(Long::longValue).toArray(), state);
-            untoldSessions.clear();
+        pendingSubmissions.forEach((number, submission) -> send(number, submission, state));
+        if (!unreportedSessions.isEmpty()) {
+            touch(unreportedSessions.stream().mapToLong(Long::longValue).toArray(), state);
+            unreportedSessions.clear();
         }
     }
 
     /** Records completed syncs, which the inbox counts as submissions. */
-    void free(int syncs) {
+    void markCompleted(int syncs) {
         for (int i = 0; i < syncs; i++) {
-            openSubmissions.free(0);
+            pendingSubmissions.markCompleted(0);
         }
     }
 
@@ -155,17 +156,17 @@ final class SubmissionRouter implements TxnFormat.Origins {
         } else if (state.serving()) {
             // A new leader resets all timeouts, but the old one may resume leading.
             for (long id : sessionIds) {
-                untoldSessions.add(id);
+                unreportedSessions.add(id);
             }
         }
     }
 
     /** Releases inbox capacity for completed and abandoned submissions. */
-    void release() {
-        openSubmissions.release();
+    void releaseCapacity() {
+        pendingSubmissions.releaseCapacity();
     }
 
     void end() {
-        openSubmissions.clear();
+        pendingSubmissions.clear();
     }
 }

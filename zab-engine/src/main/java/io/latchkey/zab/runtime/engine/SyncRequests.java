@@ -41,14 +41,14 @@ final class SyncRequests {
     }
 
     /** Queues the syncs of local clients. */
-    void take(List<ReplyTo> syncs) {
+    void enqueue(List<ReplyTo> syncs) {
         if (syncs.isEmpty()) {
             return;
         }
         if (publisher.state().serving()) {
             queue.add(syncs);
         } else {
-            submissions.free(syncs.size());
+            submissions.markCompleted(syncs.size());
         }
     }
 
@@ -56,26 +56,26 @@ final class SyncRequests {
      * Sends the queued syncs to the leader, if there is one. On the leader this steps the core, so it must not be
      * called during a step.
      */
-    void ask() {
+    void sendRequest() {
         ServerState state = publisher.state();
         if (state.leading()) {
             if (queue.hasNext()) {
-                queue.ask(number -> confirmations.ask(self, number));
+                queue.sendRequest(number -> confirmations.addRequest(self, number));
             }
-            confirmations.begin();
+            confirmations.startRound();
         } else if (state.inBroadcast() && queue.hasNext()) {
-            queue.ask(number -> links.askSync(state.leader(), state.epoch(), number));
+            queue.sendRequest(number -> links.sendSyncRequest(state.leader(), state.epoch(), number));
         }
     }
 
     /** Handles a follower's sync request on the leader. */
-    void asked(int from, PeerFrame.SyncAsked asked) {
+    void onRequest(int from, PeerFrame.SyncRequest request) {
         ServerState state = publisher.state();
         if (confirmations.pending() >= pendingMax) {
             links.reset(from, "the peer exceeded the limit of pending sync requests");
         } else if (state.leading()
-                && asked.epoch() == state.epoch()) { // Otherwise the sender retries with the next leader.
-            confirmations.ask(from, asked.number());
+                && request.epoch() == state.epoch()) { // Otherwise the sender retries with the next leader.
+            confirmations.addRequest(from, request.number());
         }
     }
 
@@ -84,26 +84,26 @@ final class SyncRequests {
         confirmations.confirmed(round);
     }
 
-    private void answer(int server, long number, long zxid) {
+    private void respond(int server, long number, long zxid) {
         if (server == self) {
-            queue.answered(number, zxid);
+            queue.onResponse(number, zxid);
         } else {
-            links.answerSync(server, number, zxid);
+            links.sendSyncResponse(server, number, zxid);
         }
     }
 
-    void answered(PeerFrame.SyncAnswered answered) {
-        queue.answered(answered.number(), answered.zxid());
+    void onResponse(PeerFrame.SyncResponse answered) {
+        queue.onResponse(answered.number(), answered.zxid());
     }
 
     /** Publishes the local syncs that this tree satisfies, and responds to the remote ones that are ready. */
-    void release(long treeZxid) {
+    void completeUpTo(long treeZxid) {
         if (confirmations.pending() > 0) {
-            confirmations.answer(this::answer);
+            confirmations.respond(this::respond);
         }
-        if (queue.isAsking()) {
-            queue.release(treeZxid, pending -> {
-                submissions.free(1);
+        if (queue.hasOutstandingRequest()) {
+            queue.completeUpTo(treeZxid, pending -> {
+                submissions.markCompleted(1);
                 publisher.synced(pending);
             });
         }
@@ -115,7 +115,7 @@ final class SyncRequests {
             queue.leaderLost();
         }
         if (!now.serving()) {
-            submissions.free(queue.clear());
+            submissions.markCompleted(queue.clear());
         }
     }
 
@@ -128,23 +128,23 @@ final class SyncRequests {
         private static final long UNKNOWN = -1;
 
         /** Sends a sync request to the leader, which may be this server. */
-        interface Question {
-            void ask(long number);
+        interface RequestSender {
+            void sendRequest(long number);
         }
 
         /** Syncs that share one request. */
-        private static final class Group {
+        private static final class SyncGroup {
             final long number;
             final List<ReplyTo> members;
             long zxid = UNKNOWN;
 
-            Group(long number, List<ReplyTo> members) {
+            SyncGroup(long number, List<ReplyTo> members) {
                 this.number = number;
                 this.members = members;
             }
         }
 
-        private final ArrayDeque<Group> asked = new ArrayDeque<>();
+        private final ArrayDeque<SyncGroup> inFlight = new ArrayDeque<>();
         private List<ReplyTo> next = new ArrayList<>();
         private long lastNumber;
 
@@ -156,21 +156,21 @@ final class SyncRequests {
             return !next.isEmpty();
         }
 
-        boolean isAsking() {
-            return !asked.isEmpty();
+        boolean hasOutstandingRequest() {
+            return !inFlight.isEmpty();
         }
 
         /** Sends a request for the queued syncs. Requires a leader and at least one queued sync. */
-        void ask(Question question) {
-            asked.add(new Group(++lastNumber, next));
+        void sendRequest(RequestSender question) {
+            inFlight.add(new SyncGroup(++lastNumber, next));
             next = new ArrayList<>();
-            question.ask(lastNumber);
+            question.sendRequest(lastNumber);
         }
 
         /** Requeues the unanswered syncs for the next leader. */
         void leaderLost() {
             List<ReplyTo> again = new ArrayList<>();
-            asked.removeIf(group -> {
+            inFlight.removeIf(group -> {
                 if (group.zxid == UNKNOWN) {
                     again.addAll(group.members);
                 }
@@ -181,8 +181,8 @@ final class SyncRequests {
         }
 
         /** Records the leader's response, unless the request is no longer outstanding. */
-        void answered(long number, long zxid) {
-            for (Group group : asked) {
+        void onResponse(long number, long zxid) {
+            for (SyncGroup group : inFlight) {
                 if (group.number == number) {
                     group.zxid = zxid;
                 }
@@ -190,22 +190,22 @@ final class SyncRequests {
         }
 
         /** Completes, in order, the syncs that are satisfied by {@code zxid}. */
-        void release(long zxid, Consumer<ReplyTo> done) {
-            Group first = asked.peek();
+        void completeUpTo(long zxid, Consumer<ReplyTo> done) {
+            SyncGroup first = inFlight.peek();
             while (first != null && first.zxid != UNKNOWN && first.zxid <= zxid) {
                 first.members.forEach(done);
-                asked.remove();
-                first = asked.peek();
+                inFlight.remove();
+                first = inFlight.peek();
             }
         }
 
         /** Abandons all syncs and returns their number. */
         int clear() {
             int count = next.size();
-            for (Group group : asked) {
+            for (SyncGroup group : inFlight) {
                 count += group.members.size();
             }
-            asked.clear();
+            inFlight.clear();
             next.clear();
             return count;
         }

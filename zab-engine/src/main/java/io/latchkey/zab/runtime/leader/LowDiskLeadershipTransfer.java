@@ -13,7 +13,7 @@ public final class LowDiskLeadershipTransfer {
     private static final Logger log = LoggerFactory.getLogger(LowDiskLeadershipTransfer.class);
 
     private final Primary primary;
-    private boolean asked;
+    private boolean transferRequested;
 
     public LowDiskLeadershipTransfer(Primary primary) {
         this.primary = primary;
@@ -21,9 +21,9 @@ public final class LowDiskLeadershipTransfer {
 
     public void onTick(DiskStatus disk) {
         if (!disk.low()) {
-            asked = false;
-        } else if (!asked && primary.handOver()) {
-            asked = true;
+            transferRequested = false;
+        } else if (!transferRequested && primary.transferLeadership()) {
+            transferRequested = true;
             log.warn("transferring leadership because this server's disk is nearly full");
         }
     }

@@ -46,14 +46,14 @@ public final class Primary {
     private static final Logger log = LoggerFactory.getLogger(Primary.class);
 
     /** Reserved before each transaction, so that it is encoded in place in its peer frame. */
-    private static final int ROOM = PeerCodec.PROPOSED_HEAD_BYTES;
+    private static final int HEADER_SPACE = PeerCodec.PROPOSED_HEADER_BYTES;
 
     /** A few minutes. */
-    private static final long TOLD_TICKS = 10_000;
+    private static final long REJECTION_LOG_TICKS = 10_000;
 
     private record Proposed(long zxid, Preparer.Prepared prepared) {}
 
-    private record Waiting(int originServer, long originNumber, Submission submission) {}
+    private record DeferredSubmission(int originServer, long originNumber, Submission submission) {}
 
     private final Zab zab;
     private final int self;
@@ -71,14 +71,14 @@ public final class Primary {
     /**
      * Submissions that arrived during a leadership transfer, which may still be aborted, or behind a restore marker.
      */
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<DeferredSubmission> waiting = new ArrayDeque<>();
 
     private final DuplicateFilter origins = new DuplicateFilter();
-    private DataTree ahead = DataTree.empty();
+    private DataTree speculativeTree = DataTree.empty();
     private boolean leading;
     private long epoch;
     private long ticks;
-    private long nextToldTicks;
+    private long nextRejectionLogTicks;
     private long lastTimeMs;
     private Measurements proposalBytes = Measurements.NONE;
 
@@ -124,24 +124,25 @@ public final class Primary {
     public void lead(DataTree committed, long newEpoch) {
         leading = true;
         epoch = newEpoch;
-        ahead = committed;
-        forget();
+        speculativeTree = committed;
+        discardUncommitted();
         Request beginning = RestoreMarker.firstRequest(committed);
         if (beginning != null) {
-            waiting.add(new Waiting(self, 0, Submission.ofServer(beginning))); // Must be proposed before anything else.
+            waiting.add(new DeferredSubmission(
+                    self, 0, Submission.ofServer(beginning))); // Must be proposed before anything else.
         }
-        sessions.reset(ahead.sessions(), ticks);
-        delays.reset(ahead.tombstones(), ticks);
+        sessions.reset(speculativeTree.sessions(), ticks);
+        delays.reset(speculativeTree.tombstones(), ticks);
     }
 
     public void resign() {
         leading = false;
-        ahead = DataTree.empty(); // Release the old tree.
-        forget();
+        speculativeTree = DataTree.empty(); // Release the old tree.
+        discardUncommitted();
     }
 
     /** Discards uncommitted work. The originating servers resubmit it in the next epoch. */
-    private void forget() {
+    private void discardUncommitted() {
         dataLimit.reset();
         inFlight.clear();
         waiting.clear();
@@ -152,7 +153,7 @@ public final class Primary {
     /** Proposes a submission as soon as possible, in order. Ignored unless this server leads. */
     public void submit(int originServer, long originNumber, Submission submission) {
         if (leading && (!waiting.isEmpty() || !propose(originServer, originNumber, submission))) {
-            waiting.add(new Waiting(originServer, originNumber, submission));
+            waiting.add(new DeferredSubmission(originServer, originNumber, submission));
         }
     }
 
@@ -164,7 +165,7 @@ public final class Primary {
     }
 
     private void submitWaiting() {
-        Waiting next = waiting.peek();
+        DeferredSubmission next = waiting.peek();
         while (next != null && propose(next.originServer(), next.originNumber(), next.submission())) {
             waiting.remove();
             next = waiting.peek();
@@ -190,31 +191,31 @@ public final class Primary {
             sessions.touch(submission.sessionId(), ticks);
         }
         lastTimeMs = Math.max(lastTimeMs, wallClockMs.getAsLong());
-        Reconfiguration.Step step = reconfiguration.prepare(ahead, zxid, submission);
+        Reconfiguration.ReconfigurationStep step = reconfiguration.prepare(speculativeTree, zxid, submission);
         Preparer.Prepared prepared = prepare(zxid, originServer, originNumber, step.submission());
         if (!dataLimit.admits(
-                step.submission().request(), ahead, prepared.applied().tree())) {
-            prepared = prepare(zxid, originServer, originNumber, refused(submission, ErrorCode.QUOTA_EXCEEDED));
-            tellOfRefusals();
+                step.submission().request(), speculativeTree, prepared.applied().tree())) {
+            prepared = prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.QUOTA_EXCEEDED));
+            logRejections();
         }
-        byte[] frame = encoder.encode(ROOM, prepared.txn());
-        if (frame.length - ROOM > txnBytesMax) {
-            prepared = prepareShorter(zxid, originServer, originNumber, submission, frame.length - ROOM);
-            frame = encoder.encode(ROOM, prepared.txn());
+        byte[] frame = encoder.encode(HEADER_SPACE, prepared.txn());
+        if (frame.length - HEADER_SPACE > txnBytesMax) {
+            prepared = prepareOversized(zxid, originServer, originNumber, submission, frame.length - HEADER_SPACE);
+            frame = encoder.encode(HEADER_SPACE, prepared.txn());
         }
         QuorumConfig config = prepared.applied().result() instanceof Result.Failed ? null : step.config();
-        boolean proposed = zab.onPropose(frame, ROOM, config);
+        boolean proposed = zab.onPropose(frame, HEADER_SPACE, config);
         Invariants.that(proposed, "the next zxid can be proposed");
-        proposalBytes = proposalBytes.with(frame.length - ROOM);
+        proposalBytes = proposalBytes.with(frame.length - HEADER_SPACE);
         inFlight.add(new Proposed(zxid, prepared));
-        ahead = prepared.applied().tree();
-        reconfiguration.afterwards(step);
+        speculativeTree = prepared.applied().tree();
+        reconfiguration.afterProposed(step);
         return true;
     }
 
-    private void tellOfRefusals() {
-        if (ticks >= nextToldTicks) {
-            nextToldTicks = ticks + TOLD_TICKS;
+    private void logRejections() {
+        if (ticks >= nextRejectionLogTicks) {
+            nextRejectionLogTicks = ticks + REJECTION_LOG_TICKS;
             log.warn("rejecting writes that add data: the data limit is reached. Run 'latchkey memory' to inspect and"
                     + " free memory, or increase the heap (-Xmx in jvm.options)");
         }
@@ -224,8 +225,8 @@ public final class Primary {
      * Starts a transfer to the most up-to-date voter. Returns false if this server is not the leader or there is no
      * candidate.
      */
-    boolean handOver() {
-        return leading && zab.onTransfer(reconfiguration.best());
+    boolean transferLeadership() {
+        return leading && zab.onTransfer(reconfiguration.bestSuccessor());
     }
 
     /**
@@ -238,13 +239,14 @@ public final class Primary {
             propose(
                     self,
                     0,
-                    Submission.ofServer(new Request.Reconfigure(QuorumFormat.encode(next), Reconfiguration.OWN)));
+                    Submission.ofServer(
+                            new Request.Reconfigure(QuorumFormat.encode(next), Reconfiguration.SELF_INITIATED)));
         }
     }
 
     private Preparer.Prepared prepare(long zxid, int originServer, long originNumber, Submission submission) {
         try {
-            return preparer.prepare(ahead, zxid, originServer, originNumber, lastTimeMs, submission);
+            return preparer.prepare(speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);
         } catch (RuntimeException e) {
             // This is a bug, probably in a write rule. If it stopped this server, each successive leader would receive
             // the same request and stop too.
@@ -252,8 +254,8 @@ public final class Primary {
                     "rejected a request that could not be prepared: {}",
                     submission.request().getClass(),
                     e);
-            Submission refused = refused(submission, ErrorCode.SYSTEM_ERROR);
-            return preparer.prepare(ahead, zxid, originServer, originNumber, lastTimeMs, refused);
+            Submission refused = rejected(submission, ErrorCode.SYSTEM_ERROR);
+            return preparer.prepare(speculativeTree, zxid, originServer, originNumber, lastTimeMs, refused);
         }
     }
 
@@ -261,22 +263,23 @@ public final class Primary {
      * Rejects an oversized transaction. Closing a session must always succeed, so it is prepared without configuration
      * history instead.
      */
-    private Preparer.Prepared prepareShorter(
+    private Preparer.Prepared prepareOversized(
             long zxid, int originServer, long originNumber, Submission submission, int bytes) {
         if (submission.request() instanceof Request.CloseSession
                 || submission.request() instanceof Request.ExpireSession) {
             log.warn(
                     "omitting a session expiry from the configuration history: the transaction would take {} bytes",
                     bytes);
-            return new Preparer(List.of()).prepare(ahead, zxid, originServer, originNumber, lastTimeMs, submission);
+            return new Preparer(List.of())
+                    .prepare(speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);
         }
         log.warn("rejected a transaction of {} bytes; the limit is {}", bytes, txnBytesMax);
-        return prepare(zxid, originServer, originNumber, refused(submission, ErrorCode.BAD_ARGUMENTS));
+        return prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.BAD_ARGUMENTS));
     }
 
     /** Returns a rejection that keeps the submission's position in its session's order. */
-    private static Submission refused(Submission s, ErrorCode why) {
-        return new Submission(s.sessionId(), s.attachment(), s.caller(), s.note(), new Request.Refused(why));
+    private static Submission rejected(Submission s, ErrorCode reason) {
+        return new Submission(s.sessionId(), s.attachment(), s.caller(), s.note(), new Request.Refused(reason));
     }
 
     /** Returns the already computed result of a transaction that this server proposed. */
@@ -323,10 +326,13 @@ public final class Primary {
     }
 
     /** Returns whether the next tick has sessions to expire or nodes to delete. */
-    public boolean hasDuties() {
+    public boolean hasDueWork() {
         long next = ticks + 1;
         return leading
-                && (!waiting.isEmpty() || sessions.isDue(next) || delays.isDue(next) || containers.isDue(next, ahead));
+                && (!waiting.isEmpty()
+                        || sessions.isDue(next)
+                        || delays.isDue(next)
+                        || containers.isDue(next, speculativeTree));
     }
 
     public void onTick() {
@@ -336,7 +342,7 @@ public final class Primary {
         }
         submitWaiting();
         for (long id : sessions.expired(ticks)) {
-            Session session = ahead.session(id);
+            Session session = speculativeTree.session(id);
             if (session != null && !propose(self, 0, Submission.ofServer(new Request.ExpireSession(id)))) {
                 // A leadership transfer is in progress. If it is aborted, this leader must still expire the session.
                 sessions.add(session, ticks);
@@ -344,11 +350,11 @@ public final class Primary {
         }
         for (String path : delays.due(ticks)) {
             // The proposal removes the tombstone from the speculative tree. The deadline is removed on commit.
-            if (ahead.node(path) != null) {
+            if (speculativeTree.node(path) != null) {
                 propose(self, 0, Submission.ofServer(new Request.Delete(path, Request.ANY_VERSION)));
             }
         }
-        for (String path : containers.onTick(ticks, ahead, wallClockMs.getAsLong())) {
+        for (String path : containers.onTick(ticks, speculativeTree, wallClockMs.getAsLong())) {
             propose(self, 0, Submission.ofServer(new Request.ReapContainer(path)));
         }
     }
@@ -360,17 +366,17 @@ public final class Primary {
      */
     static final class DuplicateFilter {
         /** @param last the highest submission number received from that run of the server */
-        private record Progress(long startId, long last) {}
+        private record ForwardProgress(long startId, long last) {}
 
-        private final Map<Integer, Progress> progress = new HashMap<>(); // By server id.
+        private final Map<Integer, ForwardProgress> progress = new HashMap<>(); // By server id.
 
         /** Records a submission, and returns whether it had not been seen before. */
         boolean isNew(int server, PeerFrame.Forwarded forwarded) {
-            Progress known = progress.get(server);
+            ForwardProgress known = progress.get(server);
             if (known != null && known.startId() == forwarded.startId() && forwarded.number() <= known.last()) {
                 return false;
             }
-            progress.put(server, new Progress(forwarded.startId(), forwarded.number()));
+            progress.put(server, new ForwardProgress(forwarded.startId(), forwarded.number()));
             return true;
         }
 
@@ -389,11 +395,11 @@ public final class Primary {
         /**
          * Far more than clients can produce in one tick. A round that needs more per tick extends into the next round.
          */
-        static final int EACH_TICK_MAX = 500;
+        static final int PER_TICK_MAX = 500;
 
         private final int roundTicks;
         private Iterator<String> due = Collections.emptyIterator();
-        private int eachTick;
+        private int perTick;
 
         /** @param roundTicks the sweep interval, at least 1 */
         ContainerSweep(int roundTicks) {
@@ -419,15 +425,15 @@ public final class Primary {
                 int all = tree.reapable().size() + tree.timeToLivePaths().size();
                 due = Stream.concat(tree.reapable().stream(), tree.timeToLivePaths().stream())
                         .iterator();
-                eachTick = Math.min(EACH_TICK_MAX, (all + roundTicks - 1) / roundTicks);
+                perTick = Math.min(PER_TICK_MAX, (all + roundTicks - 1) / roundTicks);
             }
             List<String> now = new ArrayList<>();
-            for (int i = 0; i < eachTick && due.hasNext(); i++) {
+            for (int i = 0; i < perTick && due.hasNext(); i++) {
                 String path = due.next();
                 ZNode node = tree.node(path);
                 if (node != null
                         && (node.isReapable()
-                                || TimeToLive.isOver(node, nowMs))) { // Otherwise it was changed concurrently.
+                                || TimeToLive.isExpired(node, nowMs))) { // Otherwise it was changed concurrently.
                     now.add(path);
                 }
             }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Prepares membership changes and leadership transfers. Confined to the engine's turn. */
 final class Reconfiguration {
     /** A value for {@link Request.Reconfigure#fromZxid} that marks a configuration supplied verbatim by this server. */
-    static final long OWN = -2;
+    static final long SELF_INITIATED = -2;
 
     private static final long ANY = -1;
 
@@ -25,9 +25,10 @@ final class Reconfiguration {
      * What to propose instead of the original request.
      *
      * @param config the configuration that the proposal carries
-     * @param successor the server to transfer leadership to after proposing, or {@link Abdicate#NOBODY}
+     * @param successor the server to transfer leadership to after proposing, or {@link Abdicate#NO_SUCCESSOR}
      */
-    record Step(Submission submission, @Nullable QuorumConfig config, int successor) {}
+    record ReconfigurationStep(
+            Submission submission, @Nullable QuorumConfig config, int successor) {}
 
     private final Zab zab;
 
@@ -36,7 +37,7 @@ final class Reconfiguration {
     }
 
     /** @param zxid the zxid of the resulting transaction */
-    Step prepare(DataTree ahead, long zxid, Submission submission) {
+    ReconfigurationStep prepare(DataTree ahead, long zxid, Submission submission) {
         Request request = submission.request();
         if (request instanceof Request.Reconfigure r) {
             return reconfigure(ahead, zxid, submission, r);
@@ -44,47 +45,47 @@ final class Reconfiguration {
         if (request instanceof Request.TransferLeadership r) {
             return transfer(submission, r.successor());
         }
-        return new Step(submission, null, Abdicate.NOBODY);
+        return new ReconfigurationStep(submission, null, Abdicate.NO_SUCCESSOR);
     }
 
-    private Step reconfigure(DataTree ahead, long zxid, Submission submission, Request.Reconfigure r) {
+    private ReconfigurationStep reconfigure(DataTree ahead, long zxid, Submission submission, Request.Reconfigure r) {
         QuorumConfig wanted;
         try {
             wanted = QuorumFormat.decode(r.members());
         } catch (FormatException e) {
-            return refused(submission, ErrorCode.BAD_ARGUMENTS);
+            return rejected(submission, ErrorCode.BAD_ARGUMENTS);
         }
         QuorumConfig next = wanted;
-        if (r.fromZxid() != OWN) {
+        if (r.fromZxid() != SELF_INITIATED) {
             ZNode node = ahead.node(Request.StoreMembers.PATH);
             boolean expected = r.fromZxid() == ANY
                     || r.fromZxid() == (node == null ? 0 : node.stat().mzxid());
             if (!expected) {
-                return refused(submission, ErrorCode.BAD_VERSION);
+                return rejected(submission, ErrorCode.BAD_VERSION);
             }
             if (zab.isReconfiguring()) {
-                return refused(submission, ErrorCode.RECONFIG_IN_PROGRESS);
+                return rejected(submission, ErrorCode.RECONFIG_IN_PROGRESS);
             }
-            next = zab.towards(wanted.members());
+            next = zab.nextConfigTowards(wanted.members());
         }
         return next == null
-                ? refused(submission, ErrorCode.NEW_CONFIG_NO_QUORUM)
-                : new Step(with(submission, QuorumNode.store(next, zxid)), next, Abdicate.NOBODY);
+                ? rejected(submission, ErrorCode.NEW_CONFIG_NO_QUORUM)
+                : new ReconfigurationStep(with(submission, QuorumNode.store(next, zxid)), next, Abdicate.NO_SUCCESSOR);
     }
 
     /** Prepares a transfer. The transaction is a no-op that only provides the response. */
-    private Step transfer(Submission submission, int wanted) {
-        int successor = wanted == Abdicate.NOBODY ? best() : wanted;
+    private ReconfigurationStep transfer(Submission submission, int wanted) {
+        int successor = wanted == Abdicate.NO_SUCCESSOR ? bestSuccessor() : wanted;
         boolean possible =
                 zab.status().learners().stream().anyMatch(l -> l.id() == successor && l.voter() && l.upToDate());
         return possible
-                ? new Step(with(submission, new Request.Sync()), null, successor)
-                : refused(submission, ErrorCode.BAD_ARGUMENTS);
+                ? new ReconfigurationStep(with(submission, new Request.Sync()), null, successor)
+                : rejected(submission, ErrorCode.BAD_ARGUMENTS);
     }
 
-    /** Returns the most up-to-date voter, or {@link Abdicate#NOBODY} if no voter follows. */
-    int best() {
-        int best = Abdicate.NOBODY;
+    /** Returns the most up-to-date voter, or {@link Abdicate#NO_SUCCESSOR} if no voter follows. */
+    int bestSuccessor() {
+        int best = Abdicate.NO_SUCCESSOR;
         long acked = -1;
         for (ZabStatus.LearnerStatus l : zab.status().learners()) {
             if (l.voter() && l.upToDate() && l.ackedZxid() > acked) {
@@ -95,14 +96,14 @@ final class Reconfiguration {
         return best;
     }
 
-    void afterwards(Step step) {
-        if (step.successor() != Abdicate.NOBODY) {
+    void afterProposed(ReconfigurationStep step) {
+        if (step.successor() != Abdicate.NO_SUCCESSOR) {
             zab.onTransfer(step.successor());
         }
     }
 
-    private static Step refused(Submission s, ErrorCode why) {
-        return new Step(with(s, new Request.Refused(why)), null, Abdicate.NOBODY);
+    private static ReconfigurationStep rejected(Submission s, ErrorCode reason) {
+        return new ReconfigurationStep(with(s, new Request.Refused(reason)), null, Abdicate.NO_SUCCESSOR);
     }
 
     private static Submission with(Submission s, Request request) {

@@ -20,21 +20,21 @@ public final class SessionDeadlines {
     private final int bucketTicks;
     private final Map<Long, Entry> entries = new HashMap<>();
     /** Maps a tick to the entries to check then. Their deadlines are at or after that tick. */
-    private final NavigableMap<Long, Ring> buckets = new TreeMap<>();
+    private final NavigableMap<Long, RingNode> buckets = new TreeMap<>();
 
     /** A node in a circular linked list, so that a touch does not allocate and idle sessions need little memory. */
-    private static class Ring {
-        private Ring before = this;
-        private Ring after = this;
+    private static class RingNode {
+        private RingNode before = this;
+        private RingNode after = this;
 
-        final void join(Ring ring) {
+        final void link(RingNode ring) {
             before = ring.before;
             after = ring;
             before.after = this;
             ring.before = this;
         }
 
-        final void leave() {
+        final void unlink() {
             before.after = after;
             after.before = before;
             before = this;
@@ -42,7 +42,7 @@ public final class SessionDeadlines {
         }
     }
 
-    private static final class Entry extends Ring {
+    private static final class Entry extends RingNode {
         private final long id;
         private final int timeoutTicks;
         private long deadline;
@@ -79,7 +79,7 @@ public final class SessionDeadlines {
         int timeoutTicks = (int) ((session.timeoutMs() + tickMs - 1L) / tickMs);
         Entry entry = new Entry(session.id(), timeoutTicks, deadline(nowTicks, timeoutTicks));
         entries.put(entry.id, entry);
-        place(entry);
+        addToBucket(entry);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class SessionDeadlines {
     public void remove(long id) {
         Entry entry = entries.remove(id);
         if (entry != null) {
-            entry.leave();
+            entry.unlink();
         }
     }
 
@@ -116,11 +116,11 @@ public final class SessionDeadlines {
         }
         List<Entry> due = new ArrayList<>();
         while (isDue(nowTicks)) {
-            Ring bucket = buckets.pollFirstEntry().getValue();
+            RingNode bucket = buckets.pollFirstEntry().getValue();
             while (bucket.after instanceof Entry entry) {
-                entry.leave();
+                entry.unlink();
                 if (entry.deadline > nowTicks) {
-                    place(entry);
+                    addToBucket(entry);
                 } else {
                     entries.remove(entry.id);
                     due.add(entry);
@@ -140,7 +140,7 @@ public final class SessionDeadlines {
         return ((nowTicks + timeoutTicks) / bucketTicks + 1) * bucketTicks;
     }
 
-    private void place(Entry entry) {
-        entry.join(buckets.computeIfAbsent(entry.deadline, d -> new Ring()));
+    private void addToBucket(Entry entry) {
+        entry.link(buckets.computeIfAbsent(entry.deadline, d -> new RingNode()));
     }
 }

@@ -17,17 +17,17 @@ import java.util.List;
  */
 public final class SyncConfirmations {
     /** Receives the response to a sync. */
-    public interface Answer {
+    public interface Responder {
         /** @param zxid covers everything known to be committed when the sync was requested */
-        void answer(int server, long number, long zxid);
+        void respond(int server, long number, long zxid);
     }
 
-    private record Asked(int server, long number, long zxid) {}
+    private record PendingSync(int server, long number, long zxid) {}
 
     private final Zab zab;
-    private List<Asked> next = new ArrayList<>();
-    private List<Asked> underWay = List.of();
-    private final ArrayDeque<Asked> confirmed = new ArrayDeque<>(); // Waiting for their zxid to be committed.
+    private List<PendingSync> next = new ArrayList<>();
+    private List<PendingSync> inFlight = List.of();
+    private final ArrayDeque<PendingSync> confirmed = new ArrayDeque<>(); // Waiting for their zxid to be committed.
     private long round;
 
     public SyncConfirmations(Zab zab) {
@@ -36,23 +36,23 @@ public final class SyncConfirmations {
 
     /** Returns the number of syncs awaiting a response. */
     public int pending() {
-        return next.size() + underWay.size() + confirmed.size();
+        return next.size() + inFlight.size() + confirmed.size();
     }
 
     /** @param number the id with which {@code server} correlates the response */
-    public void ask(int server, long number) {
-        next.add(new Asked(server, number, zab.committedAnywhere()));
+    public void addRequest(int server, long number) {
+        next.add(new PendingSync(server, number, zab.maxPossiblyCommitted()));
     }
 
     /**
      * Starts a round if syncs are waiting and none is in flight. Steps the core, so it must not be called during a
      * step.
      */
-    public void begin() {
-        if (!next.isEmpty() && underWay.isEmpty()) {
+    public void startRound() {
+        if (!next.isEmpty() && inFlight.isEmpty()) {
             round = zab.confirm();
             if (round > 0) { // Otherwise the role has ended and they are about to be discarded.
-                underWay = next;
+                inFlight = next;
                 next = new ArrayList<>();
             }
         }
@@ -61,16 +61,16 @@ public final class SyncConfirmations {
     /** Records that a quorum confirmed this round, and thus all earlier ones. */
     public void confirmed(long confirmedRound) {
         if (confirmedRound >= round) {
-            confirmed.addAll(underWay);
-            underWay = List.of();
+            confirmed.addAll(inFlight);
+            inFlight = List.of();
         }
     }
 
     /** Responds to the confirmed syncs whose zxid is committed locally. */
-    public void answer(Answer answer) {
+    public void respond(Responder answer) {
         long committed = zab.history().committed();
-        for (Asked one = confirmed.peek(); one != null && one.zxid() <= committed; one = confirmed.peek()) {
-            answer.answer(one.server(), one.number(), one.zxid());
+        for (PendingSync one = confirmed.peek(); one != null && one.zxid() <= committed; one = confirmed.peek()) {
+            answer.respond(one.server(), one.number(), one.zxid());
             confirmed.remove();
         }
     }
@@ -78,7 +78,7 @@ public final class SyncConfirmations {
     /** Discards all syncs when the role ends. The requesters retry with the next leader. */
     public void clear() {
         next.clear();
-        underWay = List.of();
+        inFlight = List.of();
         confirmed.clear();
     }
 }

@@ -57,15 +57,15 @@ public final class LogWriter implements TurnRunner {
     private List<Write> writes = new ArrayList<>();
     private List<Write> written = new ArrayList<>(); // Accessed by the journal's current owner.
     private final DeferredTurn turn = new DeferredTurn(); // Confined to the log thread.
-    private final List<Write> afterwards = new ArrayList<>();
+    private final List<Write> afterDurable = new ArrayList<>();
     private long lastTicket;
     private long bytes;
     private boolean idle = true;
     /** Whether the queue contains only transactions. */
-    private boolean plain = true;
+    private boolean onlyTransactions = true;
 
-    private boolean loopComes; // An event loop is about to write transactions.
-    private boolean onLoop; // An event loop owns the journal.
+    private boolean loopWritePending; // An event loop is about to write transactions.
+    private boolean loopOwnsJournal; // An event loop owns the journal.
     private boolean failed;
     private int ticksToMeasure;
     private boolean measure;
@@ -110,13 +110,13 @@ public final class LogWriter implements TurnRunner {
             lastTicket = ticket;
             bytes += weight;
             queuedBytes = bytes;
-            plain &= transactions;
-            boolean atLoop = loop.isHere();
-            loopComes |= atLoop;
-            here = atLoop && idle && !onLoop && isForLoop();
+            onlyTransactions &= transactions;
+            boolean atLoop = loop.isCurrentThread();
+            loopWritePending |= atLoop;
+            here = atLoop && idle && !loopOwnsJournal && isForLoop();
             if (here) {
-                onLoop = true;
-                take();
+                loopOwnsJournal = true;
+                takeBatch();
             } else {
                 wake();
             }
@@ -129,16 +129,16 @@ public final class LogWriter implements TurnRunner {
     }
 
     private void wake() {
-        if (idle && !onLoop) {
+        if (idle && !loopOwnsJournal) {
             arrival.signal();
         }
     }
 
     /** Runs an action once all previously queued writes are durable. */
-    public void afterwards(Write step) {
+    public void afterDurable(Write step) {
         lock.lock();
         try {
-            afterwards.add(step);
+            afterDurable.add(step);
             wake();
         } finally {
             lock.unlock();
@@ -188,9 +188,9 @@ public final class LogWriter implements TurnRunner {
     private void run() {
         try {
             while (awaitWork()) {
-                work();
-                release(); // Before the turn, whose responses trigger the next writes.
-                turn.keep();
+                writeBatch();
+                releaseJournal(); // Before the turn, whose responses trigger the next writes.
+                turn.runIfScheduled();
             }
         } catch (IOException | RuntimeException | Error e) {
             inbox.fail(e);
@@ -201,7 +201,7 @@ public final class LogWriter implements TurnRunner {
     private boolean awaitWork() {
         lock.lock();
         try {
-            while (onLoop || (!hasWork() && !closed && !failed)) {
+            while (loopOwnsJournal || (!hasWork() && !closed && !failed)) {
                 arrival.awaitUninterruptibly();
             }
             idle = false;
@@ -212,7 +212,7 @@ public final class LogWriter implements TurnRunner {
     }
 
     /** Makes the journal available to an event loop. */
-    private void release() {
+    private void releaseJournal() {
         lock.lock();
         try {
             idle = true;
@@ -222,31 +222,31 @@ public final class LogWriter implements TurnRunner {
     }
 
     private boolean hasWork() {
-        return !writes.isEmpty() || !afterwards.isEmpty() || measure;
+        return !writes.isEmpty() || !afterDurable.isEmpty() || measure;
     }
 
     /** Makes the queued writes the current batch. Requires the lock. */
-    private void take() {
+    private void takeBatch() {
         List<Write> now = writes;
         writes = written;
         written = now;
         ticket = lastTicket;
         weight = bytes;
-        plain = true;
+        onlyTransactions = true;
     }
 
-    private void work() throws IOException {
+    private void writeBatch() throws IOException {
         boolean measureNow;
         boolean lend;
         List<Write> afterwardsNow;
         lock.lock();
         try {
-            take();
-            afterwardsNow = List.copyOf(afterwards);
-            afterwards.clear();
+            takeBatch();
+            afterwardsNow = List.copyOf(afterDurable);
+            afterDurable.clear();
             measureNow = measure;
             measure = false;
-            lend = loopComes;
+            lend = loopWritePending;
         } finally {
             lock.unlock();
         }
@@ -281,12 +281,12 @@ public final class LogWriter implements TurnRunner {
     // Event loop writes.
 
     private boolean isForLoop() {
-        return plain
-                && afterwards.isEmpty()
+        return onlyTransactions
+                && afterDurable.isEmpty()
                 && !measure
                 && !writes.isEmpty()
                 && bytes <= (writes.size() == 1 ? LOOP_TXN_BYTES_MAX : LOOP_BYTES_MAX)
-                && journal.takesAtOnce(writes.size(), bytes);
+                && journal.canAppendWithoutBlocking(writes.size(), bytes);
     }
 
     private void writeOnLoop() {
@@ -295,13 +295,13 @@ public final class LogWriter implements TurnRunner {
                 write.writeTo(journal);
             }
             long before = nanoClock.getAsLong();
-            journal.force(problem -> endOnLoop(problem, nanoClock.getAsLong() - before));
+            journal.force(problem -> completeOnLoop(problem, nanoClock.getAsLong() - before));
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }
     }
 
-    private void endOnLoop(@Nullable IOException problem, long nanos) {
+    private void completeOnLoop(@Nullable IOException problem, long nanos) {
         if (problem != null) {
             fail(problem);
             return;
@@ -317,9 +317,9 @@ public final class LogWriter implements TurnRunner {
         try {
             more = isForLoop();
             if (more) {
-                take();
+                takeBatch();
             } else {
-                onLoop = false;
+                loopOwnsJournal = false;
                 if (hasWork() || closed) {
                     arrival.signal();
                 }
@@ -330,14 +330,14 @@ public final class LogWriter implements TurnRunner {
         if (more) {
             writeOnLoop();
         }
-        next.keep();
+        next.runIfScheduled();
     }
 
     private void fail(Throwable problem) {
         lock.lock();
         try {
             failed = true;
-            onLoop = false;
+            loopOwnsJournal = false;
             arrival.signal();
         } finally {
             lock.unlock();

@@ -20,13 +20,14 @@ public final class KeepAlive {
     private final PeerTransport transport;
     private final int everyTicks;
     private final int ticksMax;
-    private final AtomicReferenceArray<@Nullable Bond> bonds = new AtomicReferenceArray<>(256); // By server id.
+    private final AtomicReferenceArray<@Nullable PeerSession> sessions =
+            new AtomicReferenceArray<>(256); // By server id.
     private long turns;
     private volatile long turn = AT_REST;
-    private long seen = AT_REST; // This and the following fields are confined to the ticker thread.
+    private long lastSeenTurn = AT_REST; // This and the following fields are confined to the ticker thread.
     private int ticksSeen;
 
-    private record Bond(long link, long number) {}
+    private record PeerSession(long link, long number) {}
 
     /** Pings at the leader's heartbeat interval, for at most the synchronization timeout. */
     public KeepAlive(PeerTransport transport, ZabConfig config) {
@@ -36,45 +37,45 @@ public final class KeepAlive {
     }
 
     /** Marks the start of a turn. Called by the thread that runs it. */
-    public void begin() {
+    public void onTurnStart() {
         turn = ++turns;
     }
 
     /** Marks the end of a turn. */
-    public void end() {
+    public void onTurnEnd() {
         turn = AT_REST;
     }
 
     /**
      * Records a follower session with a peer. Confined to the engine's turn.
      *
-     * @param number the value of {@link LinkWriter#settledBond}
+     * @param number the value of {@link LinkWriter#establishedSession}
      */
-    void bonded(int peer, long link, long number) {
-        Bond last = bonds.get(peer);
+    void onSessionEstablished(int peer, long link, long number) {
+        PeerSession last = sessions.get(peer);
         boolean isKnown = last != null && last.link == link && last.number == number;
-        if (number != LinkWriter.NO_BOND && !isKnown) {
-            bonds.set(peer, new Bond(link, number));
+        if (number != LinkWriter.NO_SESSION && !isKnown) {
+            sessions.set(peer, new PeerSession(link, number));
         }
     }
 
     /** Records that the link to a peer is down. Confined to the engine's turn. */
-    void lost(int peer) {
-        bonds.set(peer, null);
+    void onLinkDown(int peer) {
+        sessions.set(peer, null);
     }
 
     /** Called on the ticker thread. */
     public void onTick() {
         long now = turn;
-        ticksSeen = now == seen && now != AT_REST ? ticksSeen + 1 : 0;
-        seen = now;
+        ticksSeen = now == lastSeenTurn && now != AT_REST ? ticksSeen + 1 : 0;
+        lastSeenTurn = now;
         if (ticksSeen > 0 && ticksSeen <= ticksMax && ticksSeen % everyTicks == 0) {
-            for (int peer = 0; peer < bonds.length(); peer++) {
-                Bond bond = bonds.get(peer);
-                if (bond != null) {
+            for (int peer = 0; peer < sessions.length(); peer++) {
+                PeerSession followerSession = sessions.get(peer);
+                if (followerSession != null) {
                     // Round 0, so that it confirms nothing.
-                    byte[] ping = PeerCodec.numbers(PeerCodec.PING, bond.number, 0);
-                    transport.send(peer, bond.link, List.of(ping));
+                    byte[] ping = PeerCodec.numbers(PeerCodec.PING, followerSession.number, 0);
+                    transport.send(peer, followerSession.link, List.of(ping));
                 }
             }
         }

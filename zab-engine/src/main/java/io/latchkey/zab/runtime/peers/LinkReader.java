@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the frames of one link, in order, into handler calls. Confined to the engine's turn. */
 public final class LinkReader implements PeerFrame.Receiver {
-    private static final long NO_BOND = Long.MIN_VALUE;
+    private static final long NO_SESSION = Long.MIN_VALUE;
 
     /** Receives everything from the peer except snapshot transfer frames. */
     public interface Handler {
@@ -20,11 +20,11 @@ public final class LinkReader implements PeerFrame.Receiver {
 
         void onForwarded(int from, PeerFrame.Forwarded forwarded);
 
-        void onSyncAsked(int from, PeerFrame.SyncAsked asked);
+        void onSyncRequest(int from, PeerFrame.SyncRequest requested);
 
-        void onSyncAnswered(PeerFrame.SyncAnswered answered);
+        void onSyncResponse(PeerFrame.SyncResponse answered);
 
-        void onProposalsAsked(int from, PeerFrame.ProposalsAsked asked);
+        void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest requested);
 
         void onTouched(int from, long[] sessionIds);
 
@@ -38,20 +38,20 @@ public final class LinkReader implements PeerFrame.Receiver {
         /** @throws FormatException if no download is in progress */
         SnapshotDownload current();
 
-        ReceivedSnapshot onEnd(long bond);
+        ReceivedSnapshot onEnd(long followerSession);
 
-        void onResumeFrom(int peer, long bond, long chunks);
+        void onResumeFrom(int peer, long followerSession, long chunks);
 
         void onCredit(int peer, int chunks);
 
-        void onTaken(int peer, long bond);
+        void onAck(int peer, long followerSession);
     }
 
     private final int peer;
     private final Handler handler;
     private final SnapshotHandler snapshots;
     private PeerFrame.@Nullable SnapshotStart snapshot;
-    private long bond = NO_BOND;
+    private long followerSession = NO_SESSION;
 
     LinkReader(int peer, Handler handler, SnapshotHandler snapshots) {
         this.peer = peer;
@@ -70,16 +70,16 @@ public final class LinkReader implements PeerFrame.Receiver {
     }
 
     @Override
-    public void onBond(long newBond) {
-        bond = newBond;
+    public void onFollowerSession(long newBond) {
+        followerSession = newBond;
     }
 
     @Override
     public void onProposed(Proposal proposal) {
-        if (bond == NO_BOND) {
+        if (followerSession == NO_SESSION) {
             throw new FormatException("proposal outside a follower session");
         }
-        handler.onMessage(peer, new Message.Propose(bond, proposal));
+        handler.onMessage(peer, new Message.Propose(followerSession, proposal));
     }
 
     @Override
@@ -111,20 +111,21 @@ public final class LinkReader implements PeerFrame.Receiver {
 
     /** Treats a snapshot frame as a heartbeat, because a transfer may take longer than the peer timeout. */
     private void countAsPing(PeerFrame.SnapshotStart start) {
-        handler.onMessage(peer, new Message.Ping(start.bond(), 0));
+        handler.onMessage(peer, new Message.Ping(start.followerSession(), 0));
     }
 
     @Override
-    public void onSnapshotEnd(long bond) {
+    public void onSnapshotEnd(long followerSession) {
         currentSnapshot();
-        ReceivedSnapshot whole = snapshots.onEnd(bond);
+        ReceivedSnapshot whole = snapshots.onEnd(followerSession);
         snapshot = null;
-        handler.onSnapshot(peer, new Message.Snap(bond, whole.tree().zxid(), whole, QuorumNode.of(whole.tree())));
+        handler.onSnapshot(
+                peer, new Message.Snap(followerSession, whole.tree().zxid(), whole, QuorumNode.of(whole.tree())));
     }
 
     @Override
-    public void onSnapshotFrom(long bond, long chunks) {
-        snapshots.onResumeFrom(peer, bond, chunks);
+    public void onSnapshotResume(long followerSession, long chunks) {
+        snapshots.onResumeFrom(peer, followerSession, chunks);
     }
 
     @Override
@@ -133,8 +134,8 @@ public final class LinkReader implements PeerFrame.Receiver {
     }
 
     @Override
-    public void onSnapshotTaken(long bond) {
-        snapshots.onTaken(peer, bond);
+    public void onSnapshotAck(long followerSession) {
+        snapshots.onAck(peer, followerSession);
     }
 
     @Override
@@ -143,22 +144,22 @@ public final class LinkReader implements PeerFrame.Receiver {
     }
 
     @Override
-    public void onSyncAsked(PeerFrame.SyncAsked asked) {
-        handler.onSyncAsked(peer, asked);
+    public void onSyncAsked(PeerFrame.SyncRequest requested) {
+        handler.onSyncRequest(peer, requested);
     }
 
     @Override
-    public void onSyncAnswered(PeerFrame.SyncAnswered answered) {
-        handler.onSyncAnswered(answered);
+    public void onSyncAnswered(PeerFrame.SyncResponse answered) {
+        handler.onSyncResponse(answered);
     }
 
     @Override
-    public void onProposalsAsked(PeerFrame.ProposalsAsked asked) {
-        handler.onProposalsAsked(peer, asked);
+    public void onProposalsAsked(PeerFrame.FetchProposalsRequest requested) {
+        handler.onFetchProposalsRequest(peer, requested);
     }
 
     @Override
-    public void onProposalsAnswered(PeerFrame.ProposalsAnswered answered) {
+    public void onFetchProposalsResponse(PeerFrame.FetchProposalsResponse answered) {
         throw new FormatException("unsolicited proposals"); // This server requests proposals only on earlier links.
     }
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes the messages for one link into frames. Confined to the engine's turn. */
 final class LinkWriter implements Message.Receiver {
-    static final long NO_BOND = Long.MIN_VALUE;
+    static final long NO_SESSION = Long.MIN_VALUE;
 
     /** Caches the last proposal frame, since each proposal is sent to all learners in succession. */
-    static final class ProposalFrames {
+    static final class ProposalFrameCache {
         private static final byte[] NONE = {};
 
         private @Nullable Proposal last;
@@ -32,7 +32,7 @@ final class LinkWriter implements Message.Receiver {
         }
     }
 
-    private final ProposalFrames proposals;
+    private final ProposalFrameCache proposals;
     private final List<byte[]> frames = new ArrayList<>();
     /**
      * The latest commit, which subsumes earlier ones. It is sent after the proposals, so that the receiver writes those
@@ -42,11 +42,11 @@ final class LinkWriter implements Message.Receiver {
 
     private Message.@Nullable CommitIfDurable ifDurable; // Sent with the commit, unless the commit subsumes it.
 
-    private long bond = NO_BOND; // The session of the last proposal.
-    private long settledBond = NO_BOND;
+    private long followerSession = NO_SESSION; // The session of the last proposal.
+    private long establishedSession = NO_SESSION;
     private long bytes;
 
-    LinkWriter(ProposalFrames proposals) {
+    LinkWriter(ProposalFrameCache proposals) {
         this.proposals = proposals;
     }
 
@@ -68,36 +68,36 @@ final class LinkWriter implements Message.Receiver {
         Message.Commit last = commit;
         if (last != null) {
             commit = null;
-            put(PeerCodec.numbers(PeerCodec.COMMIT, last.bond(), last.zxid()));
+            put(PeerCodec.numbers(PeerCodec.COMMIT, last.followerSession(), last.zxid()));
         }
         Message.CommitIfDurable more = ifDurable;
         if (more != null) {
             ifDurable = null;
             if (last == null || last.zxid() < more.zxid()) {
-                put(PeerCodec.numbers(PeerCodec.COMMIT_IF_DURABLE, more.bond(), more.zxid()));
+                put(PeerCodec.numbers(PeerCodec.COMMIT_IF_DURABLE, more.followerSession(), more.zxid()));
             }
         }
     }
 
-    /** Returns whether anything other than commits was written since the last {@link #take}. */
+    /** Returns whether anything other than commits was written since the last {@link #drain}. */
     boolean hasFrames() {
         return !frames.isEmpty();
     }
 
     /**
-     * Returns the follower session on this link once the follower has the leader's history, otherwise {@link #NO_BOND}.
+     * Returns the follower session on this link once the follower has the leader's history, otherwise {@link #NO_SESSION}.
      */
-    long settledBond() {
-        return settledBond;
+    long establishedSession() {
+        return establishedSession;
     }
 
-    /** Returns the bytes written since the last {@link #take}. */
+    /** Returns the bytes written since the last {@link #drain}. */
     long bytes() {
         return bytes;
     }
 
     /** Removes and returns the frames written since the last call, in order. */
-    List<byte[]> take() {
+    List<byte[]> drain() {
         addCommit();
         if (frames.isEmpty()) {
             return List.of();
@@ -113,9 +113,9 @@ final class LinkWriter implements Message.Receiver {
         if (m.proposal().config() != null) {
             addCommit(); // It may commit the previous configuration.
         }
-        if (m.bond() != bond) {
-            bond = m.bond();
-            put(PeerCodec.numbers(PeerCodec.BOND, bond));
+        if (m.followerSession() != followerSession) {
+            followerSession = m.followerSession();
+            put(PeerCodec.numbers(PeerCodec.FOLLOWER_SESSION, followerSession));
         }
         put(proposals.of(m.proposal()));
     }
@@ -132,12 +132,12 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onFollowerInfo(int from, Message.FollowerInfo m) {
-        add(PeerCodec.numbers(PeerCodec.FOLLOWER_INFO, m.bond(), m.acceptedEpoch(), m.disk()));
+        add(PeerCodec.numbers(PeerCodec.FOLLOWER_INFO, m.followerSession(), m.acceptedEpoch(), m.disk()));
     }
 
     @Override
     public void onLeaderInfo(int from, Message.LeaderInfo m) {
-        add(PeerCodec.numbers(PeerCodec.LEADER_INFO, m.bond(), m.newEpoch()));
+        add(PeerCodec.numbers(PeerCodec.LEADER_INFO, m.followerSession(), m.newEpoch()));
     }
 
     @Override
@@ -147,24 +147,24 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onTrunc(int from, Message.Trunc m) {
-        add(PeerCodec.numbers(PeerCodec.TRUNC, m.bond(), m.keepTo()));
+        add(PeerCodec.numbers(PeerCodec.TRUNC, m.followerSession(), m.keepTo()));
     }
 
     @Override
     public void onNewLeader(int from, Message.NewLeader m) {
-        add(PeerCodec.numbers(PeerCodec.NEW_LEADER, m.bond(), m.epoch()));
+        add(PeerCodec.numbers(PeerCodec.NEW_LEADER, m.followerSession(), m.epoch()));
     }
 
     @Override
     public void onUpToDate(int from, Message.UpToDate m) {
-        settledBond = m.bond();
-        add(PeerCodec.numbers(PeerCodec.UP_TO_DATE, m.bond(), m.committed()));
+        establishedSession = m.followerSession();
+        add(PeerCodec.numbers(PeerCodec.UP_TO_DATE, m.followerSession(), m.committed()));
     }
 
     @Override
     public void onAck(int from, Message.Ack m) {
-        settledBond = m.bond();
-        add(PeerCodec.numbers(PeerCodec.ACK, m.bond(), m.zxid()));
+        establishedSession = m.followerSession();
+        add(PeerCodec.numbers(PeerCodec.ACK, m.followerSession(), m.zxid()));
     }
 
     @Override
@@ -179,12 +179,12 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onAbdicate(int from, Message.Abdicate m) {
-        add(PeerCodec.numbers(PeerCodec.ABDICATE, m.bond(), m.successor()));
+        add(PeerCodec.numbers(PeerCodec.ABDICATE, m.followerSession(), m.successor()));
     }
 
     @Override
     public void onPing(int from, Message.Ping m) {
-        settledBond = m.bond();
-        add(PeerCodec.numbers(PeerCodec.PING, m.bond(), m.round()));
+        establishedSession = m.followerSession();
+        add(PeerCodec.numbers(PeerCodec.PING, m.followerSession(), m.round()));
     }
 }

@@ -25,11 +25,11 @@ import java.util.zip.CRC32C;
 public final class PeerCodec {
     static final int VERSION = 2;
 
-    private static final int HEAD_BYTES = 6;
+    private static final int HEADER_BYTES = 6;
     /** The header size of a frame with one proposal. */
-    public static final int PROPOSED_HEAD_BYTES = HEAD_BYTES + 8;
+    public static final int PROPOSED_HEADER_BYTES = HEADER_BYTES + 8;
     /** The header size of a forwarded submission, which is the largest of any frame. */
-    public static final int FORWARDED_HEAD_BYTES = HEAD_BYTES + 24;
+    public static final int FORWARDED_HEADER_BYTES = HEADER_BYTES + 24;
 
     static final int NOTIFICATION = 1;
     static final int FOLLOWER_INFO = 2;
@@ -42,7 +42,7 @@ public final class PeerCodec {
     static final int COMMIT = 9;
     static final int ABDICATE = 10;
     static final int PING = 11;
-    static final int BOND = 12;
+    static final int FOLLOWER_SESSION = 12;
     public static final int PROPOSED = 13;
     public static final int SNAPSHOT_START = 14;
     public static final int SNAPSHOT_CHUNK = 15;
@@ -51,15 +51,15 @@ public final class PeerCodec {
     public static final int FORWARDED = 18;
     static final int TOUCHED = 19;
     static final int RECONFIGURED = 20;
-    public static final int SYNC_ASKED = 21;
-    static final int SYNC_ANSWERED = 22;
-    public static final int PROPOSALS_ASKED = 23;
-    static final int PROPOSALS_ANSWERED = 24;
+    public static final int SYNC_REQUEST = 21;
+    static final int SYNC_RESPONSE = 22;
+    public static final int FETCH_PROPOSALS_REQUEST = 23;
+    static final int FETCH_PROPOSALS_RESPONSE = 24;
     static final int IDLE = 25;
     static final int COMMIT_IF_DURABLE = 26;
-    public static final int SNAPSHOT_FROM = 40;
+    public static final int SNAPSHOT_RESUME = 40;
     static final int SNAPSHOT_TAIL = 41;
-    static final int SNAPSHOT_TAKEN = 42;
+    static final int SNAPSHOT_ACK = 42;
 
     /** Avoids allocation, since almost all frames consist only of numbers. */
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -70,16 +70,16 @@ public final class PeerCodec {
 
     /** Builds a frame from {@code body}. */
     static byte[] frame(int kind, BinaryWriter body) {
-        byte[] frame = new byte[HEAD_BYTES + body.size()];
-        System.arraycopy(body.array(), 0, frame, HEAD_BYTES, body.size());
+        byte[] frame = new byte[HEADER_BYTES + body.size()];
+        System.arraycopy(body.array(), 0, frame, HEADER_BYTES, body.size());
         return seal(kind, frame);
     }
 
     /** Builds a frame that contains only numbers. */
     public static byte[] numbers(int kind, long... numbers) {
-        byte[] frame = new byte[HEAD_BYTES + 8 * numbers.length];
+        byte[] frame = new byte[HEADER_BYTES + 8 * numbers.length];
         for (int i = 0; i < numbers.length; i++) {
-            LONG.set(frame, HEAD_BYTES + 8 * i, numbers[i]);
+            LONG.set(frame, HEADER_BYTES + 8 * i, numbers[i]);
         }
         return seal(kind, frame);
     }
@@ -94,11 +94,11 @@ public final class PeerCodec {
             return reconfigured(proposal, QuorumFormat.encode(config));
         }
         byte[] frame = proposal.bytes();
-        if (proposal.from() != PROPOSED_HEAD_BYTES) {
-            frame = new byte[PROPOSED_HEAD_BYTES + proposal.txnBytes()];
-            System.arraycopy(proposal.bytes(), proposal.from(), frame, PROPOSED_HEAD_BYTES, proposal.txnBytes());
+        if (proposal.offset() != PROPOSED_HEADER_BYTES) {
+            frame = new byte[PROPOSED_HEADER_BYTES + proposal.txnBytes()];
+            System.arraycopy(proposal.bytes(), proposal.offset(), frame, PROPOSED_HEADER_BYTES, proposal.txnBytes());
         }
-        LONG.set(frame, HEAD_BYTES, proposal.zxid());
+        LONG.set(frame, HEADER_BYTES, proposal.zxid());
         return seal(PROPOSED, frame);
     }
 
@@ -114,13 +114,13 @@ public final class PeerCodec {
         long zxid = in.signed();
         QuorumConfig config = QuorumFormat.decode(in.bytes());
         byte[] txn = in.bytes();
-        in.end();
+        in.expectEnd();
         return new Proposal(zxid, txn, config);
     }
 
     public static byte[] chunk(byte[] chunk) {
-        byte[] frame = new byte[HEAD_BYTES + chunk.length];
-        System.arraycopy(chunk, 0, frame, HEAD_BYTES, chunk.length);
+        byte[] frame = new byte[HEADER_BYTES + chunk.length];
+        System.arraycopy(chunk, 0, frame, HEADER_BYTES, chunk.length);
         return seal(SNAPSHOT_CHUNK, frame);
     }
 
@@ -140,25 +140,25 @@ public final class PeerCodec {
         for (int i = 0; i < count; i++) {
             proposals.add(new Proposal(in.fixed64(), in.bytes()));
         }
-        in.end();
+        in.expectEnd();
         return List.copyOf(proposals);
     }
 
-    public static byte[] answered(PeerFrame.ProposalsAnswered answer) {
+    public static byte[] fetchProposalsResponse(PeerFrame.FetchProposalsResponse response) {
         BinaryWriter out = new BinaryWriter();
-        out.fixed64(answer.to());
-        out.bool(answer.serves());
-        out.varint(answer.proposals().size());
-        for (Proposal proposal : answer.proposals()) {
+        out.fixed64(response.to());
+        out.bool(response.serves());
+        out.varint(response.proposals().size());
+        for (Proposal proposal : response.proposals()) {
             QuorumConfig config = proposal.config();
             out.fixed64(proposal.zxid());
             out.nullableBytes(config == null ? null : QuorumFormat.encode(config));
             out.nullableBytes(proposal.txn());
         }
-        return frame(PROPOSALS_ANSWERED, out);
+        return frame(FETCH_PROPOSALS_RESPONSE, out);
     }
 
-    private static PeerFrame.ProposalsAnswered answered(BinaryReader in) {
+    private static PeerFrame.FetchProposalsResponse fetchProposalsResponse(BinaryReader in) {
         long to = in.fixed64();
         boolean serves = in.bool();
         int count = in.count();
@@ -168,8 +168,8 @@ public final class PeerCodec {
             byte[] config = in.nullableBytes();
             proposals.add(new Proposal(zxid, in.bytes(), config == null ? null : QuorumFormat.decode(config)));
         }
-        in.end();
-        return new PeerFrame.ProposalsAnswered(to, serves, List.copyOf(proposals));
+        in.expectEnd();
+        return new PeerFrame.FetchProposalsResponse(to, serves, List.copyOf(proposals));
     }
 
     private static PeerFrame.SnapshotStart snapshotStart(long[] n) {
@@ -178,9 +178,9 @@ public final class PeerCodec {
 
     /** Fills in the header of a frame that already contains the submission. */
     public static byte[] forwarded(PeerFrame.Forwarded f) {
-        LONG.set(f.frame(), HEAD_BYTES, f.epoch());
-        LONG.set(f.frame(), HEAD_BYTES + 8, f.startId());
-        LONG.set(f.frame(), HEAD_BYTES + 16, f.number());
+        LONG.set(f.frame(), HEADER_BYTES, f.epoch());
+        LONG.set(f.frame(), HEADER_BYTES + 8, f.startId());
+        LONG.set(f.frame(), HEADER_BYTES + 16, f.number());
         return seal(FORWARDED, f.frame());
     }
 
@@ -194,13 +194,13 @@ public final class PeerCodec {
     private static int checksum(byte[] frame) {
         CRC32C crc = new CRC32C();
         crc.update(frame, 0, 2);
-        crc.update(frame, HEAD_BYTES, frame.length - HEAD_BYTES);
+        crc.update(frame, HEADER_BYTES, frame.length - HEADER_BYTES);
         return (int) crc.getValue();
     }
 
     /** @throws FormatException if the bytes are not a valid frame */
     public static PeerFrame decode(byte[] frame) {
-        if (frame.length < HEAD_BYTES) {
+        if (frame.length < HEADER_BYTES) {
             throw new FormatException("a frame of " + frame.length + " bytes is too short");
         }
         if (frame[0] != VERSION) {
@@ -214,24 +214,25 @@ public final class PeerCodec {
 
     private static PeerFrame decodeBody(int kind, byte[] frame) {
         return switch (kind) {
-            case PROPOSED -> new PeerFrame.Proposed(new Proposal(number(frame, 0), frame, PROPOSED_HEAD_BYTES, null));
+            case PROPOSED -> new PeerFrame.Proposed(new Proposal(number(frame, 0), frame, PROPOSED_HEADER_BYTES, null));
             case RECONFIGURED -> new PeerFrame.Proposed(reconfigured(new BinaryReader(rest(frame, 0))));
             case FORWARDED -> new PeerFrame.Forwarded(number(frame, 0), number(frame, 8), number(frame, 16), frame);
             case SNAPSHOT_CHUNK -> new PeerFrame.SnapshotChunk(rest(frame, 0));
             case TOUCHED -> new PeerFrame.Touched(numbers(frame));
-            case SYNC_ASKED -> new PeerFrame.SyncAsked(first(frame, 2), number(frame, 8));
-            case SYNC_ANSWERED -> new PeerFrame.SyncAnswered(first(frame, 2), number(frame, 8));
-            case PROPOSALS_ASKED -> new PeerFrame.ProposalsAsked(first(frame, 2), number(frame, 8));
-            case PROPOSALS_ANSWERED -> answered(new BinaryReader(rest(frame, 0)));
+            case SYNC_REQUEST -> new PeerFrame.SyncRequest(firstNumber(frame, 2), number(frame, 8));
+            case SYNC_RESPONSE -> new PeerFrame.SyncResponse(firstNumber(frame, 2), number(frame, 8));
+            case FETCH_PROPOSALS_REQUEST ->
+                new PeerFrame.FetchProposalsRequest(firstNumber(frame, 2), number(frame, 8));
+            case FETCH_PROPOSALS_RESPONSE -> fetchProposalsResponse(new BinaryReader(rest(frame, 0)));
             case COMMIT_IF_DURABLE ->
-                new PeerFrame.CoreMessage(new Message.CommitIfDurable(first(frame, 2), number(frame, 8)));
+                new PeerFrame.CoreMessage(new Message.CommitIfDurable(firstNumber(frame, 2), number(frame, 8)));
             case IDLE -> new PeerFrame.Idle(flag(frame));
-            case BOND -> new PeerFrame.Bond(first(frame, 1));
+            case FOLLOWER_SESSION -> new PeerFrame.FollowerSession(firstNumber(frame, 1));
             case SNAPSHOT_START -> snapshotStart(numbers(frame, 5));
-            case SNAPSHOT_FROM -> new PeerFrame.SnapshotFrom(first(frame, 2), number(frame, 8));
+            case SNAPSHOT_RESUME -> new PeerFrame.SnapshotResume(firstNumber(frame, 2), number(frame, 8));
             case SNAPSHOT_TAIL -> new PeerFrame.SnapshotTail(snapshotTail(new BinaryReader(rest(frame, 0))));
-            case SNAPSHOT_TAKEN -> new PeerFrame.SnapshotTaken(first(frame, 1));
-            case SNAPSHOT_END -> new PeerFrame.SnapshotEnd(first(frame, 1));
+            case SNAPSHOT_ACK -> new PeerFrame.SnapshotAck(firstNumber(frame, 1));
+            case SNAPSHOT_END -> new PeerFrame.SnapshotEnd(firstNumber(frame, 1));
             case SNAPSHOT_CREDIT -> new PeerFrame.SnapshotCredit(chunks(frame));
             case NOTIFICATION -> new PeerFrame.CoreMessage(notification(new BinaryReader(rest(frame, 0))));
             case ACK_EPOCH -> new PeerFrame.CoreMessage(ackEpoch(new BinaryReader(rest(frame, 0))));
@@ -247,17 +248,17 @@ public final class PeerCodec {
         if (kind < LEADER_INFO || kind > PING) {
             throw new FormatException("unknown frame kind " + kind);
         }
-        long bond = first(frame, 2);
+        long followerSession = firstNumber(frame, 2);
         long second = number(frame, 8);
         return switch (kind) {
-            case ABDICATE -> new Message.Abdicate(bond, serverId(second));
-            case PING -> new Message.Ping(bond, second);
-            case LEADER_INFO -> new Message.LeaderInfo(bond, second);
-            case TRUNC -> new Message.Trunc(bond, second);
-            case NEW_LEADER -> new Message.NewLeader(bond, second);
-            case UP_TO_DATE -> new Message.UpToDate(bond, second);
-            case ACK -> new Message.Ack(bond, second);
-            default -> new Message.Commit(bond, second);
+            case ABDICATE -> new Message.Abdicate(followerSession, serverId(second));
+            case PING -> new Message.Ping(followerSession, second);
+            case LEADER_INFO -> new Message.LeaderInfo(followerSession, second);
+            case TRUNC -> new Message.Trunc(followerSession, second);
+            case NEW_LEADER -> new Message.NewLeader(followerSession, second);
+            case UP_TO_DATE -> new Message.UpToDate(followerSession, second);
+            case ACK -> new Message.Ack(followerSession, second);
+            default -> new Message.Commit(followerSession, second);
         };
     }
 
@@ -279,13 +280,13 @@ public final class PeerCodec {
         Role role = role(in);
         long disk = in.signed();
         long acceptedEpoch = in.signed();
-        in.end();
+        in.expectEnd();
         return new Message.Notification(round, vote, role, disk, acceptedEpoch);
     }
 
-    /** Validates a server id, which may be {@link Message.Abdicate#NOBODY}. */
+    /** Validates a server id, which may be {@link Message.Abdicate#NO_SUCCESSOR}. */
     private static int serverId(long number) {
-        if (number < Message.Abdicate.NOBODY || number > Member.ID_MAX) {
+        if (number < Message.Abdicate.NO_SUCCESSOR || number > Member.ID_MAX) {
             throw new FormatException("invalid server ID " + number);
         }
         return (int) number;
@@ -305,13 +306,13 @@ public final class PeerCodec {
             case 0 -> Role.LOOKING;
             case 1 -> Role.FOLLOWING;
             case 2 -> Role.LEADING;
-            default -> throw in.bad("unknown role " + code);
+            default -> throw in.malformed("unknown role " + code);
         };
     }
 
     static BinaryWriter write(Message.AckEpoch m) {
         BinaryWriter out = new BinaryWriter();
-        out.signed(m.bond());
+        out.signed(m.followerSession());
         out.signed(m.currentEpoch());
         out.varint(m.epochEnds().size());
         m.epochEnds().forEach(out::signed);
@@ -321,7 +322,7 @@ public final class PeerCodec {
     }
 
     private static Message.AckEpoch ackEpoch(BinaryReader in) {
-        long bond = in.signed();
+        long followerSession = in.signed();
         long currentEpoch = in.signed();
         int count = in.count();
         List<Long> epochEnds = new ArrayList<>(Math.min(count, 16));
@@ -330,26 +331,26 @@ public final class PeerCodec {
         }
         long committed = in.signed();
         boolean promised = in.bool();
-        in.end();
-        return new Message.AckEpoch(bond, currentEpoch, List.copyOf(epochEnds), committed, promised);
+        in.expectEnd();
+        return new Message.AckEpoch(followerSession, currentEpoch, List.copyOf(epochEnds), committed, promised);
     }
 
     private static long number(byte[] frame, int at) {
-        if (frame.length < HEAD_BYTES + at + 8) {
+        if (frame.length < HEADER_BYTES + at + 8) {
             throw new FormatException("a frame of " + frame.length + " bytes is truncated");
         }
-        return (long) LONG.get(frame, HEAD_BYTES + at);
+        return (long) LONG.get(frame, HEADER_BYTES + at);
     }
 
     private static byte[] rest(byte[] frame, int at) {
-        return Arrays.copyOfRange(frame, HEAD_BYTES + at, frame.length);
+        return Arrays.copyOfRange(frame, HEADER_BYTES + at, frame.length);
     }
 
     private static long[] numbers(byte[] frame) {
-        if ((frame.length - HEAD_BYTES) % 8 != 0) {
+        if ((frame.length - HEADER_BYTES) % 8 != 0) {
             throw new FormatException("a frame of " + frame.length + " bytes is not a list of numbers");
         }
-        long[] numbers = new long[(frame.length - HEAD_BYTES) / 8];
+        long[] numbers = new long[(frame.length - HEADER_BYTES) / 8];
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = number(frame, 8 * i);
         }
@@ -362,19 +363,19 @@ public final class PeerCodec {
     }
 
     /** Returns the first number of a frame that has {@code count} numbers. */
-    private static long first(byte[] frame, int count) {
+    private static long firstNumber(byte[] frame, int count) {
         checkNumbers(frame, count);
         return number(frame, 0);
     }
 
     private static void checkNumbers(byte[] frame, int count) {
-        if (frame.length != HEAD_BYTES + 8 * count) {
+        if (frame.length != HEADER_BYTES + 8 * count) {
             throw new FormatException("a frame of " + frame.length + " bytes is not a list of " + count + " numbers");
         }
     }
 
     private static boolean flag(byte[] frame) {
-        long flag = first(frame, 1);
+        long flag = firstNumber(frame, 1);
         if (flag != 0 && flag != 1) {
             throw new FormatException("invalid boolean " + flag);
         }
@@ -382,7 +383,7 @@ public final class PeerCodec {
     }
 
     private static int chunks(byte[] frame) {
-        long chunks = first(frame, 1);
+        long chunks = firstNumber(frame, 1);
         if (chunks < 1 || chunks > Integer.MAX_VALUE) {
             throw new FormatException("invalid chunk count " + chunks);
         }

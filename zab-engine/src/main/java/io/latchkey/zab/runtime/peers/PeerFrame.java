@@ -17,10 +17,10 @@ public sealed interface PeerFrame {
     }
 
     /** Sets the follower session of the subsequent proposals. */
-    record Bond(long bond) implements PeerFrame {
+    record FollowerSession(long followerSession) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
-            r.onBond(bond);
+            r.onFollowerSession(followerSession);
         }
     }
 
@@ -39,7 +39,8 @@ public sealed interface PeerFrame {
      * @param base the zxid of the base tree, which is sent in chunks
      * @param tailCount the number of transactions that follow
      */
-    record SnapshotStart(long bond, long zxid, long base, long baseDigest, long tailCount) implements PeerFrame {
+    record SnapshotStart(long followerSession, long zxid, long base, long baseDigest, long tailCount)
+            implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
             r.onSnapshotStart(this);
@@ -47,10 +48,10 @@ public sealed interface PeerFrame {
     }
 
     /** Accepts an offer, stating how many chunks the receiver already has from an interrupted transfer. */
-    record SnapshotFrom(long bond, long chunks) implements PeerFrame {
+    record SnapshotResume(long followerSession, long chunks) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
-            r.onSnapshotFrom(bond, chunks);
+            r.onSnapshotResume(followerSession, chunks);
         }
     }
 
@@ -63,10 +64,10 @@ public sealed interface PeerFrame {
     }
 
     /** Acknowledges that the whole snapshot is durable on the receiver. */
-    record SnapshotTaken(long bond) implements PeerFrame {
+    record SnapshotAck(long followerSession) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
-            r.onSnapshotTaken(bond);
+            r.onSnapshotAck(followerSession);
         }
     }
 
@@ -78,10 +79,10 @@ public sealed interface PeerFrame {
     }
 
     /** Confirms the acknowledgment. Subsequent messages apply to the transferred tree. */
-    record SnapshotEnd(long bond) implements PeerFrame {
+    record SnapshotEnd(long followerSession) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
-            r.onSnapshotEnd(bond);
+            r.onSnapshotEnd(followerSession);
         }
     }
 
@@ -100,7 +101,7 @@ public sealed interface PeerFrame {
      * @param startId identifies the follower's process
      * @param number the follower's request number. Numbers increase, but a new follower session restarts at the first
      *     pending request
-     * @param frame contains the submission after {@link PeerCodec#FORWARDED_HEAD_BYTES}
+     * @param frame contains the submission after {@link PeerCodec#FORWARDED_HEADER_BYTES}
      */
     record Forwarded(long epoch, long startId, long number, byte[] frame) implements PeerFrame {
         @Override
@@ -115,7 +116,7 @@ public sealed interface PeerFrame {
      * @param epoch the follower's epoch
      * @param number the correlation id
      */
-    record SyncAsked(long epoch, long number) implements PeerFrame {
+    record SyncRequest(long epoch, long number) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
             r.onSyncAsked(this);
@@ -123,7 +124,7 @@ public sealed interface PeerFrame {
     }
 
     /** The leader's response: everything committed at the time of the request is at or below {@code zxid}. */
-    record SyncAnswered(long number, long zxid) implements PeerFrame {
+    record SyncResponse(long number, long zxid) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
             r.onSyncAnswered(this);
@@ -131,7 +132,7 @@ public sealed interface PeerFrame {
     }
 
     /** Requests proposals that the sender's journal has lost, before the sender joins the cluster. */
-    record ProposalsAsked(long from, long to) implements PeerFrame {
+    record FetchProposalsRequest(long from, long to) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
             r.onProposalsAsked(this);
@@ -144,10 +145,10 @@ public sealed interface PeerFrame {
      * @param to the end of the range covered; the remainder can be requested next
      * @param serves whether the sender has a leader, so that the cluster is not waiting for the requester
      */
-    record ProposalsAnswered(long to, boolean serves, List<Proposal> proposals) implements PeerFrame {
+    record FetchProposalsResponse(long to, boolean serves, List<Proposal> proposals) implements PeerFrame {
         @Override
         public void deliverTo(Receiver r) {
-            r.onProposalsAnswered(this);
+            r.onFetchProposalsResponse(this);
         }
     }
 
@@ -174,33 +175,33 @@ public sealed interface PeerFrame {
     interface Receiver {
         void onCoreMessage(Message message);
 
-        void onBond(long bond);
+        void onFollowerSession(long followerSession);
 
         void onProposed(Proposal proposal);
 
         void onSnapshotStart(SnapshotStart start);
 
-        void onSnapshotFrom(long bond, long chunks);
+        void onSnapshotResume(long followerSession, long chunks);
 
         void onSnapshotTail(List<Proposal> proposals);
 
-        void onSnapshotTaken(long bond);
+        void onSnapshotAck(long followerSession);
 
         void onSnapshotChunk(byte[] chunk);
 
-        void onSnapshotEnd(long bond);
+        void onSnapshotEnd(long followerSession);
 
         void onSnapshotCredit(int chunks);
 
         void onForwarded(Forwarded forwarded);
 
-        void onSyncAsked(SyncAsked asked);
+        void onSyncAsked(SyncRequest requested);
 
-        void onSyncAnswered(SyncAnswered answered);
+        void onSyncAnswered(SyncResponse answered);
 
-        void onProposalsAsked(ProposalsAsked asked);
+        void onProposalsAsked(FetchProposalsRequest requested);
 
-        void onProposalsAnswered(ProposalsAnswered answered);
+        void onFetchProposalsResponse(FetchProposalsResponse answered);
 
         void onTouched(long[] sessionIds);
 

@@ -27,7 +27,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     /** A link that is up. */
     private static final class Link {
         final int peer;
-        final long number;
+        final long linkNumber;
         final int version;
         final LinkWriter writer;
         final LinkReader reader;
@@ -37,9 +37,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         @Nullable
         SnapshotSender snapshot; // While a snapshot is being sent, all other frames are held back.
 
-        Link(int peer, long number, int version, LinkWriter writer, LinkReader reader) {
+        Link(int peer, long linkNumber, int version, LinkWriter writer, LinkReader reader) {
             this.peer = peer;
-            this.number = number;
+            this.linkNumber = linkNumber;
             this.version = version;
             this.writer = writer;
             this.reader = reader;
@@ -53,7 +53,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
 
     private final SnapshotOffers offers;
     private final SnapshotDownloads downloads;
-    private final LinkWriter.ProposalFrames proposals = new LinkWriter.ProposalFrames();
+    private final LinkWriter.ProposalFrameCache proposals = new LinkWriter.ProposalFrameCache();
     private final @Nullable Link[] links = new Link[256]; // By server id.
     private Link[] linked = {}; // The same links without gaps, because every transaction iterates over them.
     private boolean commitsAreDue;
@@ -75,9 +75,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     /** Returns the peer's link number, or {@link PeerFrameQueue#NO_LINK}. */
-    public long number(int peer) {
+    public long linkNumber(int peer) {
         Link link = links[peer];
-        return link == null ? PeerFrameQueue.NO_LINK : link.number;
+        return link == null ? PeerFrameQueue.NO_LINK : link.linkNumber;
     }
 
     /** Returns the peer protocol version of the link, or 0 if there is no link. */
@@ -86,8 +86,8 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         return link == null ? 0 : link.version;
     }
 
-    public void up(int peer, long number, int version) {
-        set(peer, new Link(peer, number, version, new LinkWriter(proposals), new LinkReader(peer, handler, this)));
+    public void onLinkUp(int peer, long linkNumber, int version) {
+        set(peer, new Link(peer, linkNumber, version, new LinkWriter(proposals), new LinkReader(peer, handler, this)));
     }
 
     private void set(int peer, @Nullable Link changed) {
@@ -95,13 +95,13 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         linked = Arrays.stream(links).filter(Objects::nonNull).toArray(Link[]::new);
     }
 
-    public void down(int peer) {
+    public void onLinkDown(int peer) {
         Link link = links[peer];
         if (link != null && link.snapshot != null) {
             link.snapshot.cancel();
-            offers.broke(peer, link.snapshot.offer);
+            offers.onInterrupted(peer, link.snapshot.offer);
         }
-        keepAlive.lost(peer);
+        keepAlive.onLinkDown(peer);
         set(peer, null);
     }
 
@@ -125,12 +125,12 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     /** Closes the link to the peer. It may be re-established. */
-    public void reset(int peer, String why) {
+    public void reset(int peer, String reason) {
         Link link = links[peer];
         if (link != null && !link.broken) {
-            log.warn("resetting the link to server {}: {}", peer, why);
+            log.warn("resetting the link to server {}: {}", peer, reason);
             link.broken = true;
-            transport.reset(peer, link.number);
+            transport.reset(peer, link.linkNumber);
         }
     }
 
@@ -146,12 +146,12 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         Link link = links[peer];
         if (link != null) {
             link.writer.write(message);
-            keepAlive.bonded(peer, link.number, link.writer.settledBond());
+            keepAlive.onSessionEstablished(peer, link.linkNumber, link.writer.establishedSession());
         }
     }
 
     /** Offers the tree, and holds back later messages until the peer acknowledges it. */
-    public void sendSnapshot(int peer, long bond, DataTree tree) {
+    public void sendSnapshot(int peer, long followerSession, DataTree tree) {
         Link link = links[peer];
         if (link == null) {
             return;
@@ -160,23 +160,23 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
             reset(peer, "the peer needs a new snapshot before it has received the previous one");
             return;
         }
-        SnapshotOffer offer = offers.offer(peer, bond, tree);
+        SnapshotOffer offer = offers.offer(peer, followerSession, tree);
         link.writer.add(offer.startFrame());
         flush(link);
-        link.snapshot = offers.sender(peer, link.number, offer);
+        link.snapshot = offers.sender(peer, link.linkNumber, offer);
     }
 
     public void snapshotSent(int peer) {
         Link link = links[peer];
         if (link != null) {
             link.snapshot = null;
-            offers.sent(peer);
+            offers.onSent(peer);
         }
     }
 
     @Override
-    public void onResumeFrom(int peer, long bond, long chunks) {
-        SnapshotSender sender = sender(peer, bond);
+    public void onResumeFrom(int peer, long followerSession, long chunks) {
+        SnapshotSender sender = sender(peer, followerSession);
         if (sender != null) {
             if (sender.isStarted() || chunks < 0) {
                 throw new FormatException("duplicate snapshot request, or invalid start chunk " + chunks);
@@ -195,25 +195,25 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     @Override
-    public void onTaken(int peer, long bond) {
-        SnapshotSender sender = sender(peer, bond);
+    public void onAck(int peer, long followerSession) {
+        SnapshotSender sender = sender(peer, followerSession);
         if (sender != null) {
-            sender.taken();
+            sender.onAcknowledged();
         }
     }
 
-    private @Nullable SnapshotSender sender(int peer, long bond) {
+    private @Nullable SnapshotSender sender(int peer, long followerSession) {
         Link link = links[peer];
         SnapshotSender sender = link == null ? null : link.snapshot;
-        return sender != null && sender.offer.bond() == bond ? sender : null;
+        return sender != null && sender.offer.followerSession() == followerSession ? sender : null;
     }
 
     @Override
     public void onStart(int peer, PeerFrame.SnapshotStart start) {
         Link link = links[peer];
         if (link != null) {
-            long chunks = downloads.start(peer, link.number, start);
-            link.writer.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_FROM, start.bond(), chunks));
+            long chunks = downloads.start(peer, link.linkNumber, start);
+            link.writer.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_RESUME, start.followerSession(), chunks));
         }
     }
 
@@ -223,13 +223,13 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     }
 
     @Override
-    public ReceivedSnapshot onEnd(long bond) {
-        return downloads.end(bond);
+    public ReceivedSnapshot onEnd(long followerSession) {
+        return downloads.end(followerSession);
     }
 
     /** Discards any received snapshot that was not kept. Called after all input has been processed. */
-    public void settle() {
-        downloads.settle();
+    public void discardUnclaimedSnapshot() {
+        downloads.discardUnclaimed();
     }
 
     public void forward(int leader, PeerFrame.Forwarded f) {
@@ -239,30 +239,30 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    public void askSync(int leader, long epoch, long number) {
+    public void sendSyncRequest(int leader, long epoch, long linkNumber) {
         Link link = links[leader];
         if (link != null) {
-            link.writer.add(PeerCodec.numbers(PeerCodec.SYNC_ASKED, epoch, number));
+            link.writer.add(PeerCodec.numbers(PeerCodec.SYNC_REQUEST, epoch, linkNumber));
         }
     }
 
-    public void answerSync(int peer, long number, long zxid) {
+    public void sendSyncResponse(int peer, long linkNumber, long zxid) {
         Link link = links[peer];
         if (link != null) {
-            link.writer.add(PeerCodec.numbers(PeerCodec.SYNC_ANSWERED, number, zxid));
+            link.writer.add(PeerCodec.numbers(PeerCodec.SYNC_RESPONSE, linkNumber, zxid));
         }
     }
 
-    public void answerProposals(int peer, PeerFrame.ProposalsAnswered answer) {
+    public void sendProposalsResponse(int peer, PeerFrame.FetchProposalsResponse response) {
         Link link = links[peer];
         if (link != null) {
-            link.writer.add(PeerCodec.answered(answer));
+            link.writer.add(PeerCodec.fetchProposalsResponse(response));
         }
     }
 
     /** Sends the response immediately if the peer's link still has that number. Thread-safe. */
-    public void answerProposals(int peer, long link, PeerFrame.ProposalsAnswered answer) {
-        transport.send(peer, link, List.of(PeerCodec.answered(answer)));
+    public void sendProposalsResponse(int peer, long link, PeerFrame.FetchProposalsResponse response) {
+        transport.send(peer, link, List.of(PeerCodec.fetchProposalsResponse(response)));
     }
 
     public void touch(int leader, long[] sessionIds) {
@@ -277,7 +277,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
      * Reports to the leader whether this server is idle. A leader that does not support this sends every commit
      * immediately.
      */
-    public void tellIdle(int leader, boolean idle) {
+    public void sendIdle(int leader, boolean idle) {
         Link link = links[leader];
         if (link != null && link.version >= PeerTransport.IDLE_VERSION) {
             link.writer.add(PeerCodec.numbers(PeerCodec.IDLE, idle ? 1 : 0));
@@ -317,9 +317,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
             }
             return;
         }
-        List<byte[]> frames = link.writer.take();
+        List<byte[]> frames = link.writer.drain();
         if (!frames.isEmpty() && !link.broken) {
-            transport.send(link.peer, link.number, frames);
+            transport.send(link.peer, link.linkNumber, frames);
         }
     }
 
@@ -327,7 +327,7 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     public void close() {
         for (int peer = 0; peer < links.length; peer++) {
             Link link = links[peer];
-            down(peer);
+            onLinkDown(peer);
             if (link != null && link.snapshot != null) {
                 link.snapshot.join();
             }

@@ -44,13 +44,13 @@ final class SnapshotDownload {
             this.start = start;
         }
 
-        boolean isWhole() {
+        boolean isComplete() {
             return tail.size() == start.tailCount();
         }
     }
 
     /** The target tree and its file. */
-    private record Result(Attempt attempt, DataTree tree, SnapshotStore.Draft draft) {}
+    private record DownloadResult(Attempt attempt, DataTree tree, SnapshotStore.Draft draft) {}
 
     private final SnapshotStore store;
     private final PeerTransport transport;
@@ -59,10 +59,10 @@ final class SnapshotDownload {
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
-    private final ChunkPipe pipe = new ChunkPipe(this::onTaken);
+    private final ChunkPipe pipe = new ChunkPipe(this::onChunkConsumed);
     private long chunks; // Confined to the engine's turn.
     private @Nullable Attempt attempt;
-    private @Nullable Result result;
+    private @Nullable DownloadResult result;
     private boolean cancelled;
     private boolean failed;
     private boolean kept;
@@ -81,7 +81,7 @@ final class SnapshotDownload {
     }
 
     /** Returns whether the offer resumes this download. Confined to the engine's turn. */
-    boolean isOf(PeerFrame.SnapshotStart start) {
+    boolean isResumedBy(PeerFrame.SnapshotStart start) {
         lock.lock();
         try {
             return !failed && !cancelled && start.base() == base && start.baseDigest() == baseDigest;
@@ -144,13 +144,13 @@ final class SnapshotDownload {
      *
      * @throws FormatException if the snapshot is incomplete
      */
-    ReceivedSnapshot received(long bond) {
+    ReceivedSnapshot received(long followerSession) {
         lock.lock();
         try {
-            Result here = result;
+            DownloadResult here = result;
             if (here == null
                     || here.attempt() != attempt
-                    || here.attempt().start.bond() != bond) {
+                    || here.attempt().start.followerSession() != followerSession) {
                 throw new FormatException("the snapshot transfer ended before it was complete");
             }
             return new ReceivedSnapshot(here.tree(), here.draft(), this);
@@ -195,7 +195,7 @@ final class SnapshotDownload {
         SnapshotStore.Draft draft = store.draft(base);
         try {
             DataTree tree = readBase(draft);
-            for (Attempt next = awaitWhole(null); ; next = awaitWhole(next)) {
+            for (Attempt next = awaitComplete(null); ; next = awaitComplete(next)) {
                 complete(next, tree, draft);
             }
         } catch (TransferCancelledException e) {
@@ -203,7 +203,7 @@ final class SnapshotDownload {
         } catch (IOException | RuntimeException | InconsistentStateException e) {
             fail(e);
         }
-        tidy(draft);
+        cleanUp(draft);
     }
 
     private DataTree readBase(SnapshotStore.Draft draft) throws IOException {
@@ -217,10 +217,10 @@ final class SnapshotDownload {
     }
 
     /** Waits until an attempt other than {@code done} is complete. */
-    private Attempt awaitWhole(@Nullable Attempt done) throws TransferCancelledException {
+    private Attempt awaitComplete(@Nullable Attempt done) throws TransferCancelledException {
         lock.lock();
         try {
-            while (!cancelled && (attempt == null || attempt == done || !attempt.isWhole())) {
+            while (!cancelled && (attempt == null || attempt == done || !attempt.isComplete())) {
                 change.awaitUninterruptibly();
             }
             if (cancelled || attempt == null) {
@@ -232,17 +232,17 @@ final class SnapshotDownload {
         }
     }
 
-    private void complete(Attempt now, DataTree baseTree, SnapshotStore.Draft baseDraft) throws IOException {
+    private void complete(Attempt currentChunk, DataTree baseTree, SnapshotStore.Draft baseDraft) throws IOException {
         DataTree tree = baseTree;
-        for (Proposal proposal : now.tail) {
+        for (Proposal proposal : currentChunk.tail) {
             tree = tree.apply(proposal.zxid(), TxnFormat.decode(proposal.txn())).tree();
         }
-        if (tree.zxid() != now.start.zxid()) {
-            throw new FormatException("transactions up to " + Zxid.toString(now.start.zxid())
+        if (tree.zxid() != currentChunk.start.zxid()) {
+            throw new FormatException("transactions up to " + Zxid.toString(currentChunk.start.zxid())
                     + " were announced, but the last one received is " + Zxid.toString(tree.zxid()));
         }
         SnapshotStore.Draft draft = baseDraft;
-        if (!now.tail.isEmpty()) {
+        if (!currentChunk.tail.isEmpty()) {
             DataTree last = tree;
             draft = store.draft(last.zxid());
             draft.write(out -> TreeFormat.write(last, out));
@@ -250,11 +250,14 @@ final class SnapshotDownload {
         lock.lock();
         try {
             discardExtra(baseDraft);
-            result = new Result(now, tree, draft);
+            result = new DownloadResult(currentChunk, tree, draft);
         } finally {
             lock.unlock();
         }
-        transport.send(now.peer, now.link, List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_TAKEN, now.start.bond())));
+        transport.send(
+                currentChunk.peer,
+                currentChunk.link,
+                List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_ACK, currentChunk.start.followerSession())));
     }
 
     /** Deletes the second file that exists if the link failed after the snapshot was complete. */
@@ -264,7 +267,7 @@ final class SnapshotDownload {
         }
     }
 
-    private void onTaken() {
+    private void onChunkConsumed() {
         lock.lock();
         try {
             if (attempt != null) {
@@ -296,9 +299,9 @@ final class SnapshotDownload {
         }
     }
 
-    private void tidy(SnapshotStore.Draft baseDraft) {
+    private void cleanUp(SnapshotStore.Draft baseDraft) {
         try {
-            Result here = result;
+            DownloadResult here = result;
             boolean baseKept = kept && here != null && here.draft() == baseDraft;
             if (!baseKept) {
                 baseDraft.discard();
@@ -341,17 +344,17 @@ final class SnapshotDownload {
 
     /** Passes chunks from one thread to another, which reads them as a byte stream. */
     private static final class ChunkPipe extends InputStream {
-        private final Runnable onTaken;
+        private final Runnable onChunkConsumed;
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition arrival = lock.newCondition();
         private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
         private boolean cancelled;
-        private byte[] now = {}; // Confined to the reading thread.
+        private byte[] currentChunk = {}; // Confined to the reading thread.
         private int at;
 
-        /** @param onTaken called on the reading thread after each chunk is fully read */
-        ChunkPipe(Runnable onTaken) {
-            this.onTaken = onTaken;
+        /** @param onChunkConsumed called on the reading thread after each chunk is fully read */
+        ChunkPipe(Runnable onChunkConsumed) {
+            this.onChunkConsumed = onChunkConsumed;
         }
 
         /** Adds a chunk, or returns false if the flow control window is exceeded. */
@@ -385,7 +388,7 @@ final class SnapshotDownload {
         boolean isEmpty() {
             lock.lock();
             try {
-                return chunks.isEmpty() && at == now.length;
+                return chunks.isEmpty() && at == currentChunk.length;
             } finally {
                 lock.unlock();
             }
@@ -404,15 +407,15 @@ final class SnapshotDownload {
             if (length == 0) {
                 return 0;
             }
-            if (at == now.length) {
-                now = await();
+            if (at == currentChunk.length) {
+                currentChunk = await();
                 at = 0;
             }
-            int count = Math.min(length, now.length - at);
-            System.arraycopy(now, at, bytes, from, count);
+            int count = Math.min(length, currentChunk.length - at);
+            System.arraycopy(currentChunk, at, bytes, from, count);
             at += count;
-            if (at == now.length) {
-                onTaken.run();
+            if (at == currentChunk.length) {
+                onChunkConsumed.run();
             }
             return count;
         }

@@ -24,7 +24,7 @@ public final class SnapshotDownloads {
     /** Starts or resumes a download, and returns the number of chunks already received. */
     long start(int peer, long link, PeerFrame.SnapshotStart start) {
         SnapshotDownload download = current;
-        if (download == null || !download.isOf(start)) {
+        if (download == null || !download.isResumedBy(start)) {
             drop();
             running.removeIf(SnapshotDownload::hasEnded);
             download = new SnapshotDownload(store, transport, start);
@@ -43,16 +43,16 @@ public final class SnapshotDownloads {
         return current;
     }
 
-    /** Returns the complete snapshot, which {@link #settle} discards unless it has been kept by then. */
-    ReceivedSnapshot end(long bond) {
-        ReceivedSnapshot whole = current().received(bond);
+    /** Returns the complete snapshot, which {@link #discardUnclaimed} discards unless it has been kept by then. */
+    ReceivedSnapshot end(long followerSession) {
+        ReceivedSnapshot whole = current().received(followerSession);
         ended = current;
         current = null;
         return whole;
     }
 
     /** Discards an unclaimed snapshot. Called after the latest input has been processed. */
-    void settle() {
+    void discardUnclaimed() {
         if (ended != null) {
             ended.cancel();
             ended = null;
@@ -68,7 +68,7 @@ public final class SnapshotDownloads {
 
     /** Waits for all download threads to exit. */
     void close() {
-        settle();
+        discardUnclaimed();
         drop();
         running.forEach(SnapshotDownload::join);
     }

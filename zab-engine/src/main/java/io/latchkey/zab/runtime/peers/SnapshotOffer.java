@@ -8,10 +8,10 @@ import java.util.List;
  * A snapshot for a follower: a base tree, and the transactions that lead from it to the target tree. There are usually
  * none, but a resumed transfer keeps its original base.
  *
- * @param bond the follower session
+ * @param followerSession the follower session
  * @param zxid the zxid of the target tree
  */
-public record SnapshotOffer(long bond, long zxid, DataTree base, List<Proposal> tail) {
+public record SnapshotOffer(long followerSession, long zxid, DataTree base, List<Proposal> tail) {
     /** The chunk size. The last chunk, and one with a large transaction, may differ. */
     static final int CHUNK_BYTES = 1 << 18;
 
@@ -19,6 +19,7 @@ public record SnapshotOffer(long bond, long zxid, DataTree base, List<Proposal> 
     public static final int WINDOW_CHUNKS = 8;
 
     byte[] startFrame() {
-        return PeerCodec.numbers(PeerCodec.SNAPSHOT_START, bond, zxid, base.zxid(), base.digest(), (long) tail.size());
+        return PeerCodec.numbers(
+                PeerCodec.SNAPSHOT_START, followerSession, zxid, base.zxid(), base.digest(), (long) tail.size());
     }
 }

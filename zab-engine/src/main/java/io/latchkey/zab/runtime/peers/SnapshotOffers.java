@@ -19,7 +19,7 @@ public final class SnapshotOffers {
     private final PeerTransport transport;
     private final long bytesPerSecond;
     private final LongSupplier nanoClock;
-    private final @Nullable DataTree[] broken = new DataTree[256]; // By server id.
+    private final @Nullable DataTree[] interruptedTrees = new DataTree[256]; // By server id.
 
     /** @param bytesPerSecond the rate limit per peer */
     public SnapshotOffers(
@@ -32,14 +32,14 @@ public final class SnapshotOffers {
     }
 
     /** @param tree the committed tree that the peer is to receive */
-    SnapshotOffer offer(int peer, long bond, DataTree tree) {
+    SnapshotOffer offer(int peer, long followerSession, DataTree tree) {
         expire();
-        DataTree base = broken[peer];
+        DataTree base = interruptedTrees[peer];
         if (base == null || base.zxid() >= tree.zxid()) {
-            return new SnapshotOffer(bond, tree.zxid(), tree, List.of());
+            return new SnapshotOffer(followerSession, tree.zxid(), tree, List.of());
         }
         return new SnapshotOffer(
-                bond,
+                followerSession,
                 tree.zxid(),
                 base,
                 history.between(base.zxid(), tree.zxid()).toList());
@@ -50,20 +50,20 @@ public final class SnapshotOffers {
         return new SnapshotSender(transport, inbox, peer, link, offer, new RateLimit(bytesPerSecond, nanoClock));
     }
 
-    void broke(int peer, SnapshotOffer offer) {
-        broken[peer] = offer.base();
+    void onInterrupted(int peer, SnapshotOffer offer) {
+        interruptedTrees[peer] = offer.base();
     }
 
-    void sent(int peer) {
-        broken[peer] = null;
+    void onSent(int peer) {
+        interruptedTrees[peer] = null;
     }
 
     /** Releases retained trees that the history no longer connects to, since they cannot be resumed. */
     void expire() {
-        for (int peer = 0; peer < broken.length; peer++) {
-            DataTree base = broken[peer];
+        for (int peer = 0; peer < interruptedTrees.length; peer++) {
+            DataTree base = interruptedTrees[peer];
             if (base != null && base.zxid() < history.floor()) {
-                broken[peer] = null;
+                interruptedTrees[peer] = null;
             }
         }
     }

@@ -31,7 +31,7 @@ final class SnapshotSender {
     private final Condition change = lock.newCondition();
     private boolean started;
     private int credit = SnapshotOffer.WINDOW_CHUNKS;
-    private boolean taken;
+    private boolean onAcknowledged;
     private boolean cancelled;
     private long first; // Set before the thread starts.
     private long index; // Confined to the sender thread.
@@ -75,10 +75,10 @@ final class SnapshotSender {
     }
 
     /** Records that the peer has the whole snapshot. */
-    void taken() {
+    void onAcknowledged() {
         lock.lock();
         try {
-            taken = true;
+            onAcknowledged = true;
             change.signal();
         } finally {
             lock.unlock();
@@ -112,14 +112,14 @@ final class SnapshotSender {
                 return;
             }
             sendTail();
-            awaitTaken();
+            awaitAck();
         } catch (TransferCancelledException e) {
             return;
         } catch (IOException | RuntimeException | Error e) {
             inbox.fail(e);
             return;
         }
-        transport.send(peer, link, List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_END, offer.bond())));
+        transport.send(peer, link, List.of(PeerCodec.numbers(PeerCodec.SNAPSHOT_END, offer.followerSession())));
         inbox.snapshotSent(peer, link);
     }
 
@@ -153,7 +153,7 @@ final class SnapshotSender {
     private void send(byte[] frame) throws TransferCancelledException {
         awaitCredit();
         transport.send(peer, link, List.of(frame));
-        pace.after(frame.length);
+        pace.throttle(frame.length);
     }
 
     private void awaitCredit() throws TransferCancelledException {
@@ -169,10 +169,10 @@ final class SnapshotSender {
         }
     }
 
-    private void awaitTaken() throws TransferCancelledException {
+    private void awaitAck() throws TransferCancelledException {
         lock.lock();
         try {
-            while (!taken && !cancelled) {
+            while (!onAcknowledged && !cancelled) {
                 change.awaitUninterruptibly();
             }
             checkNotCancelled();
@@ -190,15 +190,15 @@ final class SnapshotSender {
     /** Splits a byte stream into snapshot chunks. */
     private static final class ChunkStream extends OutputStream {
         /** Receives the chunks. */
-        interface Sink {
+        interface ChunkSink {
             void accept(byte[] chunk) throws IOException;
         }
 
-        private final Sink sink;
+        private final ChunkSink sink;
         private byte[] chunk = new byte[1 << 12];
         private int size;
 
-        ChunkStream(Sink sink) {
+        ChunkStream(ChunkSink sink) {
             this.sink = sink;
         }
 
@@ -212,7 +212,7 @@ final class SnapshotSender {
             int at = from;
             int left = length;
             while (left > 0) {
-                int part = Math.min(left, room());
+                int part = Math.min(left, remainingCapacity());
                 System.arraycopy(bytes, at, chunk, size, part);
                 size += part;
                 at += part;
@@ -221,7 +221,7 @@ final class SnapshotSender {
         }
 
         /** Returns the remaining capacity, at least 1. */
-        private int room() throws IOException {
+        private int remainingCapacity() throws IOException {
             if (size == SnapshotOffer.CHUNK_BYTES) {
                 sink.accept(chunk);
                 chunk = new byte[SnapshotOffer.CHUNK_BYTES];

@@ -29,7 +29,7 @@ public final class PeerRepair implements PeerTransport.Listener {
     private final int self;
     private final PeerTransport transport;
     private final String request; // A human-readable description.
-    private List<Proposal> left; // The proposals that this server can serve to peers.
+    private List<Proposal> surviving; // The proposals that this server can serve to peers.
     private ProposalFetcher search;
     private final Map<Integer, Long> links = new TreeMap<>(); // By peer id.
     private final ReentrantLock lock = new ReentrantLock();
@@ -43,10 +43,10 @@ public final class PeerRepair implements PeerTransport.Listener {
     public PeerRepair(int self, PeerTransport transport, MissingProposalsException lost, long bytesMax) {
         this.self = self;
         this.transport = transport;
-        request = lost.what() + ". Server " + self + " is fetching " + names(lost.zxids())
+        request = lost.description() + ". Server " + self + " is fetching " + names(lost.zxids())
                 + " from its peers before it rejoins the cluster";
         waitsFor = request;
-        left = lost.left();
+        surviving = lost.surviving();
         search = new ProposalFetcher(lost.zxids(), bytesMax);
     }
 
@@ -54,16 +54,16 @@ public final class PeerRepair implements PeerTransport.Listener {
     public ProposalFetcher.Outcome await() {
         lock.lock();
         try {
-            tell(request);
-            long left = ROUND_NANOS;
+            logWaiting(request);
+            long surviving = ROUND_NANOS;
             while (!closed && search.outcome() == ProposalFetcher.Outcome.OPEN) {
-                if (left <= 0) {
+                if (surviving <= 0) {
                     logServersWithout();
-                    search.askAgain();
-                    links.keySet().forEach(this::ask);
-                    left = ROUND_NANOS;
+                    search.startNewRound();
+                    links.keySet().forEach(this::sendRequest);
+                    surviving = ROUND_NANOS;
                 }
-                left = change.awaitNanos(left);
+                surviving = change.awaitNanos(surviving);
             }
             return closed ? ProposalFetcher.Outcome.OPEN : search.outcome();
         } catch (InterruptedException e) {
@@ -78,16 +78,16 @@ public final class PeerRepair implements PeerTransport.Listener {
      * waiting for.
      */
     private void logServersWithout() {
-        List<Integer> now = search.withoutIt();
+        List<Integer> now = search.serversWithoutProposals();
         if (!now.equals(serversWithout) && !now.isEmpty()) {
-            tell("servers " + now + " do not have " + names(search.missing()) + ", which server " + self
+            logWaiting("servers " + now + " do not have " + names(search.missing()) + ", which server " + self
                     + " has lost. It is waiting for the remaining servers, or for a quorum to form without it. If no"
                     + " server has the data, restore a backup");
         }
         serversWithout = now;
     }
 
-    private void tell(String what) {
+    private void logWaiting(String what) {
         log.warn("{}", what);
         waitsFor = what;
     }
@@ -125,13 +125,13 @@ public final class PeerRepair implements PeerTransport.Listener {
     }
 
     /** Redirects all peer traffic to {@code next}, each peer on a new link. */
-    public void handOver(PeerTransport.Listener next) {
+    public void redirectTo(PeerTransport.Listener next) {
         lock.lock();
         try {
             nextListener = next;
             links.forEach(transport::reset);
             links.clear();
-            left = List.of(); // The engine has them too.
+            surviving = List.of(); // The engine has them too.
             search = new ProposalFetcher(List.of());
         } finally {
             lock.unlock();
@@ -143,7 +143,7 @@ public final class PeerRepair implements PeerTransport.Listener {
         dispatch(next -> next.onLinkUp(peer, link, version), () -> {
             links.put(peer, link);
             search.linkUp(peer, version);
-            ask(peer);
+            sendRequest(peer);
         });
     }
 
@@ -169,7 +169,7 @@ public final class PeerRepair implements PeerTransport.Listener {
     }
 
     private interface Event {
-        void tell(PeerTransport.Listener listener);
+        void logWaiting(PeerTransport.Listener listener);
     }
 
     private void dispatch(Event event, Runnable own) {
@@ -187,24 +187,28 @@ public final class PeerRepair implements PeerTransport.Listener {
                 lock.unlock();
             }
         }
-        event.tell(next);
+        event.logWaiting(next);
     }
 
     /** Handles a frame. Frames meant for the engine are ignored, since peers resend them on the next link. */
     private void read(int peer, long link, PeerFrame frame) {
-        if (frame instanceof PeerFrame.ProposalsAsked asked) {
-            transport.send(peer, link, List.of(PeerCodec.answered(ProposalFetchHandler.answer(asked, left, false))));
-        } else if (frame instanceof PeerFrame.ProposalsAnswered answered) {
-            search.answered(peer, answered);
-            ask(peer);
+        if (frame instanceof PeerFrame.FetchProposalsRequest requested) {
+            transport.send(
+                    peer,
+                    link,
+                    List.of(PeerCodec.fetchProposalsResponse(
+                            ProposalFetchHandler.respond(requested, surviving, false))));
+        } else if (frame instanceof PeerFrame.FetchProposalsResponse answered) {
+            search.onResponse(peer, answered);
+            sendRequest(peer);
         }
     }
 
-    private void ask(int peer) {
-        PeerFrame.ProposalsAsked question = search.ask(peer);
+    private void sendRequest(int peer) {
+        PeerFrame.FetchProposalsRequest question = search.nextRequest(peer);
         Long link = links.get(peer);
         if (question != null && link != null) {
-            byte[] frame = PeerCodec.numbers(PeerCodec.PROPOSALS_ASKED, question.from(), question.to());
+            byte[] frame = PeerCodec.numbers(PeerCodec.FETCH_PROPOSALS_REQUEST, question.from(), question.to());
             transport.send(peer, link, List.of(frame));
         }
     }

@@ -29,14 +29,14 @@ public final class ProposalFetcher {
     }
 
     private static final class Peer {
-        final boolean canAnswer;
+        final boolean supportsFetch;
         long next; // Lower zxids have been requested in this round.
-        PeerFrame.@Nullable ProposalsAsked asked;
+        PeerFrame.@Nullable FetchProposalsRequest asked;
         boolean done; // In this round.
         boolean serves;
 
-        Peer(boolean canAnswer) {
-            this.canAnswer = canAnswer;
+        Peer(boolean supportsFetch) {
+            this.supportsFetch = supportsFetch;
         }
     }
 
@@ -66,9 +66,9 @@ public final class ProposalFetcher {
     }
 
     /** Returns the next request for the peer, or null if there is none or a response is outstanding. */
-    PeerFrame.@Nullable ProposalsAsked ask(int id) {
+    PeerFrame.@Nullable FetchProposalsRequest nextRequest(int id) {
         Peer peer = peers.get(id);
-        if (peer == null || !peer.canAnswer || peer.asked != null || peer.done) {
+        if (peer == null || !peer.supportsFetch || peer.asked != null || peer.done) {
             return null;
         }
         Long from = missing.ceiling(peer.next);
@@ -80,19 +80,19 @@ public final class ProposalFetcher {
         while (missing.contains(to + 1)) {
             to++;
         }
-        peer.asked = new PeerFrame.ProposalsAsked(from, to);
+        peer.asked = new PeerFrame.FetchProposalsRequest(from, to);
         return peer.asked;
     }
 
     /** @throws FormatException if the response does not match the outstanding request */
-    void answered(int id, PeerFrame.ProposalsAnswered answer) {
+    void onResponse(int id, PeerFrame.FetchProposalsResponse response) {
         Peer peer = peers.get(id);
-        PeerFrame.ProposalsAsked asked = peer == null ? null : peer.asked;
-        if (peer == null || asked == null || answer.to() < asked.from() || answer.to() > asked.to()) {
+        PeerFrame.FetchProposalsRequest asked = peer == null ? null : peer.asked;
+        if (peer == null || asked == null || response.to() < asked.from() || response.to() > asked.to()) {
             throw new FormatException("unsolicited proposals");
         }
-        for (Proposal proposal : answer.proposals()) {
-            if (proposal.zxid() < asked.from() || proposal.zxid() > answer.to()) {
+        for (Proposal proposal : response.proposals()) {
+            if (proposal.zxid() < asked.from() || proposal.zxid() > response.to()) {
                 throw new FormatException("unsolicited proposal");
             }
             if (missing.remove(proposal.zxid())) {
@@ -100,13 +100,13 @@ public final class ProposalFetcher {
                 foundBytes += proposal.txnBytes();
             }
         }
-        peer.serves = answer.serves();
-        peer.next = answer.to() + 1;
+        peer.serves = response.serves();
+        peer.next = response.to() + 1;
         peer.asked = null;
     }
 
     /** Starts a new round, since a peer may now have what it lacked. */
-    void askAgain() {
+    void startNewRound() {
         for (Peer peer : peers.values()) {
             peer.done = false;
             peer.next = 0;
@@ -117,15 +117,15 @@ public final class ProposalFetcher {
         if (missing.isEmpty()) {
             return Outcome.FOUND;
         }
-        boolean allAsked = peers.values().stream().allMatch(peer -> peer.done || !peer.canAnswer);
+        boolean allAsked = peers.values().stream().allMatch(peer -> peer.done || !peer.supportsFetch);
         // A server too old to support the request cannot report whether it is serving. Assume that it is, as its own
         // release does.
-        boolean othersServe = peers.values().stream().anyMatch(peer -> peer.serves || !peer.canAnswer);
+        boolean othersServe = peers.values().stream().anyMatch(peer -> peer.serves || !peer.supportsFetch);
         return (allAsked || foundBytes > bytesMax) && othersServe ? Outcome.NEEDLESS : Outcome.OPEN;
     }
 
     /** Returns the servers that last reported having none of the missing proposals. */
-    List<Integer> withoutIt() {
+    List<Integer> serversWithoutProposals() {
         return peers.entrySet().stream()
                 .filter(peer -> peer.getValue().done)
                 .map(Map.Entry::getKey)

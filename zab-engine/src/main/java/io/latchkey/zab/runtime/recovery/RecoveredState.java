@@ -35,7 +35,7 @@ public record RecoveredState(DurableState disk, DataTree tree) {
             if (alone) {
                 throw e;
             }
-            storage.setAside(e.what());
+            storage.quarantine(e.description());
             DurableState emptied = storage.recover();
             return new RecoveredState(emptied, readTree(storage, emptied));
         }
@@ -106,14 +106,14 @@ public record RecoveredState(DurableState disk, DataTree tree) {
             helper.setDaemon(true);
             helper.start();
             try {
-                return intake.putTogether();
+                return intake.assemble();
             } finally {
                 intake.abandon();
                 EngineThreads.join(helper); // Return ownership of the stream to the caller.
             }
         }
 
-        private DataTree putTogether() throws IOException {
+        private DataTree assemble() throws IOException {
             TreeAssembler assembly = new TreeAssembler();
             for (byte[] chunk = next(); chunk != null; chunk = next()) {
                 assembly.add(chunk);

@@ -22,7 +22,7 @@ public final class RateLimit {
     }
 
     /** Accounts for {@code bytes} just processed and blocks until the rate allows more. */
-    public void after(int bytes) {
+    public void throttle(int bytes) {
         LockSupport.parkNanos(pauseNanos(bytes));
     }
 

@@ -29,8 +29,8 @@ public final class SnapshotManager {
     private final SnapshotPolicy policy;
     private final int kept;
     private long lastZxid;
-    private @Nullable String trouble;
-    private long covering; // A durable snapshot whose covered data has not been purged yet.
+    private @Nullable String lastError;
+    private long unpurgedSnapshotZxid; // A durable snapshot whose covered data has not been purged yet.
 
     public SnapshotManager(
             EngineConfig config, Zab zab, LogWriter logWriter, SnapshotWriter writer, SnapshotStore store) {
@@ -41,7 +41,7 @@ public final class SnapshotManager {
         policy = new SnapshotPolicy(config);
         kept = config.snapshotsKept();
         lastZxid = zab.history().committed(); // Until something new is committed.
-        covering = lastZxid; // The journal may extend further back than the history needs.
+        unpurgedSnapshotZxid = lastZxid; // The journal may extend further back than the history needs.
     }
 
     /** Returns the zxid of the newest durable snapshot, or {@link Zxid#NONE}. */
@@ -50,14 +50,14 @@ public final class SnapshotManager {
     }
 
     /** Returns a human-readable reason why the last snapshot failed, or null if it succeeded. */
-    public @Nullable String trouble() {
-        return trouble;
+    public @Nullable String lastError() {
+        return lastError;
     }
 
     public void onCommitted(int txnBytes) {
         policy.onCommitted(txnBytes);
         if (policy.isUrgent()) {
-            writer.hurry();
+            writer.unthrottle();
         }
     }
 
@@ -70,13 +70,13 @@ public final class SnapshotManager {
      * is durable up to its zxid. Otherwise a crash could leave a history that starts at the snapshot, with no copy of
      * earlier proposals that peers may need.
      */
-    public void keepUp(DataTree tree) {
-        if (tree.zxid() > lastZxid && policy.begin()) {
-            logWriter.afterwards(journal -> writer.write(tree));
+    public void maintain(DataTree tree) {
+        if (tree.zxid() > lastZxid && policy.startIfDue()) {
+            logWriter.afterDurable(journal -> writer.write(tree));
         }
-        if (covering != Zxid.NONE && zab.phase() == Phase.BROADCAST) {
-            purge(covering);
-            covering = Zxid.NONE;
+        if (unpurgedSnapshotZxid != Zxid.NONE && zab.phase() == Phase.BROADCAST) {
+            purge(unpurgedSnapshotZxid);
+            unpurgedSnapshotZxid = Zxid.NONE;
         }
     }
 
@@ -87,7 +87,7 @@ public final class SnapshotManager {
     private void purge(long snapshotZxid) {
         zab.onSnapshotTaken(snapshotZxid);
         long floor = zab.history().floor();
-        logWriter.afterwards(journal -> {
+        logWriter.afterDurable(journal -> {
             store.purge(kept);
             journal.purge(covered(store.list()), floor);
         });
@@ -100,14 +100,14 @@ public final class SnapshotManager {
                     "writing the snapshot at {} failed and will be retried; the journal is retained until then",
                     text(outcome),
                     failure);
-            trouble = "snapshots are failing, and the journal grows until one succeeds: " + failure;
+            lastError = "snapshots are failing, and the journal grows until one succeeds: " + failure;
             policy.onFailed();
             return;
         }
-        trouble = null;
+        lastError = null;
         policy.onTaken();
         lastZxid = Math.max(lastZxid, outcome.zxid());
-        covering = outcome.zxid();
+        unpurgedSnapshotZxid = outcome.zxid();
     }
 
     /** Returns the zxid covered by a snapshot, and by a second one in case the first is corrupt. */
@@ -172,7 +172,7 @@ public final class SnapshotManager {
         }
 
         /** Returns true if a snapshot is due, and marks it as started. */
-        boolean begin() {
+        boolean startIfDue() {
             if (running || pauseTicks > 0 || (txns < txnsMax && bytes < bytesMax)) {
                 return false;
             }

@@ -22,7 +22,7 @@ public final class SnapshotWriter {
     private final Condition arrival = lock.newCondition();
     private @Nullable DataTree next;
     private volatile boolean closed;
-    private volatile boolean hurried;
+    private volatile boolean unthrottled;
 
     public SnapshotWriter(String name, SnapshotStore store, Inbox inbox, RateLimit pace) {
         this.store = store;
@@ -51,13 +51,13 @@ public final class SnapshotWriter {
     }
 
     /** Lifts the rate limit for the current snapshot. */
-    void hurry() {
-        hurried = true;
+    void unthrottle() {
+        unthrottled = true;
     }
 
     private void run() {
         for (DataTree tree = await(); tree != null; tree = await()) {
-            hurried = false;
+            unthrottled = false;
             Throwable problem = tryWrite(tree);
             forget();
             inbox.snapshotEnded(tree.zxid(), problem);
@@ -88,7 +88,7 @@ public final class SnapshotWriter {
     /** Returns the failure, or null on success. */
     private @Nullable Throwable tryWrite(DataTree tree) {
         try {
-            store.write(tree.zxid(), out -> TreeFormat.write(tree, new UntilClosed(out)));
+            store.write(tree.zxid(), out -> TreeFormat.write(tree, new AbortableOutputStream(out)));
             return null;
         } catch (IOException | RuntimeException | Error e) {
             return e;
@@ -108,8 +108,8 @@ public final class SnapshotWriter {
     }
 
     /** Aborts a long-running snapshot once the server is closed. */
-    private final class UntilClosed extends FilterOutputStream {
-        UntilClosed(OutputStream out) {
+    private final class AbortableOutputStream extends FilterOutputStream {
+        AbortableOutputStream(OutputStream out) {
             super(out);
         }
 
@@ -119,8 +119,8 @@ public final class SnapshotWriter {
                 throw new IOException("the server is shutting down");
             }
             out.write(bytes, from, length);
-            if (!hurried) {
-                pace.after(length);
+            if (!unthrottled) {
+                pace.throttle(length);
             }
         }
     }

@@ -54,7 +54,7 @@ class InboxTest {
         assertThat(inbox.offer(SYNC, replyTo, 1)).isFalse();
         inbox.acceptSubmissions();
         assertThat(inbox.offer(SYNC, replyTo, 1)).isTrue();
-        inbox.refuseSubmissions();
+        inbox.rejectSubmissions();
         assertThat(inbox.offer(SYNC, replyTo, 1)).isFalse();
         assertThat(take().submissions).isEmpty();
         assertThat(inbox.pending()).isZero();
@@ -103,15 +103,15 @@ class InboxTest {
         inbox.offer(SYNC, replyTo, 1);
         inbox.onLinkUp(2, 1, 3);
         AtomicBoolean lags = new AtomicBoolean(true);
-        inbox.serve(() -> {}, lags::get);
+        inbox.init(() -> {}, lags::get);
         inbox.durable(7, NOBODY);
         inbox.take(input);
         assertThat(input.durableTicket).isEqualTo(7);
         assertThat(input.submissions).isEmpty();
-        assertThat(input.mails).isEmpty();
+        assertThat(input.peerInputs).isEmpty();
         lags.set(false);
         assertThat(take().submissions).hasSize(1);
-        assertThat(input.mails).hasSize(1);
+        assertThat(input.peerInputs).hasSize(1);
     }
 
     @Test
@@ -142,7 +142,7 @@ class InboxTest {
         inbox.onFrame(2, 1, new byte[] {3});
         inbox.onFrame(2, 5, new byte[] {4});
         inbox.onLinkDown(2, 1);
-        TurnInput.Mail mail = take().mails.get(0);
+        TurnInput.PeerInput mail = take().peerInputs.get(0);
         assertThat(mail.link()).isEqualTo(5);
         assertThat(mail.up()).isTrue();
         assertThat(mail.frames()).containsExactly(new byte[] {4});
@@ -158,17 +158,17 @@ class InboxTest {
         }
         inbox.onFrame(3, 2, new byte[] {1});
         assertThat(resets).containsExactly("2/1");
-        List<TurnInput.Mail> mails = take().mails;
+        List<TurnInput.PeerInput> mails = take().peerInputs;
         long bytes =
                 mails.get(0).frames().stream().mapToLong(frame -> frame.length).sum();
         assertThat(bytes).isPositive().isLessThanOrEqualTo(MIB + 2L * PeerTransport.FRAME_BYTES_MAX);
         assertThat(mails.get(1).frames()).hasSize(1);
         inbox.onFrame(2, 1, new byte[] {1});
-        assertThat(take().mails).as("frames after the gap").isEmpty();
+        assertThat(take().peerInputs).as("frames after the gap").isEmpty();
         inbox.onLinkDown(2, 1);
         inbox.onLinkUp(2, 3, 3);
         inbox.onFrame(2, 3, new byte[] {1});
-        assertThat(take().mails.get(0).frames()).hasSize(1);
+        assertThat(take().peerInputs.get(0).frames()).hasSize(1);
     }
 
     @Test

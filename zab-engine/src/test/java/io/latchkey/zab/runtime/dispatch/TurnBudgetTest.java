@@ -26,31 +26,33 @@ class TurnBudgetTest {
     @Test
     void a_stand_in_applies_so_many_transactions_and_no_more() {
         share.limited();
-        for (int i = 0; i < TurnBudget.LENT_MAX; i++) {
-            assertThat(share.take(encode(new Txn.Delete("/a")))).isTrue();
+        for (int i = 0; i < TurnBudget.BORROWED_TURN_BUDGET; i++) {
+            assertThat(share.tryCharge(encode(new Txn.Delete("/a")))).isTrue();
         }
         assertThat(share.isSpent()).isFalse();
-        assertThat(share.take(encode(new Txn.Noop()))).isFalse();
+        assertThat(share.tryCharge(encode(new Txn.Noop()))).isFalse();
         assertThat(share.isSpent()).isTrue();
     }
 
     @Test
     void what_may_take_long_is_not_for_a_stand_in() {
         share.limited();
-        assertThat(share.takeAll()).isFalse();
+        assertThat(share.tryChargeUnbounded()).isFalse();
         assertThat(share.isSpent()).isTrue();
         share.unlimited();
-        assertThat(share.takeAll()).isTrue();
+        assertThat(share.tryChargeUnbounded()).isTrue();
     }
 
     @Test
     void of_one_transaction_each_change_counts() {
         share.limited();
-        assertThat(share.take(endOf(TurnBudget.LENT_MAX - 2))).isTrue();
-        assertThat(share.take(endOf(1))).isFalse();
-        assertThat(share.take(encode(new Txn.Noop()))).as("behind what is left").isFalse();
+        assertThat(share.tryCharge(endOf(TurnBudget.BORROWED_TURN_BUDGET - 2))).isTrue();
+        assertThat(share.tryCharge(endOf(1))).isFalse();
+        assertThat(share.tryCharge(encode(new Txn.Noop())))
+                .as("behind what is left")
+                .isFalse();
         share.limited();
-        assertThat(share.take(encode(new Txn.SetData("/a", new byte[2 << 20], 1))))
+        assertThat(share.tryCharge(encode(new Txn.SetData("/a", new byte[2 << 20], 1))))
                 .as("large data")
                 .isFalse();
     }
@@ -58,19 +60,21 @@ class TurnBudgetTest {
     @Test
     void requests_count_by_what_becomes_of_them() {
         share.limited();
-        Request.Multi multi = new Request.Multi(Collections.nCopies(TurnBudget.LENT_MAX, new Request.Sync()));
-        assertThat(share.take(Submission.ofServer(new Request.Sync()), 64, DataTree.empty()))
+        Request.Multi multi =
+                new Request.Multi(Collections.nCopies(TurnBudget.BORROWED_TURN_BUDGET, new Request.Sync()));
+        assertThat(share.tryCharge(Submission.ofServer(new Request.Sync()), 64, DataTree.empty()))
                 .isTrue();
-        assertThat(share.take(Submission.ofServer(multi), 64, DataTree.empty())).isFalse();
+        assertThat(share.tryCharge(Submission.ofServer(multi), 64, DataTree.empty()))
+                .isFalse();
     }
 
     @Test
     void the_engines_thread_does_all() {
         share.limited();
-        assertThat(share.take(endOf(1_000_000))).isFalse();
+        assertThat(share.tryCharge(endOf(1_000_000))).isFalse();
         share.unlimited();
         for (int i = 0; i < 3; i++) {
-            assertThat(share.take(endOf(1_000_000))).isTrue();
+            assertThat(share.tryCharge(endOf(1_000_000))).isTrue();
         }
     }
 }

@@ -81,13 +81,13 @@ class TurnOwnerTest {
         inbox.offer(SYNC, mine, 1);
         inbox.offer(SYNC, mine, 1);
         assertThat(promised).as("one turn for all").hasSize(1);
-        assertThat(inbox.lend(lent)).isTrue();
+        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
         assertThat(lent.submissions).hasSize(2);
         inbox.offer(SYNC, mine, 1);
         inbox.tick(clock);
         assertThat(promised).as("while it has the turn").hasSize(1);
         assertThat(byEngine).isEmpty();
-        inbox.giveBack(true);
+        inbox.endBorrowedTurn(true);
         assertThat(next()).as("what came meanwhile is for the engine's thread").isEqualTo("1 and a tick");
     }
 
@@ -96,22 +96,22 @@ class TurnOwnerTest {
         inbox.offer(SYNC, mine, 1);
         inbox.tick(clock);
         assertThat(next()).isEqualTo("1 and a tick");
-        assertThat(inbox.lend(lent)).as("too late").isFalse();
+        assertThat(inbox.beginBorrowedTurn(lent)).as("too late").isFalse();
         awaitSleep();
         inbox.offer(SYNC, mine, 1);
         assertThat(promised).as("another time").hasSize(2);
-        assertThat(inbox.lend(lent)).isTrue();
-        inbox.giveBack(true);
+        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
+        inbox.endBorrowedTurn(true);
     }
 
     @Test
     void a_tick_is_the_clocks_own_turn_while_the_engine_sleeps() throws InterruptedException {
-        inbox.serve(() -> assertThat(inbox.lend(lent)).isTrue(), () -> false);
+        inbox.init(() -> assertThat(inbox.beginBorrowedTurn(lent)).isTrue(), () -> false);
         inbox.tick(clock);
-        clock.keep();
+        clock.runIfScheduled();
         assertThat(lent.tick).isTrue();
         assertThat(byEngine).isEmpty();
-        inbox.giveBack(true);
+        inbox.endBorrowedTurn(true);
     }
 
     @Test
@@ -119,23 +119,23 @@ class TurnOwnerTest {
         for (int i = 0; i < 65; i++) {
             inbox.offer(SYNC, mine, 1);
         }
-        assertThat(inbox.lend(lent)).isFalse();
+        assertThat(inbox.beginBorrowedTurn(lent)).isFalse();
         assertThat(next()).isEqualTo("65");
     }
 
     @Test
     void the_engines_thread_goes_on_with_a_turn_that_is_left_to_it() throws InterruptedException {
         inbox.offer(SYNC, mine, 1);
-        assertThat(inbox.lend(lent)).isTrue();
+        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
         inbox.offer(SYNC, mine, 1);
-        inbox.giveBack(false);
+        inbox.endBorrowedTurn(false);
         assertThat(next()).as("nothing new before the old is done").isEqualTo("0");
         assertThat(next()).isEqualTo("1");
     }
 
     @Test
     void a_server_that_does_not_serve_lends_nothing() throws InterruptedException {
-        inbox.refuseSubmissions();
+        inbox.rejectSubmissions();
         inbox.durable(1, mine.owner());
         assertThat(promised).isEmpty();
         assertThat(next()).isEqualTo("0");
@@ -162,13 +162,13 @@ class TurnOwnerTest {
             inTurn.set(false);
         };
         Runnable turn = () -> {
-            if (busy.lend(shared)) {
+            if (busy.beginBorrowedTurn(shared)) {
                 work.run();
                 otherTurns.incrementAndGet();
-                busy.giveBack(true);
+                busy.endBorrowedTurn(true);
             }
         };
-        busy.serve(turn, () -> false);
+        busy.init(turn, () -> false);
         Thread own = new Thread(() -> {
             do {
                 busy.take(shared);

@@ -42,8 +42,8 @@ public final class FaultyStorage implements Storage {
     }
 
     @Override
-    public void setAside(String why) {
-        disk.setAside(why);
+    public void quarantine(String why) {
+        disk.quarantine(why);
     }
 
     @Override

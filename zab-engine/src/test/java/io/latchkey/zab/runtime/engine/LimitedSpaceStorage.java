@@ -34,8 +34,8 @@ final class LimitedSpaceStorage implements Storage {
     }
 
     @Override
-    public void setAside(String why) throws IOException {
-        disk.setAside(why);
+    public void quarantine(String why) throws IOException {
+        disk.quarantine(why);
     }
 
     @Override

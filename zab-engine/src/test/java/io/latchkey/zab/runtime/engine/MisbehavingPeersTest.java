@@ -93,7 +93,7 @@ class MisbehavingPeersTest {
     }
 
     private static byte[] forwarded(long epoch, long number, Submission submission) {
-        byte[] frame = new Encoder().encode(PeerCodec.FORWARDED_HEAD_BYTES, submission);
+        byte[] frame = new Encoder().encode(PeerCodec.FORWARDED_HEADER_BYTES, submission);
         return PeerCodec.forwarded(new PeerFrame.Forwarded(epoch, 1, number, frame));
     }
 }

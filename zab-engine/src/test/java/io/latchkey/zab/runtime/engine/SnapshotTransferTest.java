@@ -24,7 +24,7 @@ class SnapshotTransferTest {
     private final AtomicInteger chunks = new AtomicInteger();
     private final AtomicInteger windowMax = new AtomicInteger();
     private final ConcurrentLinkedQueue<PeerFrame.SnapshotStart> offers = new ConcurrentLinkedQueue<>();
-    private final ConcurrentLinkedQueue<PeerFrame.SnapshotFrom> answers = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<PeerFrame.SnapshotResume> answers = new ConcurrentLinkedQueue<>();
 
     @AfterEach
     void close() {
@@ -48,8 +48,8 @@ class SnapshotTransferTest {
                 credits.incrementAndGet();
             } else if (frame[1] == PeerCodec.SNAPSHOT_START) {
                 offers.add((PeerFrame.SnapshotStart) PeerCodec.decode(frame));
-            } else if (frame[1] == PeerCodec.SNAPSHOT_FROM) {
-                answers.add((PeerFrame.SnapshotFrom) PeerCodec.decode(frame));
+            } else if (frame[1] == PeerCodec.SNAPSHOT_RESUME) {
+                answers.add((PeerFrame.SnapshotResume) PeerCodec.decode(frame));
             }
         });
         return away;
@@ -103,7 +103,7 @@ class SnapshotTransferTest {
         assertThat(offered)
                 .extracting(PeerFrame.SnapshotStart::base)
                 .containsOnly(offered.get(0).base());
-        PeerFrame.SnapshotFrom second = List.copyOf(answers).get(1);
+        PeerFrame.SnapshotResume second = List.copyOf(answers).get(1);
         assertThat(second.chunks()).isGreaterThanOrEqualTo(20 - SnapshotOffer.WINDOW_CHUNKS);
         assertThat(chunks).hasValueLessThan(20 * 4 + 10 + 2 * SnapshotOffer.WINDOW_CHUNKS);
 

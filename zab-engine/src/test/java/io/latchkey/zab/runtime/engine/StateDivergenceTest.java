@@ -75,7 +75,7 @@ class StateDivergenceTest {
         diverged.recorder().awaitBatch(batch -> !batch.state().serving());
 
         ensemble.abandon(follower.id());
-        disk.setAside(String.valueOf(why.getMessage()));
+        disk.quarantine(String.valueOf(why.getMessage()));
         ensemble.start(follower.id()).recorder().awaitServing();
         Committed more = leader.recorder().request(leader.server(), Requests.set("/a", "more"));
         ensemble.awaitEqualTrees(more.zxid());

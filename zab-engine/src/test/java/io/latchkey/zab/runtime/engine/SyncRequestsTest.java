@@ -51,7 +51,7 @@ class SyncRequestsTest {
         Committed last = follower.recorder().request(follower.server(), Requests.create("/n", ""));
         AtomicInteger questions = new AtomicInteger();
         ensemble.network.tap((from, to, frame) -> {
-            if (frame[1] == PeerCodec.SYNC_ASKED) {
+            if (frame[1] == PeerCodec.SYNC_REQUEST) {
                 questions.incrementAndGet();
             }
         });

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ContainerSweepTest {
-    private static final int MAX = ContainerSweep.EACH_TICK_MAX;
+    private static final int MAX = ContainerSweep.PER_TICK_MAX;
 
     private final Preparer preparer = new Preparer(List.of());
     private DataTree tree = DataTree.empty();

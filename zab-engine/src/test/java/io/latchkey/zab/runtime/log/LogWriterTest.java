@@ -28,7 +28,7 @@ class LogWriterTest {
         LogWriter writer = started();
         LogWriter.Write write = journal -> {
             done.add("written");
-            writer.afterwards(later -> done.add("followed, syncs: " + storage.forces));
+            writer.afterDurable(later -> done.add("followed, syncs: " + storage.forces));
         };
         writer.write(List.of(write), 1, 1, false);
         writer.close();
@@ -38,8 +38,8 @@ class LogWriterTest {
     @Test
     void of_what_is_to_follow_nothing_takes_the_place_of_another() throws IOException {
         LogWriter writer = started();
-        writer.afterwards(journal -> done.add("first"));
-        writer.afterwards(journal -> done.add("second"));
+        writer.afterDurable(journal -> done.add("first"));
+        writer.afterDurable(journal -> done.add("second"));
         writer.close();
         assertThat(done).containsExactly("first", "second");
     }

@@ -135,7 +135,7 @@ class LoopWritesTest {
         assertThat(durable()).isEqualTo(last);
         CompletableFuture<Void> answers = new CompletableFuture<>();
         CompletableFuture<Void> goesOn = new CompletableFuture<>();
-        inbox.serve(
+        inbox.init(
                 () -> {
                     answers.complete(null);
                     goesOn.join();

@@ -41,7 +41,7 @@ class PeerCodecTest {
                             0x4_0000_0005L,
                             TXN,
                             QuorumConfig.majorityOf(1, 2)
-                                    .towards(List.of(Member.voter(3, "h:1;2"), Member.observer(9, ""))))),
+                                    .jointWith(List.of(Member.voter(3, "h:1;2"), Member.observer(9, ""))))),
             new Message.Ack(1, -1),
             new Message.Commit(1, Long.MIN_VALUE),
             new Message.Abdicate(1),
@@ -88,17 +88,17 @@ class PeerCodecTest {
         }
 
         @Override
-        public void onTaken(int peer, long bond) {
+        public void onAck(int peer, long bond) {
             all.add("taken " + bond);
         }
 
         @Override
-        public void onSyncAsked(int from, PeerFrame.SyncAsked asked) {
+        public void onSyncRequest(int from, PeerFrame.SyncRequest asked) {
             all.add(asked);
         }
 
         @Override
-        public void onSyncAnswered(PeerFrame.SyncAnswered answered) {
+        public void onSyncResponse(PeerFrame.SyncResponse answered) {
             all.add(answered);
         }
 
@@ -108,7 +108,7 @@ class PeerCodecTest {
         }
 
         @Override
-        public void onProposalsAsked(int from, PeerFrame.ProposalsAsked asked) {
+        public void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest asked) {
             all.add(asked);
         }
 
@@ -125,39 +125,42 @@ class PeerCodecTest {
 
     private static Object comparable(Message.Propose p) {
         return List.of(
-                p.bond(), p.proposal().zxid(), Arrays.toString(p.proposal().txn()));
+                p.followerSession(),
+                p.proposal().zxid(),
+                Arrays.toString(p.proposal().txn()));
     }
 
     private static byte[] forwarded(long number, byte[] submission) {
-        byte[] frame = new byte[PeerCodec.FORWARDED_HEAD_BYTES + submission.length];
-        System.arraycopy(submission, 0, frame, PeerCodec.FORWARDED_HEAD_BYTES, submission.length);
+        byte[] frame = new byte[PeerCodec.FORWARDED_HEADER_BYTES + submission.length];
+        System.arraycopy(submission, 0, frame, PeerCodec.FORWARDED_HEADER_BYTES, submission.length);
         return PeerCodec.forwarded(new PeerFrame.Forwarded(3, 5, number, frame));
     }
 
     private static byte[] submission(PeerFrame.Forwarded f) {
-        return Arrays.copyOfRange(f.frame(), PeerCodec.FORWARDED_HEAD_BYTES, f.frame().length);
+        return Arrays.copyOfRange(f.frame(), PeerCodec.FORWARDED_HEADER_BYTES, f.frame().length);
     }
 
     private static LinkWriter writer() {
-        return new LinkWriter(new LinkWriter.ProposalFrames());
+        return new LinkWriter(new LinkWriter.ProposalFrameCache());
     }
 
     private static List<byte[]> allFrames() {
         LinkWriter writer = writer();
         MESSAGES.forEach(writer::write);
-        List<byte[]> frames = new ArrayList<>(writer.take());
+        List<byte[]> frames = new ArrayList<>(writer.drain());
         frames.add(forwarded(17, TXN));
         frames.add(PeerCodec.numbers(PeerCodec.TOUCHED, 1, -1, Long.MAX_VALUE));
         frames.add(PeerCodec.numbers(PeerCodec.TOUCHED));
         frames.add(PeerCodec.numbers(PeerCodec.IDLE, 1));
         frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_CREDIT, 2));
         frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_START, 5, 7, 6, 4711, 1));
-        frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_FROM, 5, 3));
+        frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_RESUME, 5, 3));
         frames.add(PeerCodec.chunk(TXN));
         frames.add(PeerCodec.snapshotTail(List.of(new Proposal(7, TXN))));
-        frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_TAKEN, 5));
-        frames.add(PeerCodec.numbers(PeerCodec.PROPOSALS_ASKED, 5, 7));
-        frames.add(PeerCodec.answered(new PeerFrame.ProposalsAnswered(7, true, List.of(new Proposal(7, TXN)))));
+        frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_ACK, 5));
+        frames.add(PeerCodec.numbers(PeerCodec.FETCH_PROPOSALS_REQUEST, 5, 7));
+        frames.add(PeerCodec.fetchProposalsResponse(
+                new PeerFrame.FetchProposalsResponse(7, true, List.of(new Proposal(7, TXN)))));
         frames.add(PeerCodec.numbers(PeerCodec.SNAPSHOT_END, 5));
         return frames;
     }
@@ -177,8 +180,8 @@ class PeerCodecTest {
         for (Message m : MESSAGES) {
             expected.add(m instanceof Message.Propose p ? comparable(p) : m);
         }
-        assertThat(read(writer.take()).all).isEqualTo(expected);
-        assertThat(writer.take()).isEmpty();
+        assertThat(read(writer.drain()).all).isEqualTo(expected);
+        assertThat(writer.drain()).isEmpty();
     }
 
     @Test
@@ -190,7 +193,7 @@ class PeerCodecTest {
         writer.write(new Message.Commit(1, 5));
         writer.write(new Message.Ping(1, 0));
         writer.write(new Message.Commit(1, 6));
-        assertThat(read(writer.take()).all)
+        assertThat(read(writer.drain()).all)
                 .containsExactly(
                         comparable(new Message.Propose(1, new Proposal(5, TXN))),
                         comparable(new Message.Propose(1, new Proposal(6, TXN))),
@@ -199,7 +202,7 @@ class PeerCodecTest {
                         new Message.Commit(1, 6));
         writer.write(new Message.Commit(1, 7));
         assertThat(writer.hasFrames()).isFalse();
-        assertThat(writer.take()).hasSize(1);
+        assertThat(writer.drain()).hasSize(1);
     }
 
     @Test
@@ -210,13 +213,13 @@ class PeerCodecTest {
 
     @Test
     void a_proposal_is_encoded_once_for_all_learners() {
-        LinkWriter.ProposalFrames shared = new LinkWriter.ProposalFrames();
+        LinkWriter.ProposalFrameCache shared = new LinkWriter.ProposalFrameCache();
         LinkWriter one = new LinkWriter(shared);
         LinkWriter other = new LinkWriter(shared);
         Proposal proposal = new Proposal(5, TXN);
         one.write(new Message.Propose(1, proposal));
         other.write(new Message.Propose(9, proposal));
-        assertThat(one.take().get(1)).isSameAs(other.take().get(1));
+        assertThat(one.drain().get(1)).isSameAs(other.drain().get(1));
     }
 
     @Test
@@ -230,9 +233,9 @@ class PeerCodecTest {
 
     @Test
     void a_transaction_stays_as_it_is_when_its_bytes_become_a_frame() {
-        byte[] bytes = new byte[PeerCodec.PROPOSED_HEAD_BYTES + TXN.length];
-        System.arraycopy(TXN, 0, bytes, PeerCodec.PROPOSED_HEAD_BYTES, TXN.length);
-        Proposal proposal = new Proposal(5, bytes, PeerCodec.PROPOSED_HEAD_BYTES, null);
+        byte[] bytes = new byte[PeerCodec.PROPOSED_HEADER_BYTES + TXN.length];
+        System.arraycopy(TXN, 0, bytes, PeerCodec.PROPOSED_HEADER_BYTES, TXN.length);
+        Proposal proposal = new Proposal(5, bytes, PeerCodec.PROPOSED_HEADER_BYTES, null);
         assertThat(PeerCodec.proposed(proposal)).isSameAs(bytes).isEqualTo(PeerCodec.proposed(new Proposal(5, TXN)));
         assertThat(proposal.txn()).isEqualTo(TXN);
     }
@@ -245,13 +248,13 @@ class PeerCodecTest {
                 PeerCodec.numbers(PeerCodec.TOUCHED, 1, -1),
                 PeerCodec.numbers(PeerCodec.IDLE, 1),
                 PeerCodec.numbers(PeerCodec.IDLE, 0),
-                PeerCodec.numbers(PeerCodec.SYNC_ASKED, 3, 8),
-                PeerCodec.numbers(PeerCodec.SYNC_ANSWERED, 8, 9),
-                PeerCodec.numbers(PeerCodec.PROPOSALS_ASKED, 5, 6),
+                PeerCodec.numbers(PeerCodec.SYNC_REQUEST, 3, 8),
+                PeerCodec.numbers(PeerCodec.SYNC_RESPONSE, 8, 9),
+                PeerCodec.numbers(PeerCodec.FETCH_PROPOSALS_REQUEST, 5, 6),
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_START, 5, 7, 6, 4711, 1),
-                PeerCodec.numbers(PeerCodec.SNAPSHOT_FROM, 5, 3),
+                PeerCodec.numbers(PeerCodec.SNAPSHOT_RESUME, 5, 3),
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_CREDIT, 2),
-                PeerCodec.numbers(PeerCodec.SNAPSHOT_TAKEN, 5)));
+                PeerCodec.numbers(PeerCodec.SNAPSHOT_ACK, 5)));
         assertThat(heard.all)
                 .containsExactly(
                         List.of(3L, 5L, 17L, Arrays.toString(TXN)),
@@ -259,9 +262,9 @@ class PeerCodecTest {
                         "[1, -1]",
                         true,
                         false,
-                        new PeerFrame.SyncAsked(3, 8),
-                        new PeerFrame.SyncAnswered(8, 9),
-                        new PeerFrame.ProposalsAsked(5, 6),
+                        new PeerFrame.SyncRequest(3, 8),
+                        new PeerFrame.SyncResponse(8, 9),
+                        new PeerFrame.FetchProposalsRequest(5, 6),
                         new PeerFrame.SnapshotStart(5, 7, 6, 4711, 1),
                         "from 5 3",
                         "credit 2",
@@ -279,9 +282,9 @@ class PeerCodecTest {
     @Test
     void proposals_that_were_asked_for_arrive_with_what_they_bring() {
         QuorumConfig config = QuorumConfig.majorityOf(1, 2, 3);
-        byte[] frame = PeerCodec.answered(new PeerFrame.ProposalsAnswered(
+        byte[] frame = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(
                 9, true, List.of(new Proposal(7, TXN), new Proposal(8, new byte[0], config))));
-        PeerFrame.ProposalsAnswered answer = (PeerFrame.ProposalsAnswered) PeerCodec.decode(frame);
+        PeerFrame.FetchProposalsResponse answer = (PeerFrame.FetchProposalsResponse) PeerCodec.decode(frame);
         assertThat(answer.to()).isEqualTo(9);
         assertThat(answer.serves()).isTrue();
         assertThat(answer.proposals()).extracting(Proposal::zxid).containsExactly(7L, 8L);
@@ -293,7 +296,7 @@ class PeerCodecTest {
     void frames_out_of_place_are_refused() {
         assertThatThrownBy(() -> read(List.of(PeerCodec.proposed(new Proposal(1, TXN)))))
                 .hasMessageContaining("outside a follower session");
-        byte[] answer = PeerCodec.answered(new PeerFrame.ProposalsAnswered(9, true, List.of()));
+        byte[] answer = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(9, true, List.of()));
         assertThatThrownBy(() -> read(List.of(answer))).hasMessageContaining("unsolicited");
         assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN)))).hasMessageContaining("without a snapshot");
     }

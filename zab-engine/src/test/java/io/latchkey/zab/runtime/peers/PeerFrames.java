@@ -23,10 +23,10 @@ public final class PeerFrames {
 
     /** @param m no snapshot, which has a stream of its own */
     public static List<byte[]> write(Message m, int version) {
-        LinkWriter writer = new LinkWriter(new LinkWriter.ProposalFrames());
+        LinkWriter writer = new LinkWriter(new LinkWriter.ProposalFrameCache());
         writer.write(m);
         List<byte[]> frames = new ArrayList<>();
-        writer.take().forEach(frame -> frames.add(as(version, frame)));
+        writer.drain().forEach(frame -> frames.add(as(version, frame)));
         return frames;
     }
 
@@ -40,8 +40,8 @@ public final class PeerFrames {
         for (byte[] frame : frames) {
             boolean later = frame[0] > PRESENT && frame[0] <= newest;
             PeerFrame one = PeerCodec.decode(later ? as(PRESENT, frame) : frame);
-            if (one instanceof PeerFrame.Bond b) {
-                bond = b.bond();
+            if (one instanceof PeerFrame.FollowerSession b) {
+                bond = b.followerSession();
             } else if (one instanceof PeerFrame.Proposed p) {
                 Proposal proposal = p.proposal();
                 read = new Message.Propose(bond, proposal);

@@ -117,18 +117,18 @@ class SnapshotSenderTest {
         sent.await(11);
         awaitStandstill();
         assertThat(sent.kinds()).hasSize(11).containsOnly(PeerCodec.SNAPSHOT_CHUNK);
-        sender.taken();
+        sender.onAcknowledged();
         sender.join();
         assertThat(sent.kinds()).hasSize(12).endsWith(PeerCodec.SNAPSHOT_END);
         TurnInput intake = new TurnInput();
         inbox.take(intake);
-        assertThat(intake.mails.get(0).snapshotSent()).isTrue();
+        assertThat(intake.peerInputs.get(0).snapshotSent()).isTrue();
     }
 
     @Test
     void what_the_peer_has_already_is_not_sent_again_and_the_transactions_behind_it_follow() {
         SnapshotSender rest = sender(List.of(new Proposal(11, new byte[] {1}), new Proposal(12, new byte[] {2})));
-        rest.taken();
+        rest.onAcknowledged();
         rest.start(9);
         rest.join();
         assertThat(sent.kinds())

@@ -28,7 +28,10 @@ class PeerRepairTest {
         Proposal copy = new Proposal(LOST, new byte[] {1, 2, 3});
         peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
         assertThat(peerRepair.waitsFor()).contains("is fetching proposal 1:11");
-        peerRepair.onFrame(PEER, LINK, PeerCodec.answered(new PeerFrame.ProposalsAnswered(LOST, false, List.of(copy))));
+        peerRepair.onFrame(
+                PEER,
+                LINK,
+                PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(LOST, false, List.of(copy))));
         assertThat(peerRepair.await()).isEqualTo(ProposalFetcher.Outcome.FOUND);
         assertThat(peerRepair.found()).extracting(Proposal::zxid).containsExactly(LOST);
     }
@@ -44,9 +47,9 @@ class PeerRepairTest {
     private static ProposalFetcher.Outcome outcomeOf(int bytes, boolean serves) {
         ProposalFetcher search = new ProposalFetcher(List.of(LOST, LOST + 1), 1_000);
         search.linkUp(PEER, PeerTransport.REPAIR_VERSION);
-        search.ask(PEER);
-        search.answered(
-                PEER, new PeerFrame.ProposalsAnswered(LOST, serves, List.of(new Proposal(LOST, new byte[bytes]))));
+        search.nextRequest(PEER);
+        search.onResponse(
+                PEER, new PeerFrame.FetchProposalsResponse(LOST, serves, List.of(new Proposal(LOST, new byte[bytes]))));
         return search.outcome();
     }
 }

@@ -23,9 +23,11 @@ public final class ProposalFetchRound {
      */
     public void ask(int peer, List<Proposal> has, boolean serves) {
         search.linkUp(peer, PeerTransport.REPAIR_VERSION);
-        for (PeerFrame.ProposalsAsked asked = search.ask(peer); asked != null; asked = search.ask(peer)) {
-            byte[] answer = PeerCodec.answered(ProposalFetchHandler.answer(asked, has, serves));
-            search.answered(peer, (PeerFrame.ProposalsAnswered) PeerCodec.decode(answer));
+        for (PeerFrame.FetchProposalsRequest asked = search.nextRequest(peer);
+                asked != null;
+                asked = search.nextRequest(peer)) {
+            byte[] answer = PeerCodec.fetchProposalsResponse(ProposalFetchHandler.respond(asked, has, serves));
+            search.onResponse(peer, (PeerFrame.FetchProposalsResponse) PeerCodec.decode(answer));
         }
     }
 

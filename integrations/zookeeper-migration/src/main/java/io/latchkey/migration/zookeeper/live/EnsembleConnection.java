@@ -51,7 +51,7 @@ final class EnsembleConnection implements AutoCloseable {
                 options.tls(),
                 options.signIn());
         session = new ZkSession(config, loop, options.clock());
-        untried = session.lastTrouble();
+        untried = session.lastError();
         loop.execute(() -> {
             session.start();
             // This request waits for a connection, and fails only if the servers reject the credentials.
@@ -77,7 +77,7 @@ final class EnsembleConnection implements AutoCloseable {
 
     /** Returns why there is no connection. */
     String connectionError() {
-        String error = session.lastTrouble();
+        String error = session.lastError();
         return error.equals(untried) ? "no response yet" : error;
     }
 

@@ -6,8 +6,8 @@ import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.TreeCopyRequest;
+import io.latchkey.client.internal.session.TreeCopyRequest.FullStat;
 import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
-import io.latchkey.client.internal.session.TreeCopyRequest.WholeStat;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
@@ -284,7 +284,7 @@ public final class LiveImport implements AutoCloseable {
             for (int left = missing; left > 0; left -= PAIRS) {
                 List<ZkRequest<?>> parts = new ArrayList<>();
                 for (int i = Math.min(left, PAIRS); i > 0; i--) {
-                    parts.add(ZkRequest.createNode(child, null, ZkRequest.Mode.PERSISTENT));
+                    parts.add(ZkRequest.createNode(child, null, ZkRequest.NodeMode.PERSISTENT));
                     parts.add(ZkRequest.deleteNode(child, -1));
                 }
                 mirror.target.send(Transaction.multi(parts), outcome -> {
@@ -338,8 +338,8 @@ public final class LiveImport implements AutoCloseable {
 
         private void compare(
                 String path,
-                RequestResult<WholeStat> theirs,
-                RequestResult<WholeStat> ours,
+                RequestResult<FullStat> theirs,
+                RequestResult<FullStat> ours,
                 Map<String, Integer> behind) {
             TreeReplicator.CopiedStat copied = mirror.copied.get(path);
             if (copied == null) {
@@ -354,12 +354,12 @@ public final class LiveImport implements AutoCloseable {
             } else if (cleaning
                     && ours.get().children() > mirror.childrenOf(path).size()) {
                 removeLeftovers(path);
-            } else if (theirs.get().created() > ours.get().created()) {
-                behind.put(path, theirs.get().created() - ours.get().created());
+            } else if (theirs.get().createCount() > ours.get().createCount()) {
+                behind.put(path, theirs.get().createCount() - ours.get().createCount());
             }
         }
 
-        private static boolean differs(String path, WholeStat theirs, RequestResult<WholeStat> ours) {
+        private static boolean differs(String path, FullStat theirs, RequestResult<FullStat> ours) {
             return ours.code() == ResultCode.OK
                     && !SpecialNodes.isBuiltIn(path)
                     && !SpecialNodes.isServerComputed(path)

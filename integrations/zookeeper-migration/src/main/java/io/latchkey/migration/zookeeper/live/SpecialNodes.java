@@ -1,6 +1,6 @@
 package io.latchkey.migration.zookeeper.live;
 
-import io.latchkey.client.internal.session.TreeCopyRequest.Grant;
+import io.latchkey.client.internal.session.TreeCopyRequest.AclEntry;
 import io.latchkey.protocol.ZPath;
 import java.util.List;
 
@@ -37,7 +37,7 @@ final class SpecialNodes {
     /**
      * Returns whether the server masked the password hashes, as it does for clients that may not change the ACL.
      */
-    static boolean isMasked(List<Grant> acl) {
+    static boolean isMasked(List<AclEntry> acl) {
         return acl.stream()
                 .anyMatch(grant -> grant.scheme().equals("digest") && grant.id().endsWith(":x"));
     }

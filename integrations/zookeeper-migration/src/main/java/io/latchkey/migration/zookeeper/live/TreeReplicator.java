@@ -3,10 +3,10 @@ package io.latchkey.migration.zookeeper.live;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.TreeCopyRequest;
-import io.latchkey.client.internal.session.TreeCopyRequest.Grant;
+import io.latchkey.client.internal.session.TreeCopyRequest.AclEntry;
+import io.latchkey.client.internal.session.TreeCopyRequest.FullNode;
+import io.latchkey.client.internal.session.TreeCopyRequest.FullStat;
 import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
-import io.latchkey.client.internal.session.TreeCopyRequest.WholeNode;
-import io.latchkey.client.internal.session.TreeCopyRequest.WholeStat;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
@@ -46,7 +46,7 @@ final class TreeReplicator {
 
     /** The Stat of a znode when it was copied. */
     record CopiedStat(long czxid, long mzxid, long pzxid, int aversion) {
-        static CopiedStat of(WholeStat stat) {
+        static CopiedStat of(FullStat stat) {
             return new CopiedStat(stat.czxid(), stat.mzxid(), stat.pzxid(), stat.aversion());
         }
     }
@@ -130,7 +130,7 @@ final class TreeReplicator {
                 copyParentFirst(parent);
             } else {
                 busy.add(path);
-                source.send(TreeCopyRequest.readWhole(path, oneShot), outcome -> read(path, outcome));
+                source.send(TreeCopyRequest.readFullNode(path, oneShot), outcome -> read(path, outcome));
             }
         }
     }
@@ -152,7 +152,7 @@ final class TreeReplicator {
         advance();
     }
 
-    private void read(String path, RequestResult<WholeNode> outcome) {
+    private void read(String path, RequestResult<FullNode> outcome) {
         if (outcome.code() != ResultCode.OK) {
             if (outcome.code() == ResultCode.NO_NODE) {
                 ephemerals.remove(path);
@@ -163,7 +163,7 @@ final class TreeReplicator {
             done(path);
             return;
         }
-        WholeNode node = outcome.get();
+        FullNode node = outcome.get();
         CopiedStat was = copied.get(path);
         if (SpecialNodes.isSession(node.stat().ephemeralOwner())) {
             ephemerals.add(path);
@@ -184,7 +184,7 @@ final class TreeReplicator {
         }
     }
 
-    private void readAcl(String path, WholeNode node, @Nullable CopiedStat was, RequestResult<List<Grant>> acl) {
+    private void readAcl(String path, FullNode node, @Nullable CopiedStat was, RequestResult<List<AclEntry>> acl) {
         if (acl.code() == ResultCode.OK && !SpecialNodes.isMasked(acl.get())) {
             write(path, node, was, acl.get());
             return;
@@ -198,8 +198,8 @@ final class TreeReplicator {
     }
 
     /** @param acl null if it is unchanged */
-    private void write(String path, WholeNode node, @Nullable CopiedStat was, @Nullable List<Grant> acl) {
-        WholeStat stat = node.stat();
+    private void write(String path, FullNode node, @Nullable CopiedStat was, @Nullable List<AclEntry> acl) {
+        FullStat stat = node.stat();
         copied.put(path, CopiedStat.of(stat));
         if (was == null) {
             if (!path.equals(ZPath.ROOT)) {
@@ -223,7 +223,7 @@ final class TreeReplicator {
         }
     }
 
-    private void create(String path, WholeNode node, List<Grant> acl) {
+    private void create(String path, FullNode node, List<AclEntry> acl) {
         if (SpecialNodes.isBuiltIn(path)) {
             if (node.stat().mzxid() != 0) {
                 writeData(path, node);
@@ -234,7 +234,7 @@ final class TreeReplicator {
             return;
         }
         writes++;
-        target.send(TreeCopyRequest.makeNode(path, node.data(), acl), made -> {
+        target.send(TreeCopyRequest.createPersistent(path, node.data(), acl), made -> {
             // The znode already exists, from earlier or from a request whose response was lost.
             if (made.code() == ResultCode.NODE_EXISTS) {
                 writeData(path, node);
@@ -245,12 +245,12 @@ final class TreeReplicator {
         });
     }
 
-    private void writeData(String path, WholeNode node) {
+    private void writeData(String path, FullNode node) {
         writes++;
         target.send(ZkRequest.writeNode(path, node.data(), -1), written -> checkWritten(path, written.code()));
     }
 
-    private void writeAcl(String path, List<Grant> acl) {
+    private void writeAcl(String path, List<AclEntry> acl) {
         writes++;
         target.send(TreeCopyRequest.writeAcl(path, acl), written -> checkWritten(path, written.code()));
     }
