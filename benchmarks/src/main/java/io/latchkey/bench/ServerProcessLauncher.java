@@ -1,8 +1,5 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.BenchEnsemble.ServerKind;
-import io.latchkey.bench.BenchEnsemble.ZooServers;
-import io.latchkey.bench.NettyLoad.ClosedLoopWrites;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

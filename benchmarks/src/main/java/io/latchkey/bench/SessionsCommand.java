@@ -1,6 +1,5 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.MeasuringCommand.ServersCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,5 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.FanOutWorkload.FanOut;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

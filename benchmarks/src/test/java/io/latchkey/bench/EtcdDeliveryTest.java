@@ -3,7 +3,6 @@ package io.latchkey.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.bench.FanOutWorkload.FanOut;
 import io.latchkey.bench.MeasurementSeries.Slice;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

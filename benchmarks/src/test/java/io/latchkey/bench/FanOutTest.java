@@ -2,7 +2,6 @@ package io.latchkey.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.bench.FanOutWorkload.FanOut;
 import org.junit.jupiter.api.Test;
 
 class FanOutTest {

@@ -1,6 +1,7 @@
 package io.latchkey.server;
 
 import io.latchkey.zab.storage.AsyncDiskIo;
+import io.latchkey.zab.storage.AsyncFile;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandler;
@@ -246,7 +247,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
         private @Nullable IntConsumer waiting;
 
-        /** See {@link AsyncDiskIo.AsyncFile#write}. */
+        /** See {@link AsyncFile#write}. */
         void write(
                 IoRegistration ring,
                 FileDescriptor file,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.latchkey.zab.storage.AsyncDiskIo;
+import io.latchkey.zab.storage.AsyncFile;
 import io.netty.channel.uring.IoUring;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -70,7 +70,7 @@ class IoUringDiskIoTest {
         return await(result.future());
     }
 
-    private Future<Void> write(AsyncDiskIo.AsyncFile file, ByteBuffer blocks, long position) {
+    private Future<Void> write(AsyncFile file, ByteBuffer blocks, long position) {
         Promise<Void> written = Promise.promise();
         file.write(blocks, position, problem -> {
             if (problem == null && rings.isCurrentThread()) {
@@ -92,7 +92,7 @@ class IoUringDiskIoTest {
                 .alignedSlice(BLOCK_BYTES)
                 .limit(expected.length)
                 .put(0, expected);
-        AsyncDiskIo.AsyncFile file = rings.open(path);
+        AsyncFile file = rings.open(path);
         for (int i = 0; i < BLOCKS; i++) {
             int at = i * BLOCK_BYTES;
             ByteBuffer one = blocks.duplicate().position(at).limit(at + BLOCK_BYTES);
@@ -109,7 +109,7 @@ class IoUringDiskIoTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("No such file");
         Path path = Files.write(dir.resolve("file"), new byte[BLOCK_BYTES]);
-        AsyncDiskIo.AsyncFile file = rings.open(path);
+        AsyncFile file = rings.open(path);
         ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
         block.put(0, (byte) 7).limit(BLOCK_BYTES);
         assertThatThrownBy(() -> await(onLoop(() -> write(file, block.duplicate(), 1))))

@@ -8,11 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Base class of the samples, with the connection options and simulated work. */
 @Command(sortOptions = false, optionListHeading = "%n", footerHeading = "%nTry:%n")
@@ -63,21 +60,6 @@ abstract class SampleCommand implements Callable<Integer> {
             return LOST;
         } catch (TimeoutException e) {
             return DONE;
-        }
-    }
-
-    /** Parses a number of seconds, up to one day. */
-    static final class SecondsConverter implements ITypeConverter<Duration> {
-        private static final Pattern TEXT = Pattern.compile("\\d{1,5}");
-        private static final Duration LONGEST = Duration.ofDays(1);
-
-        @Override
-        public Duration convert(String text) {
-            if (!TEXT.matcher(text).matches() || Long.parseLong(text) > LONGEST.toSeconds()) {
-                throw new TypeConversionException(
-                        "'" + text + "' must be a number of seconds from 0 to " + LONGEST.toSeconds());
-            }
-            return Duration.ofSeconds(Long.parseLong(text));
         }
     }
 }

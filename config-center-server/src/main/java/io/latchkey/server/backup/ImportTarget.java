@@ -4,7 +4,7 @@ import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.Storage;
 import io.latchkey.zab.tree.DataTree;
 import java.io.IOException;

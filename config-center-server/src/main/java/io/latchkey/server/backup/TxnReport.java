@@ -4,7 +4,7 @@ import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.RecordVisitor;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import io.latchkey.zab.tree.TxnFormatter;

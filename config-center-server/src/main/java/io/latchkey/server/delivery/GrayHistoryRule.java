@@ -38,7 +38,7 @@ public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule 
     private static final int EVICTIONS_MAX = 2 * GrayWrite.RELEASES_MAX;
 
     @Override
-    public List<Txn> atEnd(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+    public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Set<String> namespaces = GrayReleaseStore.touched(changes);
         if (namespaces.isEmpty() || !enabled.test(before)) {
             return List.of();

@@ -1,7 +1,7 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.protocol.HeldLocksMarker;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.lock.Deadlock.Wait;

@@ -1,7 +1,7 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.NodeKind;

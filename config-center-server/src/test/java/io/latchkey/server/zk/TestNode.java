@@ -11,7 +11,7 @@ import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import io.latchkey.zab.runtime.engine.EngineEnvironment;
 import io.latchkey.zab.runtime.engine.ReplicatedServer;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.MemoryStorage;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.WriteRule;

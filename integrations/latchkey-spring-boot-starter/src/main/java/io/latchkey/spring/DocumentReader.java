@@ -58,14 +58,14 @@ record DocumentReader(
      *
      * @throws RuntimeException if the file is malformed
      */
-    List<Document> read(String key, String text) throws IOException {
+    List<PropertyDocument> read(String key, String text) throws IOException {
         PropertySourceLoader format = format(key);
         if (format == null) {
             throw new IllegalArgumentException(key + " is not a file");
         }
         String name = nameOf(key);
         String source = format instanceof PropertiesPropertySourceLoader ? inAscii(text) : text;
-        List<Document> documents = new ArrayList<>();
+        List<PropertyDocument> documents = new ArrayList<>();
         for (PropertySource<?> part : format.load(name, new KeyResource(name, source))) {
             if (part.getSource() instanceof Map<?, ?> values) {
                 String suffix = documents.isEmpty() && !key.isEmpty() ? "" : " #" + (documents.size() + 1);
@@ -75,7 +75,7 @@ record DocumentReader(
         return documents;
     }
 
-    private Document document(String name, String key, PropertySource<?> part, Map<?, ?> values) {
+    private PropertyDocument document(String name, String key, PropertySource<?> part, Map<?, ?> values) {
         String profile = key.isEmpty() ? null : profile(key);
         ActivationCondition own = ActivationCondition.of(part);
         ActivationCondition activation = profile == null ? own : own.and(profile);
@@ -88,7 +88,7 @@ record DocumentReader(
                 properties.put(folder + each, decrypted(property, value));
             }
         });
-        return new Document(name, key, Collections.unmodifiableMap(properties), activation, profile, Map.of());
+        return new PropertyDocument(name, key, Collections.unmodifiableMap(properties), activation, profile, Map.of());
     }
 
     private Object decrypted(ConfigurationPropertyName property, Object value) {
@@ -160,27 +160,5 @@ record DocumentReader(
             found.group(2).chars().forEach(c -> escaped.append(String.format("\\u%04x", c)));
             return Matcher.quoteReplacement(escaped.toString());
         });
-    }
-
-    /**
-     * The properties of one property source: a file, one {@code ---} section of a file, or all keys that are not files.
-     *
-     * @param name the name of the property source
-     * @param key the file, or null for the keys that are not files
-     * @param profile the profile in the file name, or null
-     * @param plainKeys if {@code key} is null, the key of each property
-     */
-    record Document(
-            String name,
-            @Nullable String key,
-            Map<String, Object> properties,
-            ActivationCondition activation,
-            @Nullable String profile,
-            Map<String, String> plainKeys) {
-
-        /** Returns the key that defines a property. */
-        String keyOf(String property) {
-            return key != null ? key : plainKeys.getOrDefault(property, property);
-        }
     }
 }

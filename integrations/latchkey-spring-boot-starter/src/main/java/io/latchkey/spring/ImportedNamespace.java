@@ -4,9 +4,6 @@ import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.WhyUnused;
-import io.latchkey.spring.DocumentReader.Document;
-import io.latchkey.spring.NamespaceReader.KeyContent;
-import io.latchkey.spring.NamespaceReader.UnreadableKeysException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,13 +28,6 @@ import org.springframework.core.env.PropertySource;
  * lists and imports behave as they do in files. Not thread-safe.
  */
 final class ImportedNamespace {
-    /**
-     * A published change that the application has not accepted.
-     *
-     * @param content null if the key was deleted
-     * @param release the zxid of the change, shared by keys that were published together
-     */
-    record PendingChange(ImportedKey key, @Nullable KeyContent content, long release) {}
 
     final LatchkeyResource resource;
     final ReadTracker reads;
@@ -71,7 +61,7 @@ final class ImportedNamespace {
             throw new UnreadableKeysException(malformed);
         }
         accept(pending());
-        for (Document document : reader.documents(accepted)) {
+        for (PropertyDocument document : reader.documents(accepted)) {
             sources.put(document.name(), new NamespaceSource(this, document.name(), document));
         }
         return List.copyOf(sources.values());
@@ -200,7 +190,7 @@ final class ImportedNamespace {
             String reason = WhyUnused.RESTART.because(
                     anchor.getClass().getSimpleName() + " does not process files that were added after startup");
             for (NamespaceSource source : sources.values()) {
-                Document document = source.document();
+                PropertyDocument document = source.document();
                 if (document != null
                         && document.key() != null
                         && all.get(source.getName()) instanceof NamespaceSource) {
@@ -217,7 +207,7 @@ final class ImportedNamespace {
         Map<String, KeyContent> contents = new TreeMap<>(accepted);
         apply(changes, contents);
         List<String> profiles = List.of(environment.getActiveProfiles());
-        List<Document> active = new ArrayList<>(reader.documents(contents).stream()
+        List<PropertyDocument> active = new ArrayList<>(reader.documents(contents).stream()
                 .filter(document -> document.activation().matches(environment))
                 .sorted(Comparator.comparingInt(document -> precedence(document, profiles)))
                 .toList());
@@ -232,7 +222,7 @@ final class ImportedNamespace {
         }
         Set<NamespaceSource> present = NamespaceSource.in(environment);
         NamespaceSource above = null;
-        for (Document document : active) {
+        for (PropertyDocument document : active) {
             NamespaceSource source =
                     sources.computeIfAbsent(document.name(), name -> new NamespaceSource(this, name, null));
             source.stage(document);
@@ -282,7 +272,7 @@ final class ImportedNamespace {
     }
 
     /** Plain keys override all files, and files for a later profile override other files. */
-    private static int precedence(Document document, List<String> profiles) {
+    private static int precedence(PropertyDocument document, List<String> profiles) {
         if (document.key() == null) {
             return Integer.MAX_VALUE;
         }

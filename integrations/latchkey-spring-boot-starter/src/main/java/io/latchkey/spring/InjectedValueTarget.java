@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.Rejection.WriteFailedException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

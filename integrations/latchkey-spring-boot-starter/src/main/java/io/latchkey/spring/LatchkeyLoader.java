@@ -4,7 +4,6 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.spring.NamespaceReader.UnreadableKeysException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.logging.Log;

@@ -1,7 +1,6 @@
 package io.latchkey.spring;
 
 import io.latchkey.client.ConfigCipher;
-import io.latchkey.spring.DocumentReader.Document;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,9 +29,6 @@ final class NamespaceReader {
     /** By name, except that {@code .properties} overrides YAML of the same base name, as in Spring Boot. */
     private static final Comparator<String> KEY_ORDER = Comparator.comparing(
             key -> key.endsWith(".properties") ? key.replaceFirst("\\.properties$", ".yml~") : key);
-
-    /** @param documents empty unless the key is a file */
-    record KeyContent(String text, List<Document> documents) {}
 
     /** Identifies the key in Spring Boot's binding errors. */
     private record KeyOrigin(String key) implements Origin {
@@ -84,8 +80,8 @@ final class NamespaceReader {
     }
 
     /** Returns the documents of the files in key order, then one for all other keys. Later documents take precedence. */
-    List<Document> documents(Map<String, KeyContent> contents) {
-        List<Document> documents = new ArrayList<>();
+    List<PropertyDocument> documents(Map<String, KeyContent> contents) {
+        List<PropertyDocument> documents = new ArrayList<>();
         Map<String, Object> properties = new TreeMap<>();
         Map<String, String> keys = new HashMap<>();
         contents.keySet().stream().sorted(KEY_ORDER).forEach(key -> {
@@ -98,7 +94,7 @@ final class NamespaceReader {
                 keys.put(propertyOf(key), key);
             }
         });
-        documents.add(new Document(
+        documents.add(new PropertyDocument(
                 location, null, Collections.unmodifiableMap(properties), ActivationCondition.ALWAYS, null, keys));
         return documents;
     }
@@ -158,16 +154,6 @@ final class NamespaceReader {
                     .filter(line -> !line.isBlank() && !line.startsWith(" ") && !line.startsWith("in "))
                     .toList();
             return said.isEmpty() ? message.strip() : said.get(said.size() - 1);
-        }
-    }
-
-    /** Keys of a namespace are malformed. */
-    static final class UnreadableKeysException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-
-        /** @param faults one line for each key */
-        UnreadableKeysException(List<String> faults) {
-            super(String.join(System.lineSeparator(), faults));
         }
     }
 }

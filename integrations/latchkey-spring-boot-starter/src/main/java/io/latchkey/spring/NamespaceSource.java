@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.DocumentReader.Document;
 import java.util.AbstractMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
     private final Properties properties;
 
     /** @param document the initial content, or null for none */
-    NamespaceSource(ImportedNamespace namespace, String name, @Nullable Document document) {
+    NamespaceSource(ImportedNamespace namespace, String name, @Nullable PropertyDocument document) {
         this(namespace, name, new Properties(document));
     }
 
@@ -65,7 +64,7 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
     }
 
     /** Shows a document, or nothing if it is null, to the calling thread only. */
-    void stage(@Nullable Document document) {
+    void stage(@Nullable PropertyDocument document) {
         properties.staged = new Staged(Thread.currentThread(), new Content(document));
     }
 
@@ -77,7 +76,7 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
 
     /** Returns the document that the calling thread sees. */
     @Nullable
-    Document document() {
+    PropertyDocument document() {
         return properties.visible().document();
     }
 
@@ -103,12 +102,12 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
         return Origin.from(super.getProperty(name));
     }
 
-    private record Content(@Nullable Document document, Map<String, Object> values, String[] names) {
-        Content(@Nullable Document document) {
+    private record Content(@Nullable PropertyDocument document, Map<String, Object> values, String[] names) {
+        Content(@Nullable PropertyDocument document) {
             this(document, document == null ? Map.of() : document.properties());
         }
 
-        private Content(@Nullable Document document, Map<String, Object> values) {
+        private Content(@Nullable PropertyDocument document, Map<String, Object> values) {
             this(document, values, values.keySet().toArray(String[]::new));
         }
     }
@@ -121,7 +120,7 @@ final class NamespaceSource extends MapPropertySource implements OriginLookup<St
         private volatile @Nullable Staged staged;
         private @Nullable NamespaceSource source;
 
-        Properties(@Nullable Document document) {
+        Properties(@Nullable PropertyDocument document) {
             committed = new Content(document);
         }
 

@@ -1,7 +1,6 @@
 package io.latchkey.spring;
 
 import io.latchkey.client.WhyUnused;
-import io.latchkey.spring.DocumentReader.Document;
 import io.latchkey.spring.PropertySnapshot.Definition;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -81,7 +80,7 @@ final class OverrideDetector {
         }
         String name = winner.describe();
         NamespaceSource ours = NamespaceSource.behind(winner.source());
-        Document document = ours == null ? null : ours.document();
+        PropertyDocument document = ours == null ? null : ours.document();
         if (ours != null && document != null) {
             String spelling = winner.spelling();
             ImportedKey key = new ImportedKey(ours.namespace, document.keyOf(spelling));

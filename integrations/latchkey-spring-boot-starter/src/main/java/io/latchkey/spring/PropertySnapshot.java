@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.DocumentReader.Document;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,14 +46,14 @@ final class PropertySnapshot {
         namespaces.forEach(namespace -> sources.addAll(namespace.sources()));
         Set<ConfigurationPropertyName> higher = new HashSet<>();
         for (NamespaceSource source : sources) {
-            Document document = source.document();
+            PropertyDocument document = source.document();
             if (document != null) {
                 add(source, document, higher);
             }
         }
     }
 
-    private void add(NamespaceSource source, Document document, Set<ConfigurationPropertyName> higher) {
+    private void add(NamespaceSource source, PropertyDocument document, Set<ConfigurationPropertyName> higher) {
         List<ConfigurationPropertyName> defined = new ArrayList<>();
         document.properties().forEach((spelling, value) -> {
             if (spelling.startsWith(ActivationCondition.PREFIX)) {

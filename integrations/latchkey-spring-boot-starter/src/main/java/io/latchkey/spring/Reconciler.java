@@ -1,7 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.ImportedNamespace.PendingChange;
-import io.latchkey.spring.Rejection.WriteFailedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import java.io.Serial;
 import java.util.Set;
 import java.util.function.Function;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -19,18 +18,5 @@ record Rejection(Inputs inputs, Inputs related, String reason) {
 
     Rejection(Inputs inputs, String reason) {
         this(inputs, inputs, reason);
-    }
-
-    /** Thrown by a write that fails although its value passed {@link RefreshTarget#prepare}. */
-    static final class WriteFailedException extends RuntimeException {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        final transient Rejection rejection;
-
-        WriteFailedException(Rejection rejection, Throwable cause) {
-            super(rejection.reason(), cause);
-            this.rejection = rejection;
-        }
     }
 }

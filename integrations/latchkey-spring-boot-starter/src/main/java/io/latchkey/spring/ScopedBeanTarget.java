@@ -1,7 +1,6 @@
 package io.latchkey.spring;
 
 import io.latchkey.spring.BeanRecord.Lifetime;
-import io.latchkey.spring.Rejection.WriteFailedException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;

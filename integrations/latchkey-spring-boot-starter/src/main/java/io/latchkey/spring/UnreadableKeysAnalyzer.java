@@ -4,9 +4,9 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** Reports the malformed keys, with line numbers, that prevent startup. */
-final class UnreadableKeysAnalyzer extends AbstractFailureAnalyzer<NamespaceReader.UnreadableKeysException> {
+final class UnreadableKeysAnalyzer extends AbstractFailureAnalyzer<UnreadableKeysException> {
     @Override
-    protected FailureAnalysis analyze(Throwable rootFailure, NamespaceReader.UnreadableKeysException cause) {
+    protected FailureAnalysis analyze(Throwable rootFailure, UnreadableKeysException cause) {
         return new FailureAnalysis(
                 "Latchkey cannot load an import:" + System.lineSeparator() + cause.getMessage(),
                 "Fix the keys, or restore a valid version with: latchkey rollback NAMESPACE/KEY VERSION. To start"

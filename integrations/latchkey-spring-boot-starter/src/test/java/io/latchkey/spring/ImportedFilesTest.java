@@ -197,7 +197,7 @@ class ImportedFilesTest {
             assertThat(context.getBean(Application.class).greeting()).isEqualTo("good to all");
         }
         assertThatThrownBy(() -> run(servers, "--spring.config.import=latchkey:broken"))
-                .isInstanceOf(NamespaceReader.UnreadableKeysException.class)
+                .isInstanceOf(UnreadableKeysException.class)
                 .hasMessageContaining("latchkey:broken/bad.yaml, line 2: ")
                 .satisfies(
                         e -> assertThat(new UnreadableKeysAnalyzer().analyze(e).getAction())

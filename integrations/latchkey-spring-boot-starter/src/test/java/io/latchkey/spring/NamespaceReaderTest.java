@@ -3,8 +3,6 @@ package io.latchkey.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.latchkey.spring.DocumentReader.Document;
-import io.latchkey.spring.NamespaceReader.KeyContent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,7 @@ import org.springframework.boot.origin.OriginTrackedValue;
 class NamespaceReaderTest {
     private final NamespaceReader reader = new NamespaceReader("latchkey:orders", Set.of("application"), null);
 
-    private static Map<String, String> plain(List<Document> documents) {
+    private static Map<String, String> plain(List<PropertyDocument> documents) {
         Map<String, String> values = new HashMap<>();
         documents.forEach(document -> document.properties()
                 .forEach((name, value) -> values.put(
@@ -24,14 +22,14 @@ class NamespaceReaderTest {
         return values;
     }
 
-    private List<Document> readAll(Map<String, String> keys) {
+    private List<PropertyDocument> readAll(Map<String, String> keys) {
         Map<String, KeyContent> contents = new HashMap<>();
         keys.forEach((key, text) -> contents.put(key, reader.read(key, text)));
         return reader.documents(contents);
     }
 
     private String faultOf(String key, String text) {
-        return catchThrowableOfType(NamespaceReader.UnreadableKeysException.class, () -> reader.read(key, text))
+        return catchThrowableOfType(UnreadableKeysException.class, () -> reader.read(key, text))
                 .getMessage();
     }
 

@@ -1,6 +1,5 @@
 package io.latchkey.test;
 
-import io.latchkey.test.ServerNetwork.FreezeTimer;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;

@@ -173,7 +173,7 @@ public final class Zab {
     }
 
     /**
-     * Requests confirmation of this server's leadership from a quorum. {@link Outbox.Effects#confirmed} reports
+     * Requests confirmation of this server's leadership from a quorum. {@link Effects#confirmed} reports
      * success.
      *
      * @return the round number, which increases while this server leads, or 0 if it is not the leader

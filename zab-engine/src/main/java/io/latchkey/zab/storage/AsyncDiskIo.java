@@ -1,10 +1,7 @@
 package io.latchkey.zab.storage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An event loop that performs asynchronous disk writes. This avoids waking another thread and being woken by it, which
@@ -29,18 +26,4 @@ public interface AsyncDiskIo {
 
     /** Opens an existing file for direct I/O, bypassing the page cache. May be called on any thread that can block. */
     AsyncFile open(Path path) throws IOException;
-
-    /** A file that supports one write at a time. */
-    interface AsyncFile {
-        /**
-         * Starts writing whole blocks, on the loop's thread. The buffer must not be modified until the write completes.
-         *
-         * @param ended called on the loop's thread, after this method has returned, once the blocks are durable or with
-         *     the cause of failure
-         */
-        void write(ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended);
-
-        /** May be called on any thread while no write is in progress. */
-        void close() throws IOException;
-    }
 }

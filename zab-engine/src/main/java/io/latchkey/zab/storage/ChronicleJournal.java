@@ -2,7 +2,6 @@ package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.platform.RetryingFileOps;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

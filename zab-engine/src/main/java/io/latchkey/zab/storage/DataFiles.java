@@ -1,7 +1,6 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

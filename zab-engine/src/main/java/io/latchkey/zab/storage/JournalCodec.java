@@ -5,7 +5,6 @@ import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;

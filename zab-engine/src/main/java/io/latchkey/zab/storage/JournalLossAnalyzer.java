@@ -2,7 +2,6 @@ package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

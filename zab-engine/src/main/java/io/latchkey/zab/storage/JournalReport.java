@@ -1,7 +1,6 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

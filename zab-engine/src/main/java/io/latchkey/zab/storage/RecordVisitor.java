@@ -1,6 +1,5 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.file.Path;
 
 /** Visits the records of a journal in order. */

@@ -1,7 +1,5 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.storage.Journal.JournalRecord;
-
 /**
  * The first record of a segment. It captures the state of the history, so that replay can start here after earlier
  * segments are deleted.

@@ -1,6 +1,5 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.latchkey.zab.tree;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.latchkey.zab.core;
 
-import io.latchkey.zab.core.Outbox.Effects;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.DiskSpace;
 import io.latchkey.zab.storage.Journal;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.storage.Storage;
 import java.io.IOException;

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import io.latchkey.zab.storage.SegmentWriter.SegmentRollCycle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;

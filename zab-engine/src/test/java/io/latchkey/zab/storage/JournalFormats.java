@@ -1,7 +1,6 @@
 package io.latchkey.zab.storage;
 
 import io.latchkey.zab.core.DurableState;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;

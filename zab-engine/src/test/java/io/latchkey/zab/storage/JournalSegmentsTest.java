@@ -8,7 +8,6 @@ import static io.latchkey.zab.storage.StoppedServer.recovered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

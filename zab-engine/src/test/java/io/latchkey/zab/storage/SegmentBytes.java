@@ -1,6 +1,5 @@
 package io.latchkey.zab.storage;
 
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -4,7 +4,6 @@ import static io.latchkey.zab.storage.Disk.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.storage.Journal.JournalRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

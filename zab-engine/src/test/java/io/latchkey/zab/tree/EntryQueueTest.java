@@ -2,8 +2,8 @@ package io.latchkey.zab.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import io.latchkey.zab.codec.TreeFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

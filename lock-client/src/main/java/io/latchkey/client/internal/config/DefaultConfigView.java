@@ -15,7 +15,7 @@ import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.client.internal.binding.ListParser;
 import io.latchkey.client.internal.binding.ScalarConverter;
-import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SerialExecutor;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.SubscribeRequest;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;

@@ -14,7 +14,7 @@ import io.latchkey.client.Registration;
 import io.latchkey.client.internal.lock.DistributedLock;
 import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.ResultCode;
-import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SerialExecutor;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.watch.TreeWatches;

@@ -7,7 +7,7 @@ import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.recipe.RecipePath;
 import io.latchkey.client.internal.session.ResultCode;
-import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SerialExecutor;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
 import io.latchkey.client.internal.session.SharedClientState;

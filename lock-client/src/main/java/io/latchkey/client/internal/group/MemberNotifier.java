@@ -1,7 +1,7 @@
 package io.latchkey.client.internal.group;
 
 import io.latchkey.client.GroupListener;
-import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SerialExecutor;
 import io.latchkey.client.internal.session.SharedClientState;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.latchkey.client.internal.lock;
 
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
+import io.latchkey.client.internal.session.EntryStatus;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;

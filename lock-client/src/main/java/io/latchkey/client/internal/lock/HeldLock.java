@@ -8,7 +8,7 @@ import io.latchkey.client.LockGuard;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.session.EntryListener;
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
+import io.latchkey.client.internal.session.EntryStatus;
 import io.latchkey.client.internal.session.NodeStat;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;

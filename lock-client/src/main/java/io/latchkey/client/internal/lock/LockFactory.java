@@ -9,7 +9,7 @@ import io.latchkey.client.LockUsage;
 import io.latchkey.client.MultiLease;
 import io.latchkey.client.MultiLock;
 import io.latchkey.client.internal.session.SharedClientState;
-import io.latchkey.protocol.EntryName.EntryKind;
+import io.latchkey.protocol.EntryKind;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.MultiLease;
+import io.latchkey.client.internal.session.EntryStatus;
 import io.latchkey.client.internal.session.LockRequest;
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
-import io.latchkey.protocol.EntryName.EntryKind;
+import io.latchkey.protocol.EntryKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockLease;
-import io.latchkey.protocol.EntryName.EntryKind;
+import io.latchkey.protocol.EntryKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

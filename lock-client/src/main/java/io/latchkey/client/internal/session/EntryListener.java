@@ -1,7 +1,5 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
-
 /** Receives the status of one queue entry, on the event loop. */
 public interface EntryListener {
     /** Called when the entry's status changes, and after each reconnect. */

@@ -1,6 +1,5 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

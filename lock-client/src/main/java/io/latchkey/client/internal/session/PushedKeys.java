@@ -4,10 +4,7 @@ import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.ProtocolExtension;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,29 +44,5 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
                 (flags & ProtocolExtension.LAST) != 0,
                 zxid,
                 keys);
-    }
-
-    /** Routes pushed keys to this session's listeners. Confined to the event loop. */
-    public static final class PushTable {
-        private final Map<Integer, Consumer<PushedKeys>> listeners = new HashMap<>();
-        private int lastId;
-
-        /** Adds a listener and returns its subscription id. */
-        public int add(Consumer<PushedKeys> listener) {
-            listeners.put(++lastId, listener);
-            return lastId;
-        }
-
-        /** Removes a listener. Later pushes for it are dropped. */
-        public void remove(int id) {
-            listeners.remove(id);
-        }
-
-        void dispatch(PushedKeys pushed) {
-            Consumer<PushedKeys> listener = listeners.get(pushed.id());
-            if (listener != null) {
-                listener.accept(pushed);
-            }
-        }
     }
 }

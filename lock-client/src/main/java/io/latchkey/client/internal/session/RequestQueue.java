@@ -1,6 +1,5 @@
 package io.latchkey.client.internal.session;
 
-import io.latchkey.client.internal.session.ServerConnection.PendingRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

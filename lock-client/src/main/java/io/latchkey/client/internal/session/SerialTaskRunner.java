@@ -98,23 +98,4 @@ public final class SerialTaskRunner<T> {
             guard.unlock();
         }
     }
-
-    /** Runs tasks sequentially and in order on another executor. Thread-safe and non-blocking. */
-    public static final class SerialExecutor implements Executor {
-        private final SerialTaskRunner<Runnable> tasks;
-
-        public SerialExecutor(Executor executor) {
-            tasks = new SerialTaskRunner<>(executor, Runnable::run, waiting -> {});
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            tasks.add(task);
-        }
-
-        /** Continues with the remaining tasks without waiting for the running one. */
-        public void skipCurrent() {
-            tasks.skipCurrent();
-        }
-    }
 }

@@ -2,7 +2,6 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.net.Network.Connection;
-import io.latchkey.client.internal.session.LockRequest.EntryStatus;
 import io.latchkey.client.session.Loop;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.protocol.ErrorCode;
@@ -423,53 +422,6 @@ final class ServerConnection {
                 return "; this is an HTTP port, so use the client port, usually 2181";
             }
             return firstBytes >>> Short.SIZE == TLS_ALERT ? "; this port requires TLS" : "";
-        }
-    }
-
-    /** A queued or in-flight request. */
-    static final class PendingRequest<R> {
-        final ZkRequest<R> request;
-        final @Nullable ServerSession scope;
-        final long queuedNanos;
-        private final Consumer<RequestResult<R>> callback;
-        private @Nullable ServerSession sentIn;
-        private long sentNanos;
-        private int xid;
-
-        PendingRequest(
-                ZkRequest<R> request,
-                @Nullable ServerSession scope,
-                long queuedNanos,
-                Consumer<RequestResult<R>> callback) {
-            this.request = request;
-            this.scope = scope;
-            this.queuedNanos = queuedNanos;
-            this.callback = callback;
-        }
-
-        long sentNanos() {
-            return sentNanos;
-        }
-
-        int xid() {
-            return xid;
-        }
-
-        void sent(int xid, @Nullable ServerSession serverSession, long nanos) {
-            this.xid = xid;
-            this.sentIn = serverSession;
-            this.sentNanos = nanos;
-        }
-
-        void complete(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
-            ResultCode code = error == 0 ? ResultCode.OK : ResultCode.of(error);
-            R reply = code == ResultCode.OK ? request.read(in, chroot) : null;
-            request.watchIn(watches, code);
-            callback.accept(new RequestResult<>(code, reply, zxid, sentIn));
-        }
-
-        void failed(ResultCode code) {
-            callback.accept(new RequestResult<>(code, null, 0, sentIn != null ? sentIn : scope));
         }
     }
 }

@@ -3,7 +3,7 @@ package io.latchkey.client.internal.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigChange;
-import io.latchkey.client.internal.session.SerialTaskRunner.SerialExecutor;
+import io.latchkey.client.internal.session.SerialExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.lock.SingleLease.Downgrade;
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.EntryName.EntryKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.sim.Mutation.WriteKind;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

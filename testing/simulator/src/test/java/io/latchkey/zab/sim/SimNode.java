@@ -1,8 +1,8 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.zab.core.Effects;
 import io.latchkey.zab.core.Message;
-import io.latchkey.zab.core.Outbox.Effects;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;

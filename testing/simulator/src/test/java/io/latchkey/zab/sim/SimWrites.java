@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.sim.Mutation.WriteKind;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
 
 /** What the core of one node has written, on its way to the disk. */

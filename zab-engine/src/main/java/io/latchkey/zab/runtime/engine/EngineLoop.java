@@ -2,8 +2,8 @@ package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.zab.codec.SubmissionFormat;
 import io.latchkey.zab.codec.TxnFormat;
+import io.latchkey.zab.core.Effects;
 import io.latchkey.zab.core.Message;
-import io.latchkey.zab.core.Outbox.Effects;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
@@ -34,7 +34,7 @@ import io.latchkey.zab.runtime.peers.ReceivedSnapshot;
 import io.latchkey.zab.runtime.peers.SnapshotOffers;
 import io.latchkey.zab.runtime.recovery.ProposalFetchHandler;
 import io.latchkey.zab.runtime.snapshots.SnapshotManager;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.DataTree.Applied;
 import io.latchkey.zab.tree.InconsistentStateException;

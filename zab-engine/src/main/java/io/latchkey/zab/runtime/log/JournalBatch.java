@@ -1,7 +1,7 @@
 package io.latchkey.zab.runtime.log;
 
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.dispatch.TurnInput;
 import io.latchkey.zab.runtime.log.JournalBatch;
 import io.latchkey.zab.runtime.log.LogWriter;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.StateDivergenceException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.storage.Journal;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn;

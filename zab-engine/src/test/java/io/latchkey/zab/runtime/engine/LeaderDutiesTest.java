@@ -8,7 +8,7 @@ import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.MemoryStorage;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;

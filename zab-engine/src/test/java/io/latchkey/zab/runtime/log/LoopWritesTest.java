@@ -9,7 +9,7 @@ import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.dispatch.TurnInput;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;
-import io.latchkey.zab.storage.Journal.JournalRecord;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.StepwiseLoop;
 import java.io.IOException;
 import java.nio.file.Path;

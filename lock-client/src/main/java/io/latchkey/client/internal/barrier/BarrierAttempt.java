@@ -1,8 +1,12 @@
-package io.latchkey.client.internal.recipe;
+package io.latchkey.client.internal.barrier;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.NodeRemoval;
+import io.latchkey.client.internal.recipe.PendingOperation;
+import io.latchkey.client.internal.recipe.RecipePath;
 import io.latchkey.client.internal.session.NodeStat;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The member's own child is such a node. After a timeout or cancellation, the recipe continues until that node is
  * deleted, so nothing is leaked. Confined to the event loop.
  */
-public abstract class Recipe<T> extends PendingOperation<T> {
+abstract class BarrierAttempt<T> extends PendingOperation<T> {
     /** How long to wait after the deadline for responses to earlier requests. */
     private static final long GRACE_MILLIS = 2_000;
 
@@ -72,7 +76,8 @@ public abstract class Recipe<T> extends PendingOperation<T> {
      * @param observedChildren the children to read each time, in order, starting with the member's own
      * @param emptyResult the result for a caller that has stopped waiting
      */
-    protected Recipe(NodeWatches watches, String what, RecipePath at, List<String> observedChildren, T emptyResult) {
+    protected BarrierAttempt(
+            NodeWatches watches, String what, RecipePath at, List<String> observedChildren, T emptyResult) {
         super(watches.core());
         this.watches = watches;
         this.what = what;
@@ -92,7 +97,7 @@ public abstract class Recipe<T> extends PendingOperation<T> {
      * @param timedOut whether the deadline has passed, so that the member must stop waiting
      * @param cancelled whether the caller has stopped waiting for the result
      */
-    public record ObservedState(
+    record ObservedState(
             ZkRequest.@Nullable NodeData node,
             Map<String, @Nullable NodeStat> children,
             List<String> names,
@@ -100,40 +105,40 @@ public abstract class Recipe<T> extends PendingOperation<T> {
             boolean cancelled) {
 
         /** Returns a child's creation zxid, or 0 if it is missing or was not read. */
-        public long czxid(String name) {
+        long czxid(String name) {
             NodeStat stat = children.get(name);
             return stat == null ? 0 : stat.czxid();
         }
 
         /** Returns a child's version. */
-        public int version(String name) {
+        int version(String name) {
             NodeStat stat = children.get(name);
             return stat == null ? 0 : stat.version();
         }
     }
 
     /** The next action. */
-    public sealed interface Step<T> {}
+    sealed interface Step<T> {}
 
     /** Reads more children before deciding. */
-    public record ReadChildren<T>(List<String> children) implements Step<T> {}
+    record ReadChildren<T>(List<String> children) implements Step<T> {}
 
     /** Waits until the named child's creation zxid differs from this one, where 0 means absent. */
-    public record AwaitChange<T>(String child, long czxid) implements Step<T> {}
+    record AwaitChange<T>(String child, long czxid) implements Step<T> {}
 
     /** Writes atomically. */
-    public record Write<T>(List<ZkRequest<?>> parts) implements Step<T> {
+    record Write<T>(List<ZkRequest<?>> parts) implements Step<T> {
         /** Creates a write of a single request. */
-        public Write(ZkRequest<?> request) {
+        Write(ZkRequest<?> request) {
             this(List.of(request));
         }
     }
 
     /** Completes with this result and keeps the own child. */
-    public record Done<T>(T result) implements Step<T> {}
+    record Done<T>(T result) implements Step<T> {}
 
     /** Completes with this result once the own child is confirmed deleted. */
-    public record Leave<T>(T result) implements Step<T> {}
+    record Leave<T>(T result) implements Step<T> {}
 
     /**
      * Decides the next step. Any state that it keeps must be valid regardless of the step's outcome.

@@ -1,0 +1,32 @@
+package io.latchkey.bench;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Starts and connects to one kind of server. */
+interface ServerKind {
+    /**
+     * The local ports of one server.
+     *
+     * @param peers the peer port
+     * @param elections a second peer port, for kinds that need one
+     */
+    record Ports(int clients, int peers, int elections, int http) {}
+
+    /**
+     * Writes the server's configuration and returns its command line.
+     *
+     * @param home the server's directory, with its data in {@code data}
+     * @param index the server's zero-based index
+     * @param ports the ports of all servers
+     */
+    List<String> command(Path home, int index, List<Ports> ports) throws IOException;
+
+    /** Returns whether the server accepts requests that need a leader. */
+    boolean serves(ServerProcess server);
+
+    /** Connects the workload's clients, spread evenly over the servers, and prepares it. */
+    LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException;
+}

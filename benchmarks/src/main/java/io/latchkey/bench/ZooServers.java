@@ -1,0 +1,62 @@
+package io.latchkey.bench;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Latchkey or ZooKeeper. Both read a zoo.cfg, so that they have the same settings.
+ *
+ * @param command the command line up to the configuration file
+ */
+record ZooServers(List<String> command, BenchEnsemble.Timing timing) implements ServerKind {
+    @Override
+    public List<String> command(Path home, int index, List<Ports> ports) throws IOException {
+        List<String> line = new ArrayList<>(command);
+        line.add(writeConfig(home, index, ports).toString());
+        return line;
+    }
+
+    private Path writeConfig(Path home, int index, List<Ports> ports) throws IOException {
+        StringBuilder cfg =
+                new StringBuilder("""
+                tickTime=%d
+                initLimit=%d
+                syncLimit=%d
+                minSessionTimeout=4000
+                maxSessionTimeout=40000
+                maxClientCnxns=0
+                clientPortListenBacklog=4096
+                admin.enableServer=false
+                4lw.commands.whitelist=srvr
+                """.formatted(timing.tickTimeMs(), timing.initLimit(), timing.syncLimit()));
+        Ports own = ports.get(index);
+        cfg.append("dataDir=")
+                .append(Files.createDirectories(home.resolve("data")))
+                .append('\n');
+        cfg.append("clientPort=").append(own.clients()).append('\n');
+        cfg.append("clientPortAddress=127.0.0.1\n");
+        cfg.append("admin.serverPort=").append(own.http()).append('\n'); // Used only if the admin server is enabled.
+        if (ports.size() > 1) {
+            for (int s = 0; s < ports.size(); s++) {
+                Ports each = ports.get(s);
+                cfg.append("server.%d=127.0.0.1:%d:%d%n".formatted(s + 1, each.peers(), each.elections()));
+            }
+            Files.writeString(home.resolve("data/myid"), Integer.toString(index + 1));
+        }
+        return Files.writeString(home.resolve("zoo.cfg"), cfg);
+    }
+
+    @Override
+    public boolean serves(ServerProcess server) {
+        return !server.mode().isEmpty();
+    }
+
+    @Override
+    public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
+        return ZkLoadGenerator.open(servers, workload);
+    }
+}

@@ -1,0 +1,52 @@
+package io.latchkey.client.internal.session;
+
+import io.latchkey.protocol.FieldReader;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A queued or in-flight request. */
+final class PendingRequest<R> {
+    final ZkRequest<R> request;
+    final @Nullable ServerSession scope;
+    final long queuedNanos;
+    private final Consumer<RequestResult<R>> callback;
+    private @Nullable ServerSession sentIn;
+    private long sentNanos;
+    private int xid;
+
+    PendingRequest(
+            ZkRequest<R> request,
+            @Nullable ServerSession scope,
+            long queuedNanos,
+            Consumer<RequestResult<R>> callback) {
+        this.request = request;
+        this.scope = scope;
+        this.queuedNanos = queuedNanos;
+        this.callback = callback;
+    }
+
+    long sentNanos() {
+        return sentNanos;
+    }
+
+    int xid() {
+        return xid;
+    }
+
+    void sent(int xid, @Nullable ServerSession serverSession, long nanos) {
+        this.xid = xid;
+        this.sentIn = serverSession;
+        this.sentNanos = nanos;
+    }
+
+    void complete(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
+        ResultCode code = error == 0 ? ResultCode.OK : ResultCode.of(error);
+        R reply = code == ResultCode.OK ? request.read(in, chroot) : null;
+        request.watchIn(watches, code);
+        callback.accept(new RequestResult<>(code, reply, zxid, sentIn));
+    }
+
+    void failed(ResultCode code) {
+        callback.accept(new RequestResult<>(code, null, 0, sentIn != null ? sentIn : scope));
+    }
+}
