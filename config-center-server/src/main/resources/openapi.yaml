@@ -1432,6 +1432,10 @@ paths:
           in: query
           description: Return only this lock. The list is empty if the lock has no holder and no waiters
           schema: {type: string}
+        - name: token
+          in: query
+          description: Return only locks with a holder or waiter that has this fencing token. Cannot be combined with `path`
+          schema: {type: string, pattern: "^[0-9]+$"}
         - name: order
           in: query
           description: Sort by name, or by queue length in descending order
@@ -1526,6 +1530,7 @@ paths:
                 entry: {type: string}
                 token: {$ref: "#/components/schemas/Zxid"}
                 reason: {type: string, minLength: 1, maxLength: 500}
+                waiterOnly: {type: boolean, default: false, description: "Fail with 409 if the entry holds the lock, for example because it acquired the lock after it was listed"}
       security: [{adminKey: []}, {}]
       responses:
         "200":
@@ -3340,6 +3345,7 @@ components:
               name: {type: string, description: The lock name}
               session: {$ref: "#/components/schemas/SessionId"}
               owner: {type: string}
+              held: {type: boolean, description: "True for a force-release, false if a waiter was removed from the queue"}
               author: {type: string}
               comment: {type: string}
               reason: {type: string}

@@ -240,6 +240,11 @@ public final class AuditWriteRule implements WriteRule {
         }
 
         private String detail(String path) {
+            ZNode forced = path.startsWith(FORCED_RELEASES) ? after.node(path) : null;
+            JsonObject fields = forced == null ? null : AuditRecord.parseFields(forced.data());
+            if (fields != null) {
+                return fields.getBoolean("held", true) ? "force release" : "waiter removed";
+            }
             boolean described = path.startsWith(SETTINGS)
                     || path.startsWith(AccessStore.USERS + "/")
                     || path.startsWith(AccessStore.ROLES + "/")

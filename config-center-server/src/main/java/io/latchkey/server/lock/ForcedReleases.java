@@ -10,6 +10,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -62,21 +63,33 @@ public record ForcedReleases(LocalTreeView view) {
         }
     }
 
+    /** Thrown if a waiter was to be removed, but the entry holds the lock. */
+    public static final class NotWaitingException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private NotWaitingException(String message) {
+            super(message, null, false, false);
+        }
+    }
+
     /**
-     * Force-releases the entry.
+     * Force-releases the entry, or removes it from the queue if it is waiting.
      *
+     * @param waiterOnly whether to fail with {@link NotWaitingException} if the entry holds the lock
      * @param caller the requester; must be trusted
      * @return a future completed on the event loop; fails with {@link NoSuchEntryException}, {@link
      *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
      *     {@link io.latchkey.server.replica.OverloadedException}
      */
-    public Future<ForcedRelease.Completed> perform(ReleaseRequest order, Caller caller) {
+    public Future<ForcedRelease.Completed> perform(ReleaseRequest order, boolean waiterOnly, Caller caller) {
         TraceLogContext trace = TraceLogContext.current();
         view.catchUp();
-        return attempt(order, caller, view.tree(), 1).onSuccess(done -> trace.runWith(() -> log(done.what())));
+        return attempt(order, waiterOnly, caller, view.tree(), 1)
+                .onSuccess(done -> trace.runWith(() -> log(done.what())));
     }
 
-    private Future<ForcedRelease.Completed> attempt(ReleaseRequest order, Caller caller, DataTree tree, int round) {
+    private Future<ForcedRelease.Completed> attempt(
+            ReleaseRequest order, boolean waiterOnly, Caller caller, DataTree tree, int round) {
         String entry = ZPath.child(order.path(), order.entry());
         boolean possible = order.entry().indexOf('/') < 0 && EntryName.parse(order.entry()) != null;
         ZNode node = possible ? tree.node(entry) : null;
@@ -85,16 +98,25 @@ public record ForcedReleases(LocalTreeView view) {
             return round > 1
                     ? Future.failedFuture(new NoSuchEntryException("the entry with fencing token " + order.token()
                             + " is no longer in the queue of " + order.path() + "; nothing was changed"))
-                    : view.sync().compose(synced -> attempt(order, caller, synced, round + 1));
+                    : view.sync().compose(synced -> attempt(order, waiterOnly, caller, synced, round + 1));
+        }
+        EntryQueue queue = tree.queue(order.path());
+        boolean held = queue.isGranted(order.entry());
+        if (held && waiterOnly) {
+            return Future.failedFuture(new NotWaitingException("the entry with fencing token " + order.token()
+                    + " is not waiting; it holds the lock " + order.path() + ", so nothing was changed"));
         }
         ForcedRelease record = new ForcedRelease(
-                order,
-                node.owner(),
-                LockInspector.entry(order.entry(), node).owner(),
-                tree.queue(order.path()).isGranted(order.entry()));
+                order, node.owner(), LockInspector.entry(order.entry(), node).owner(), held);
         Request.Create kept =
                 new Request.Create(PATH_PREFIX, record.encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
-        return view.submit(new Submission(0, 0, caller, null, deletion(tree, entry, node, kept)))
+        List<Request> ops = new ArrayList<>();
+        if (!held) {
+            // Fails the transaction if the waiter acquires the lock first, so that the next attempt sees a holder.
+            ops.add(new Request.Check(ZPath.child(order.path(), blocker(queue, order.entry())), Request.ANY_VERSION));
+        }
+        ops.addAll(deletion(tree, entry, node, kept).ops());
+        return view.submit(new Submission(0, 0, caller, null, new Request.Multi(ops)))
                 .compose(committed -> {
                     ErrorCode error = committed.result().error();
                     if (error == ErrorCode.OK) {
@@ -104,12 +126,28 @@ public record ForcedReleases(LocalTreeView view) {
                         return Future.failedFuture(
                                 new IllegalStateException("the forced release was rejected with " + error));
                     }
-                    return attempt(order, caller, committed.tree(), round + 1);
+                    return attempt(order, waiterOnly, caller, committed.tree(), round + 1);
                 });
     }
 
+    /** Returns the closest preceding entry that keeps a waiter from acquiring the lock. */
+    private static String blocker(EntryQueue queue, String waiter) {
+        List<String> names = queue.names();
+        boolean shared = isShared(waiter);
+        int i = names.indexOf(waiter) - 1;
+        while (shared && isShared(names.get(i))) {
+            i--;
+        }
+        return names.get(i);
+    }
+
+    private static boolean isShared(String name) {
+        EntryName entry = EntryName.parse(name);
+        return entry != null && entry.shared();
+    }
+
     /** Returns a request that deletes an entry and adds the record to those of its kind. */
-    static Request deletion(DataTree tree, String entry, ZNode node, Request.Create record) {
+    static Request.Multi deletion(DataTree tree, String entry, ZNode node, Request.Create record) {
         String folder = ZPath.parent(record.path());
         List<Request> ops = new ArrayList<>();
         if (tree.node(folder) == null) {

@@ -87,6 +87,15 @@ public final class LockInspector {
         return tree.queue(path).size() == 0 ? null : describe(tree, path, entriesMax);
     }
 
+    /** Returns whether a holder or waiter of the lock has this fencing token. */
+    public static boolean hasToken(DataTree tree, String path, long token) {
+        ZNode parent = tree.node(path);
+        return parent != null
+                && tree.queue(path).names().stream()
+                        .map(parent::child)
+                        .anyMatch(entry -> entry != null && entry.czxid() == token);
+    }
+
     private static LockQueue describe(DataTree tree, String path, int entriesMax) {
         EntryQueue queue = tree.queue(path);
         int held = queue.grantedCount();
@@ -121,7 +130,7 @@ public final class LockInspector {
         return entry != null && entry.kind() == EntryKind.WRITER ? LockMode.WRITER : LockMode.MUTEX;
     }
 
-    private static String owner(ZNode node) {
+    static String owner(ZNode node) {
         byte[] data = node.data();
         return data == null || data.length > OWNER_BYTES_MAX ? "" : new String(data, StandardCharsets.UTF_8);
     }

@@ -167,6 +167,11 @@ public final class LockMonitor extends VerticleBase {
         return tracker.grantedMs(entry, czxid, ctimeMs);
     }
 
+    /** Returns the owner from an earlier lock request of a session, or an empty string if unknown. Thread-safe. */
+    public String ownerOf(long session) {
+        return tracker.ownerOf(session);
+    }
+
     private final class Observer implements LoopObserver {
         private final LocalTreeView attached;
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks all locks incrementally and maintains their metrics. A transaction that changes no entry costs only a check of
  * the changed znode names, and each changed entry costs a few lookups. Confined to one thread, except for {@link
- * #grantedMs}.
+ * #grantedMs} and {@link #ownerOf}.
  */
 final class LockTracker {
     /** The marker that Latchkey clients write to an entry before deleting it at the maximum hold time. */
@@ -34,12 +34,17 @@ final class LockTracker {
     private static final int TOP = 10;
     /** The maximum number of grant times retained. Beyond it, the start of a hold that had to wait is unknown. */
     private static final int GRANTS_MAX = 100_000;
+    /** The maximum number of session owners retained, each of at most 200 bytes. */
+    private static final int OWNERS_MAX = 2_000;
 
     private final Map<String, Integer> waitingByQueue = new HashMap<>();
     /** The waiting entries, by session. */
     final WaitTable waits = new WaitTable();
     /** The grant times of entries that had to wait, by entry path. */
     private final Map<String, Long> granted = new ConcurrentHashMap<>();
+
+    /** The owner of each session's first observed entry, retained until the session ends. */
+    private final Map<Long, String> owners = new ConcurrentHashMap<>();
 
     private final Map<ReleaseCause, Long> ended = new EnumMap<>(ReleaseCause.class);
     private final DurationHistogram waitTimes = new DurationHistogram();
@@ -66,6 +71,7 @@ final class LockTracker {
         waitingByQueue.clear();
         waits.clear();
         granted.clear();
+        owners.keySet().removeIf(session -> tree.session(session) == null);
         seenFromZxid = tree.zxid();
         changes++;
         inUse = tree.queuePaths().size();
@@ -101,12 +107,14 @@ final class LockTracker {
         boolean forced = false;
         for (Change change : committed.changes()) {
             if (change instanceof Change.SessionClosed closed) {
+                owners.remove(closed.id());
                 sessionEnd = closed.expired() ? ReleaseCause.SESSION_EXPIRED : ReleaseCause.SESSION_CLOSED;
             } else if (change instanceof Change.Created created) {
                 forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
                 if (isEntry(created.path())) {
                     queues = queues == null ? new LinkedHashMap<>() : queues;
                     touched(queues, created.path()).created.add(created);
+                    rememberOwner(created.node());
                 }
             } else if (change instanceof Change.Deleted deleted && isEntry(deleted.path())) {
                 queues = queues == null ? new LinkedHashMap<>() : queues;
@@ -120,6 +128,17 @@ final class LockTracker {
         inUse = committed.tree().queuePaths().size();
         ReleaseCause end = sessionEnd != null ? sessionEnd : forced ? ReleaseCause.FORCED : null;
         queues.forEach((path, touched) -> apply(path, touched, before, committed, end));
+    }
+
+    private void rememberOwner(ZNode entry) {
+        if (entry.owner() != 0 && owners.size() < OWNERS_MAX) {
+            owners.computeIfAbsent(entry.owner(), session -> LockInspector.owner(entry));
+        }
+    }
+
+    /** Returns the owner that a session reported in a lock request, or an empty string. Thread-safe. */
+    String ownerOf(long session) {
+        return owners.getOrDefault(session, "");
     }
 
     private static QueueChange touched(Map<String, QueueChange> queues, String entry) {

@@ -62,6 +62,20 @@ class AuditWriteRuleTest {
     }
 
     @Test
+    void a_removed_waiter_is_distinguished_from_a_force_release() {
+        makeUser(leader, "ann", Role.ADMIN);
+        publish(leader, "/latchkey/forced-releases");
+        for (boolean held : List.of(true, false)) {
+            byte[] record = ("{\"held\": " + held + "}").getBytes(StandardCharsets.UTF_8);
+            leader.submit(new Request.Create(
+                    "/latchkey/forced-releases/", record, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+        }
+        assertThat(AuditTrail.newest(leader.tree(), record -> true, 2))
+                .extracting(record -> record.json().getString("detail"))
+                .containsExactly("waiter removed", "force release");
+    }
+
+    @Test
     void the_newest_stay_and_no_client_changes_them() {
         for (String name : List.of("ann", "ben", "cid", "dan", "eve")) {
             makeUser(leader, name, Role.ADMIN);

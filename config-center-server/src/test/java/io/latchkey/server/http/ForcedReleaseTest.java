@@ -88,6 +88,43 @@ class ForcedReleaseTest {
     }
 
     @Test
+    void removing_a_waiter_fails_once_it_holds_the_lock() {
+        lock("waiters", 3);
+        JsonObject second = wish("waiters", "lock-0000000001", "stuck").put("waiterOnly", true);
+        JsonObject third = wish("waiters", "lock-0000000002", "stuck").put("waiterOnly", true);
+        assertThat(json(take(third)).getBoolean("held")).isFalse();
+
+        server.submit(new Request.Delete("/locks/waiters/lock-0000000000", Request.ANY_VERSION));
+        assertThat(take(second).statusCode()).isEqualTo(409);
+        assertThat(queue("waiters")).containsExactly("lock-0000000001");
+    }
+
+    @Test
+    void a_waiting_reader_behind_another_reader_can_be_removed() {
+        lock("readers", 1);
+        for (int i = 0; i < 2; i++) {
+            server.submit(
+                    new Request.Create("/locks/readers/__READ__", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+        }
+        JsonObject last = wish("readers", "__READ__0000000002", "stuck").put("waiterOnly", true);
+        assertThat(take(last).statusCode()).isEqualTo(200);
+        assertThat(queue("readers")).containsExactly("lock-0000000000", "__READ__0000000001");
+    }
+
+    @Test
+    void a_lock_is_found_by_the_fencing_token_of_an_entry() {
+        lock("other", 1);
+        lock("wanted", 2);
+        JsonObject found = json(server.get("/api/v1/locks?limit=1&token=" + token("wanted", "lock-0000000001")));
+        assertThat(found.getInteger("total")).isEqualTo(1);
+        assertThat(found.getJsonArray("locks").getJsonObject(0).getString("name"))
+                .isEqualTo("wanted");
+        assertThat(server.get("/api/v1/locks?token=many").statusCode()).isEqualTo(400);
+        assertThat(server.get("/api/v1/locks?token=1&path=/locks/wanted").statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
     void it_is_kept_who_did_it_and_why() {
         lock("b", 2);
         HttpResponse<String> answer = server.post(

@@ -163,7 +163,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         JsonArray paths = new JsonArray();
         JsonArray holds = new JsonArray();
         JsonArray waits = new JsonArray();
-        String owner = "";
+        String owner = loop.locks().ownerOf(session.id());
         for (String path : ephemerals) {
             if (paths.size() >= EACH_MAX || !caller.canRead(path)) {
                 continue;

@@ -129,6 +129,7 @@ public final class TimelineRoutes {
                 .put("name", LockInspector.name(what.order().path()))
                 .put("session", ApiJson.session(what.session()))
                 .put("owner", what.owner())
+                .put("held", what.held())
                 .put("author", what.order().author())
                 .put("reason", what.order().reason());
     }

@@ -26,7 +26,7 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
     private static final String LIMIT = "limit";
     private static final int LIMIT_DEFAULT = 100;
     private static final int REASON_MAX = 500;
-    private static final Set<String> FIELDS = Set.of("path", "entry", "token", "reason");
+    private static final Set<String> FIELDS = Set.of("path", "entry", "token", "reason", "waiterOnly");
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -48,19 +48,20 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
     }
 
     private void release(ApiRequest request) {
-        ForcedReleases.ReleaseRequest order = order(request);
+        JsonObject body = request.json(FIELDS);
+        ForcedReleases.ReleaseRequest order = order(request, body);
+        boolean waiterOnly = BodyFields.isTrue(body, "waiterOnly");
         request.require(Action.ADMINISTER, Resource.path(order.path()));
         loop.requireServing();
         request.respond(loop.withTimeout(new ForcedReleases(loop.view())
-                        .perform(order, request.caller().caller()))
+                        .perform(order, waiterOnly, request.caller().caller()))
                 .map(done -> {
                     loop.reads().beforeExpose(done.zxid());
                     return ApiResponse.ok(json(done));
                 }));
     }
 
-    private static ForcedReleases.ReleaseRequest order(ApiRequest request) {
-        JsonObject json = request.json(FIELDS);
+    private static ForcedReleases.ReleaseRequest order(ApiRequest request, JsonObject json) {
         String reason = BodyFields.text(json, "reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
             throw ProblemException.badRequest(

@@ -32,6 +32,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
     private static final String ORDER = "order";
     private static final String LIMIT = "limit";
     private static final String PLACES = "places";
+    private static final String TOKEN = "token";
+    private static final long ANY_TOKEN = -1;
 
     private static final int LOCKS = 1_000;
     private static final int LOCKS_MAX = 1_000;
@@ -49,7 +51,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
                         PATH,
                         ORDER,
                         LIMIT,
-                        PLACES),
+                        PLACES,
+                        TOKEN),
                 Endpoint.of(GET, "/api/v1/locks/deadlocks", RequiredPermission.locks(Action.READ), this::deadlocks));
     }
 
@@ -62,6 +65,10 @@ public record LockViewRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest(
                     LIMIT + " multiplied by " + PLACES + " must not exceed " + ENTRIES_ALL_MAX);
         }
+        long token = request.query(TOKEN, ANY_TOKEN, "a fencing token");
+        if (path != null && token != ANY_TOKEN) {
+            throw ProblemException.badRequest(PATH + " and " + TOKEN + " are mutually exclusive");
+        }
         if (path != null) {
             request.require(Action.READ, Resource.path(path));
         }
@@ -69,7 +76,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 request,
                 tree -> ApiResponse.ok(
                         path == null
-                                ? all(request.caller(), tree, order, limit, entriesMax)
+                                ? all(request.caller(), tree, order, limit, entriesMax, token)
                                 : singleLock(tree, path, entriesMax)));
     }
 
@@ -88,9 +95,15 @@ public record LockViewRoutes(HttpLoopContext loop) {
         throw ProblemException.badRequest("order must be name or waiting, but is '" + order + "'");
     }
 
-    private JsonObject all(AuthenticatedCaller caller, DataTree tree, SortOrder order, int limit, int entriesMax) {
+    private JsonObject all(
+            AuthenticatedCaller caller, DataTree tree, SortOrder order, int limit, int entriesMax, long token) {
         LockInspector.QueueListing found = LockInspector.list(
-                tree, order, limit, entriesMax, path -> caller.isAllowed(Action.READ, Resource.path(path)));
+                tree,
+                order,
+                limit,
+                entriesMax,
+                path -> (token == ANY_TOKEN || LockInspector.hasToken(tree, path, token))
+                        && caller.isAllowed(Action.READ, Resource.path(path)));
         return respond(found.queues(), found.total(), found.complete());
     }
 

@@ -59,6 +59,8 @@ public final class ProblemException extends RuntimeException {
             return rejection.isMissing() ? notFound(detail) : conflict(detail);
         } else if (failure instanceof ForcedReleases.NoSuchEntryException gone) {
             return notFound(String.valueOf(gone.getMessage()));
+        } else if (failure instanceof ForcedReleases.NotWaitingException holding) {
+            return conflict(String.valueOf(holding.getMessage()));
         } else if (failure instanceof NotServingException notServing) {
             return notServing.outcomeUnknown() && writing ? outcomeUnknown() : notServing();
         } else if (failure instanceof ReadOnlyException) {
