@@ -300,7 +300,7 @@ public final class OidcRoutes {
                     <meta name="viewport" content="width=device-width, initial-scale=1">
                     <meta name="color-scheme" content="light dark">
                     <title>%s - Latchkey</title>
-                    <link rel="stylesheet" href="../../../css/app.css">
+                    <link rel="stylesheet" href="../../../css/all.css">
                     <dialog open class="door" aria-labelledby="door">
                       <header class="row"><span class="brand"><img src="../../../favicon.svg" alt="">Latchkey</span></header>
                       <form class="panel tight">
