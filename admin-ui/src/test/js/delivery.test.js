@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { overridingReleases, countByState, groupByGrayRelease, inlineValue, totalCount } from '../../main/resources/admin-ui/js/logic/delivery.js';
-import { clusterHealth } from '../../main/resources/admin-ui/js/logic/health.js';
+import { overridingReleases, countByState, groupByGrayRelease, recipientsOf, totalCount } from '../../main/resources/admin-ui/js/logic/delivery.js';
+import { clusterHealth, memberProblems, otherWarnings } from '../../main/resources/admin-ui/js/logic/health.js';
 
 const client = (/** @type {string} */ state, /** @type {import('../../main/resources/admin-ui/js/logic/delivery.js').GrayValue[]} */ ...grayValues) =>
   ({ state, zxid: '1', application: 'shop', instance: '', address: '', labels: {}, grayValues });
@@ -16,8 +16,8 @@ test('counts instances in every state', () => {
 test('groups instances by their effective gray release', () => {
   const six = { key: 'pool', release: 6, value: '222' };
   const clients = [client('gray', { key: 'pool', release: 7 }), client('gray', six), client('gray', six), client('applied')];
-  assert.deepEqual(groupByGrayRelease(clients), [{ release: 6, n: 2, value: '222' }, { release: 7, n: 1, value: undefined }]);
-  assert.deepEqual(groupByGrayRelease([client('gray', six, { key: 'size', release: 6, value: '1' })]), [{ release: 6, n: 1, value: undefined }]);
+  assert.deepEqual(groupByGrayRelease(clients), [{ release: 6, n: 2 }, { release: 7, n: 1 }]);
+  assert.deepEqual(groupByGrayRelease([client('gray', six, { key: 'size', release: 6, value: '1' })]), [{ release: 6, n: 1 }]);
 });
 
 test('finds the gray release that takes precedence for a shared key', () => {
@@ -26,10 +26,18 @@ test('finds the gray release that takes precedence for a shared key', () => {
   assert.deepEqual(all.map(one => overridingReleases(one, all).map(({ number }) => number)), [[], [1, 3], [1], []]);
 });
 
-test('inlines short values only', () => {
-  assert.equal(inlineValue({ value: '50', encoding: 'utf-8' }), '50');
-  for (const value of ['a\nb', 'x'.repeat(41), null]) assert.equal(inlineValue({ value, encoding: 'utf-8' }), '');
-  assert.equal(inlineValue({ value: 'AA==', encoding: 'base64' }), '');
+test('an instance is not a recipient if gray releases override all of its changed keys', () => {
+  const [canary, stable] = ['canary', 'stable'].map(instance => ({ instance, address: '::1', prefix: '' }));
+  const gray = [{ keys: [{ key: 'a' }], clients: [canary] }];
+  assert.deepEqual(recipientsOf([canary, stable], ['a'], gray), [stable]);
+  assert.deepEqual(recipientsOf([canary, stable], ['a', 'b'], gray), [canary, stable]);
+});
+
+test('reports a down server once, and does not report a leaderless server as catching up', () => {
+  const servers = [{ serverId: 1, kind: 'VOTER', role: 'LOOKING', state: 'synchronizing' }, { serverId: 2, kind: 'VOTER', role: 'UNKNOWN', state: 'down' }];
+  const status = { serverId: 1, serving: false, readOnly: false, role: 'LOOKING', servers, attention: ['server 2 is not connected', 'server 21 is slow'] };
+  assert.deepEqual(memberProblems(status).map(problem => problem.word), ['down']);
+  assert.deepEqual(otherWarnings(status), ['server 21 is slow']);
 });
 
 test('the cluster is healthy only if nothing needs attention', () => {

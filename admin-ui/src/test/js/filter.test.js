@@ -22,3 +22,8 @@ test('keeps a matching waiter deep in the queue, with its position', () => {
   assert.deepEqual(filterLocks(locks, 'billing', 3)[0].queue.map(e => e.place), [1, 2, 3, 4]);
   assert.deepEqual(filterLocks(locks, '', 3)[0].queue.map(e => e.place), [1, 2, 3]);
 });
+
+test('finds a lock by its fencing token, in decimal or as the Java client prints it', () => {
+  const held = ['4294967323', '4294967324'].map(token => ({ path: '/locks/a', name: 'a', holders: [{ session: '0x1', token }], queue: [] }));
+  for (const text of ['4294967323', '0x10000001b', '0x10000001b;a']) assert.deepEqual(filterLocks(held, text, 1).map(lock => lock.holders[0].token), ['4294967323']);
+});

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { shortNames } from '../../main/resources/admin-ui/js/logic/wait-cycle.js';
-import { applicationOf, instanceLabel, withOwnerLabels } from '../../main/resources/admin-ui/js/logic/instance-names.js';
+import { applicationOf, instanceLabel, shortNames, withOwnerLabels } from '../../main/resources/admin-ui/js/logic/instance-names.js';
 
 const session = { id: '0x1', application: 'billing', address: '/10.0.0.7:40112' };
 

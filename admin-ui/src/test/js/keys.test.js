@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { applyEvents, parentFolders, hasKey, toKeyList, splitMatch, filterKeys, treeRows } from '../../main/resources/admin-ui/js/logic/keys.js';
+import { sortNaturally, toKey, applyEvents, parentFolders, hasKey, toKeyList, splitMatch, filterKeys, treeRows } from '../../main/resources/admin-ui/js/logic/keys.js';
 
 const names = toKeyList(['b', 'a/y', 'a.txt', 'a/x/1', 'a']);
 const drawn = (/** @type {string[]} */ list, /** @type {string[]} */ open) =>
@@ -34,4 +34,8 @@ test('filters paths ignoring case and splits out the match', () => {
 test('lists the parent folders of a key', () => {
   assert.deepEqual(parentFolders('a/b/c'), ['a', 'a/b']);
   assert.deepEqual(parentFolders('a'), []);
+});
+
+test('the table sorts all keys naturally, before paging', () => {
+  assert.deepEqual(sortNaturally(toKeyList(['item-100', 'db/url', 'item-12', 'item-2'])).map(toKey), ['db/url', 'item-2', 'item-12', 'item-100']);
 });

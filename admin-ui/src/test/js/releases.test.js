@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { audienceOf, choiceOf, describeAudience, isEverybody, isNobody, NOTHING_CHOSEN, ruleFor, withTwins } from '../../main/resources/admin-ui/js/logic/audience.js';
+import { audienceOf, choiceOf, describeAudience, isBlank, NOTHING_CHOSEN } from '../../main/resources/admin-ui/js/logic/audience.js';
 import { blame } from '../../main/resources/admin-ui/js/logic/blame.js';
-import { cycleLayout } from '../../main/resources/admin-ui/js/logic/wait-cycle.js';
 import { heldVersion, labelsOf } from '../../main/resources/admin-ui/js/logic/delivery.js';
 import { formatOf } from '../../main/resources/admin-ui/js/logic/formats.js';
 import { formatDocument } from '../../main/resources/admin-ui/js/logic/format-document.js';
@@ -11,36 +10,23 @@ import { ownerOf } from '../../main/resources/admin-ui/js/logic/znode.js';
 
 const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
 
-test('an audience includes all instances by default', () => {
-  assert.ok(isEverybody(audienceOf(NOTHING_CHOSEN)));
-  const some = audienceOf({ percent: '10', labels: { zone: 'a', stage: '' }, addresses: '10.0.0.1, 10.1.0.0/16' });
-  assert.deepEqual(some, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'] });
-  assert.equal(describeAudience(some), '10 %, zone=a, 10.0.0.1, 10.1.0.0/16');
-  assert.deepEqual(audienceOf(choiceOf(some)), some);
-  assert.ok(!isEverybody(some));
+test('converts between the audience form and the API', () => {
+  const rule = audienceOf({ percent: '10', labels: { zone: 'a', stage: '' }, addresses: '10.0.0.1, 10.1.0.0/16', instances: [] });
+  assert.deepEqual(rule, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'] });
+  assert.equal(describeAudience(rule), '10%, zone=a, 10.0.0.1, 10.1.0.0/16');
+  assert.deepEqual(audienceOf(choiceOf(rule)), rule);
+  assert.deepEqual(audienceOf(choiceOf({ instances: ['pod-2'] })).instances, ['pod-2']);
 });
 
-test('derives a rule for the selected instances', () => {
-  const on = (/** @type {string} */ address, /** @type {Record<string, string>} */ labels) => ({ address, labels });
-  const [a, b, c, d] = [on('10.0.0.1', { zone: 'x' }), on('10.0.0.2', { zone: 'x' }), on('10.0.0.2', { zone: 'y', canary: '1' }), on('10.0.0.2', { zone: 'y' })];
-  const all = [a, b, c, d];
-  const ruleOf = (/** @type {typeof all} */ ...chosen) => describeAudience(audienceOf(ruleFor(chosen, all).choice));
-  assert.equal(ruleOf(a), '10.0.0.1');
-  assert.equal(ruleOf(a, b), 'zone=x');
-  assert.equal(ruleOf(c), 'canary=1');
-  assert.equal(ruleOf(b), 'zone=x, 10.0.0.2');
-  assert.deepEqual(ruleFor([d], all).others, [c]);
-  assert.ok(isNobody(ruleFor([], all).choice));
-});
-
-test('selects instances with identical addresses and labels together', () => {
-  const [a, b, c] = [{ address: '::1', labels: { x: '1', y: '2' } }, { address: '::1', labels: { y: '2', x: '1' } }, { address: '::1', labels: {} }];
-  assert.deepEqual(withTwins([a], [a, b, c]), [a, b]);
+test('an audience without a restriction is blank', () => {
+  assert.ok(isBlank(audienceOf(NOTHING_CHOSEN)));
+  assert.ok(isBlank(audienceOf({ ...NOTHING_CHOSEN, percent: '100', labels: { zone: '' } })));
+  assert.ok(!isBlank({ instances: ['pod-2'] }) && !isBlank({ percent: 10 }));
 });
 
 test('attributes each line to a version', () => {
-  const told = blame([{ version: 1, text: 'a\nb\nc\n' }, { version: 2, text: 'a\nB\nc\n' }, { version: 4, text: 'new\na\nB\n' }]);
-  assert.deepEqual(told.map(one => `${one.version}${one.line}`), ['4new\n', '1a\n', '2B\n']);
+  const lines = blame([{ version: 1, text: 'a\nb\nc\n' }, { version: 2, text: 'a\nB\nc\n' }, { version: 4, text: 'new\na\nB\n' }]);
+  assert.deepEqual(lines.map(one => `${one.version}${one.line}`), ['4new\n', '1a\n', '2B\n']);
 });
 
 test('finds the version that an instance has from its zxid', () => {
@@ -104,15 +90,6 @@ test('maps a znode to its key or lock', () => {
   assert.deepEqual(ownerOf('/config/orders/db/url'), { kind: 'key', name: 'orders/db/url', place: ['config', 'orders', 'db/url'] });
   assert.deepEqual(ownerOf('/locks/orders/17/_c_25017594-lock-0000000000'), { kind: 'lock', name: 'orders/17', place: ['locks', '/locks/orders/17'] });
   assert.equal(ownerOf('/app/x'), null);
-});
-
-test('cycle arrows connect consecutive nodes without touching them', () => {
-  const room = { width: 400, height: 200, gap: 40 };
-  const [first, second] = cycleLayout(2, room);
-  assert.ok(first.x < second.x);
-  assert.ok(first.from.x > first.x && first.to.x < second.x);
-  assert.notEqual(Math.round(first.bend.y), Math.round(second.bend.y));
-  for (const point of cycleLayout(5, room)) assert.ok(point.x >= 39 && point.x <= 361 && point.y >= 39 && point.y <= 161);
 });
 
 test('splits oversized plans into several releases', () => {

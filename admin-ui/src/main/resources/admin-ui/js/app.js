@@ -1,18 +1,18 @@
 // Application shell: navigation, search, cluster health and toasts.
 import { html, render, useEffect, useState } from '../vendor/ui.js';
-import { initIdentity, me, signInNeeded } from './identity.js';
-import { language, setLanguage, t } from './i18n.js';
-import { health, link, route, applyTheme, toast, toasts, watchCluster } from './state.js';
+import { OpenPortWarning } from './access/client-port.js';
 import { Account } from './components/account.js';
 import { AdminKeyPrompt } from './components/admin-key-prompt.js';
-import { Preferences } from './components/preferences.js';
 import { Icon } from './components/icon.js';
 import { Popup } from './components/popup.js';
+import { Preferences } from './components/preferences.js';
 import { SignIn } from './components/sign-in.js';
 import { Skeleton } from './components/skeleton.js';
-import { OpenPortWarning } from './access/client-port.js';
+import { language, setLanguage, t } from './i18n.js';
+import { initIdentity, me, signInNeeded } from './identity.js';
 import { NotFoundPage } from './pages/not-found.js';
-import { SearchButton, Search } from './search/search.js';
+import { Search, SearchButton } from './search/search.js';
+import { applyTheme, health, link, route, toast, toasts, watchCluster } from './state.js';
 
 /** Pages are loaded on demand. */
 const PAGES = {

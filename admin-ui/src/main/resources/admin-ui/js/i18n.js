@@ -47,6 +47,11 @@ export const formatMinute = ms => format(Intl.DateTimeFormat, { hour: '2-digit',
 /** Formats epoch milliseconds as a date and time. */
 export const formatDateTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium' }).format(ms);
 
+export const formatZonedTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'long' }).format(ms);
+
+/** The browser's time zone, such as Asia/Shanghai. */
+export const timeZone = () => format(Intl.DateTimeFormat, {}).resolvedOptions().timeZone;
+
 export const formatDate = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium' }).format(ms);
 
 export const formatTime = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }).format(ms);

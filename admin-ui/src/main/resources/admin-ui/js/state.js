@@ -1,10 +1,10 @@
 // Global state: route, theme, author, toasts and cluster status.
 import { computed, signal, useEffect } from '../vendor/ui.js';
 import * as api from './api.js';
-import { signInNeeded } from './identity.js';
 import { t } from './i18n.js';
-import { withQuery, parseRoute, withoutQuery } from './logic/routes.js';
+import { signInNeeded } from './identity.js';
 import { clusterHealth } from './logic/health.js';
+import { parseRoute, withoutQuery, withQuery } from './logic/routes.js';
 
 export { link } from './logic/routes.js';
 

@@ -1,13 +1,13 @@
 // The audit log. Filters are stored in the URL so that other pages can link to a filtered view.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
-import { ACTIONS, parseAuditDetail, parseKeyTarget, recordTargets, parseTimeFilter } from '../logic/access.js';
-import { toCsv, toJsonLines, sortableTime } from '../logic/csv.js';
-import { matches } from '../logic/filter.js';
-import { usePolled } from '../hooks/requests.js';
 import { saveFile } from '../components/file-buttons.js';
 import { Popup } from '../components/popup.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
+import { ACTIONS, parseAuditDetail, parseKeyTarget, parseTimeFilter, recordTargets } from '../logic/access.js';
+import { sortableTime, toCsv, toJsonLines } from '../logic/csv.js';
+import { matches } from '../logic/filter.js';
 import { link, route, toast } from '../state.js';
 import { AccessTable } from './shared.js';
 

@@ -1,13 +1,13 @@
 // Anonymous access to the client port: its status, and the dialogs that disable and restore it.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { me } from '../identity.js';
-import { formatNumber, t } from '../i18n.js';
-import { ANONYMOUS, areDefaultAnonymousRules, clientPortState, WHEN_OPEN } from '../logic/access.js';
-import { cluster, link, toast } from '../state.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
 import { Dialog } from '../components/dialog.js';
 import { usePermission } from '../hooks/permission.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { formatNumber, t } from '../i18n.js';
+import { me } from '../identity.js';
+import { ANONYMOUS, areDefaultAnonymousRules, clientPortState, WHEN_OPEN } from '../logic/access.js';
+import { cluster, link, toast } from '../state.js';
 
 const SECONDS = 60;
 const CLIENTS_SECONDS = 5;

@@ -1,8 +1,8 @@
 // Checks a permission and shows the rule that determined the result.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
 import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
 
 const VERBS = ['read', 'write', 'lock', 'administer'];
 

@@ -1,14 +1,14 @@
 // Role management. Built-in roles are read-only.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { ANONYMOUS, permissionGrid, parseRules, writeOnlyTargets } from '../logic/access.js';
-import { useNamespaces } from '../config/namespaces.js';
-import { toast } from '../state.js';
-import { useSubmit } from '../hooks/requests.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
-import { RowAction, AccessTable } from './shared.js';
+import { useNamespaces } from '../config/namespaces.js';
+import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { ANONYMOUS, parseRules, permissionGrid, writeOnlyTargets } from '../logic/access.js';
+import { toast } from '../state.js';
+import { AccessTable, RowAction } from './shared.js';
 
 const AREAS = ['config', 'locks', 'tree', 'cluster'];
 

@@ -18,15 +18,22 @@ export function AccessTable({ title, columns, rows, empty }) {
 export const RowAction = ({ name, of, danger, onClick }) => html`<button type="button" class=${danger ? 'plain danger' : 'plain'}
   aria-label=${`${t(`access.${name}`)} ${of}`} onClick=${onClick}>${t(`access.${name}`)}</button>`;
 
-/** @param all assignable roles @param given currently assigned roles */
-export const RoleCheckboxes = ({ all, given = [] }) => html`<fieldset><legend>${t('access.roles')}</legend>
-  <div class="row">${[...new Set([...all, ...given])].map(role => html`<label class="whole"><input type="checkbox" name="role" value=${role}
-    defaultChecked=${given.includes(role)} /> ${role}</label>`)}</div></fieldset>`;
+const DESCRIBED = ['admin', 'publisher', 'editor', 'viewer', 'service'];
 
-/** Assigns the built-in editor role of a namespace, which the role list does not include. */
-export const NamespaceEditorField = ({ namespaces }) => html`<label class="field"><span>${t('access.edits')}</span>
-  <select name="role"><option value="">–</option>
-    ${namespaces.map(({ name }) => html`<option value=${editorRole(name)}>${name}</option>`)}</select></label>`;
+const RoleCheckbox = ({ role, given, children }) => html`<label class="choice"><input type="checkbox" name="role" value=${role} defaultChecked=${given.includes(role)} />
+  <span>${children}</span></label>`;
+
+/**
+ * Role checkboxes. The editor roles of single namespaces come first, because the built-in roles apply to all namespaces.
+ * @param all assignable roles @param given currently assigned roles @param namespaces for which to offer an editor role
+ */
+export function RoleCheckboxes({ all, given = [], namespaces = /** @type {{name: string}[]} */ ([]) }) {
+  const editorRoles = namespaces.map(({ name }) => editorRole(name));
+  return html`${namespaces.length > 0 && html`<fieldset><legend>${t('access.edits.several')}</legend><div class="row namespace-roles">
+      ${namespaces.map(({ name }) => html`<${RoleCheckbox} key=${name} role=${editorRole(name)} given=${given}>${name}</${RoleCheckbox}>`)}</div></fieldset>`}
+    <fieldset><legend>${t('access.roles')}</legend>${[...new Set([...all, ...given])].filter(role => !editorRoles.includes(role)).map(role => html`
+      <${RoleCheckbox} key=${role} role=${role} given=${given}>${role} <span class="quiet">${DESCRIBED.includes(role) && `– ${t(`roles.about.${role}`)}`}</span></${RoleCheckbox}>`)}</fieldset>`;
+}
 
 /** @param {any} form @return {string[]} */
 export const selectedRoles = form => [...new Set(new FormData(form).getAll('role').map(String).filter(Boolean))];

@@ -1,13 +1,13 @@
 // Access token management.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Dialog } from '../components/dialog.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
 import { formatDateTime, t } from '../i18n.js';
 import { TOKEN_LIFETIMES, tokenRequest } from '../logic/access.js';
 import { toast } from '../state.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
-import { ConfirmDialog } from '../components/confirm-dialog.js';
-import { Dialog } from '../components/dialog.js';
-import { RowAction, roleBadges, RoleCheckboxes, selectedRoles, AccessTable } from './shared.js';
+import { AccessTable, roleBadges, RoleCheckboxes, RowAction, selectedRoles } from './shared.js';
 
 const SECONDS = 15;
 

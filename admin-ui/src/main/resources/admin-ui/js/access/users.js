@@ -1,14 +1,14 @@
 // User management.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { useNamespaces } from '../config/namespaces.js';
-import { link, toast } from '../state.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
-import { NewPasswordFields, confirmedPassword } from '../components/password-fields.js';
-import { RowAction, roleBadges, NamespaceEditorField, RoleCheckboxes, selectedRoles, AccessTable } from './shared.js';
+import { confirmedPassword, NewPasswordFields } from '../components/password-fields.js';
+import { useNamespaces } from '../config/namespaces.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { link, toast } from '../state.js';
+import { AccessTable, roleBadges, RoleCheckboxes, RowAction, selectedRoles } from './shared.js';
 
 const SECONDS = 15;
 const auditOf = name => `${link('access', 'audit')}?who=${encodeURIComponent(name)}`;
@@ -94,8 +94,7 @@ function UserDialog({ user, names, roles, onClose, onDone }) {
     <form onSubmit=${submit}>
       ${!user && html`<label class="field"><span>${t('signin.name')}</span>
         <input name="user" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck=${false} /></label>`}
-      ${!user && html`<${NamespaceEditorField} namespaces=${namespaces ?? []} />`}
-      <${RoleCheckboxes} all=${roles} given=${user?.roles} />
+      <${RoleCheckboxes} all=${roles} given=${user?.roles} namespaces=${namespaces ?? []} />
       ${user && html`
         <${LinkedAccountField} user=${user} names=${names} />
         <label><input name="disabled" type="checkbox" defaultChecked=${user.disabled} /> ${t('users.disable')}</label>

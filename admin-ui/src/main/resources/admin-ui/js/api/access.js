@@ -1,5 +1,5 @@
 // Authentication and authorization endpoints.
-import { callAsAdmin, call, forgetAdminKey, json, send, TIMEOUT_MS } from './transport.js';
+import { call, callAsAdmin, forgetAdminKey, json, send, TIMEOUT_MS } from './transport.js';
 
 export const me = () => send('GET', '/access/me', { silentMs: TIMEOUT_MS });
 export const signIn = async (user, password) => {

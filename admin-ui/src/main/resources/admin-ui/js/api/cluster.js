@@ -1,7 +1,9 @@
 // Cluster, session and znode endpoints.
-import { callAsAdmin, call, json, query, TIMEOUT_MS } from './transport.js';
+import { call, callAsAdmin, json, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
+/** The client ports of this server. A port is negative if it is disabled. */
+export const ports = () => call('GET', '/ports');
 /** Recent events, as observed by this server. */
 export const timeline = limit => call('GET', `/cluster/timeline${query({ limit })}`);
 export const metrics = () => call('GET', '/cluster/figures');

@@ -1,8 +1,8 @@
 // Namespace, key and version endpoints.
 import { toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
+import { authorHeaders, call, json, query, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
-import { call, versionHeaders, json, send, query, authorHeaders } from './transport.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
 const keyPath = (ns, key) => `${namespacePath(ns)}/keys/${segments(key)}`;
@@ -24,7 +24,7 @@ export const value = (ns, key, signal) => call('GET', keyPath(ns, key), { signal
 export const values = async ns => (await valuesAt(ns)).entries;
 
 /**
- * Loads all values at a point in time. `unknown` lists the keys whose value at that time is no longer retained.
+ * Loads all values at a point in time. `unknown` lists the keys whose value at that time is no longer retained, and `gray` the gray releases that were active.
  * @param {string} ns
  * @param {string} [at]
  */
@@ -32,12 +32,14 @@ export async function valuesAt(ns, at) {
   const entries = [];
   let after = '';
   let page;
+  let gray;
   do {
     page = await call('GET', `${namespacePath(ns)}/values${query({ after, at, partly: at && 1 })}`);
     entries.push(...page.entries);
+    gray ??= { active: page.activeGray ?? [], complete: page.activeGrayComplete !== false };
     after = page.next ?? '';
   } while (after);
-  return { entries, unknown: /** @type {string[]} */ (page.unknown ?? []) };
+  return { entries, gray, unknown: /** @type {string[]} */ (page.unknown ?? []) };
 }
 /** Loads up to `limit` values after the given key. */
 export const valuesAfter = (ns, { after, limit }) => call('GET', `${namespacePath(ns)}/values${query({ after, limit })}`);
@@ -49,16 +51,13 @@ export const history = (ns, key) => call('GET', `${namespacePath(ns)}/history/${
 export const revision = (ns, key, version) => call('GET', `${namespacePath(ns)}/history/${segments(key)}?version=${version}`);
 export const deletedKeys = (ns, limit) => call('GET', `${namespacePath(ns)}/deleted?limit=${limit}`);
 
-/** Loads one page of keys with their metadata. */
-export const keyPage = (ns, limit, after) => call('GET', `${namespacePath(ns)}/keys${query({ limit, after })}`);
-
-/** Loads all key names of a namespace. */
+/** Loads the metadata of all keys of a namespace. */
 export async function keys(ns, signal) {
   const all = [];
   let after = '';
   do {
     const page = await call('GET', `${namespacePath(ns)}/keys${query({ limit: 1000, after })}`, { signal });
-    for (const { key } of page.keys) all.push(key);
+    all.push(...page.keys);
     after = page.next ?? '';
   } while (after);
   return all;

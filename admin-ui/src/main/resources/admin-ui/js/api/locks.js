@@ -1,10 +1,17 @@
 // Lock and election endpoints.
-import { callAsAdmin, call, json, authorHeaders } from './transport.js';
+import { authorHeaders, call, callAsAdmin, json } from './transport.js';
 
 export const locks = (order, limit, places) => call('GET', `/locks?order=${order}&limit=${limit}&places=${places}`);
+/** Like `locks`, but also finds the lock with the fencing token `token`, if given, beyond the limit. */
+export async function findLocks(token, order, limit, places) {
+  const [page, exact] = await Promise.all([locks(order, limit, places), token ? call('GET', `/locks?token=${token}&limit=100&places=1000`) : { locks: [] }]);
+  return { ...page, locks: [...exact.locks, ...page.locks.filter(one => !exact.locks.some(({ path }) => path === one.path))] };
+}
+
 export const lock = path => call('GET', `/locks?path=${encodeURIComponent(path)}&places=1000`);
-export const forceRelease = (path, entry, token, reason, author) => {
-  const { headers, body } = json({ path, entry, token, reason });
+/** @param {{path: string, entry: string, token: string, reason: string, waiterOnly: boolean}} request `waiterOnly` fails if the entry holds the lock */
+export const forceRelease = (request, author) => {
+  const { headers, body } = json(request);
   return callAsAdmin('POST', '/locks/forced-releases', { headers: { ...headers, ...authorHeaders(author, '') }, body });
 };
 export const deadlocks = () => call('GET', '/locks/deadlocks');

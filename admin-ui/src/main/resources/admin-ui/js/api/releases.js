@@ -1,9 +1,9 @@
 // Release, gray release, draft and delivery endpoints.
 import { toBase64, toBytes } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
+import { contentTypeHeader, draftPath } from './config.js';
+import { authorHeaders, call, json, query, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
-import { draftPath, contentTypeHeader } from './config.js';
-import { call, versionHeaders, json, query, authorHeaders } from './transport.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
 
@@ -20,6 +20,17 @@ export function toChange(key, content) {
 
 const releasesPath = ns => `${namespacePath(ns)}/releases`;
 export const releases = (ns, limit, before) => call('GET', `${releasesPath(ns)}${query({ limit, before })}`);
+/** Loads the gray release events of a key, from the newest back to about `sinceMs`. The server lists them with the releases. */
+export async function grayEventsOf(ns, key, sinceMs) {
+  const events = [];
+  let page;
+  do {
+    page = await releases(ns, 200, page?.next);
+    events.push(...(page.grayEvents ?? []).filter(event => event.keys.includes(key)));
+  } while (page.next && page.releases.at(-1)?.timeMs >= sinceMs);
+  return events;
+}
+
 export const release = (ns, number) => call('GET', `${releasesPath(ns)}/${number}`);
 /**
  * @param {string} ns
@@ -57,8 +68,11 @@ export const grayRelease = (ns, number) => call('GET', grayPath(ns, number));
 /** @param {string} ns @param {object} request @param {AbortSignal} [signal] */
 export const startGray = (ns, request, signal) => call('POST', grayPath(ns), { ...json(request), signal });
 /** @param version expected version of the gray release */
-export const changeAudience = (ns, number, version, audience) => call('PUT', grayPath(ns, number), json({ ...audience, version }));
-export const abortGray = (ns, number) => call('DELETE', grayPath(ns, number));
+export const changeAudience = (ns, number, version, audience, author = '') => {
+  const { headers, body } = json({ ...audience, version });
+  return call('PUT', grayPath(ns, number), { headers: { ...headers, ...authorHeaders(author, '') }, body });
+};
+export const abortGray = (ns, number, author) => call('DELETE', grayPath(ns, number), { headers: authorHeaders(author, '') });
 /** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: the expected current version of each key */
 export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 

@@ -1,6 +1,6 @@
 // Remote cluster endpoints, proxied by this server. The user's permissions in the remote cluster apply.
+import { call, json, Problem, remoteTokens, send } from './transport.js';
 import { clusterPath } from './urls.js';
-import { call, json, send, Problem, remoteTokens } from './transport.js';
 
 export const remoteClusters = () => call('GET', '/clusters');
 export const remoteIdentity = cluster => send('GET', `${clusterPath(cluster)}/me`);

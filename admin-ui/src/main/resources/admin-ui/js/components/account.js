@@ -1,12 +1,12 @@
 // Account dialog: current user, password change and sign-out.
 import { html, useState } from '../../vendor/ui.js';
-import { changePassword, me, signOut } from '../identity.js';
-import { t } from '../i18n.js';
-import { passwordErrorKey } from '../logic/access.js';
-import { unsavedWork, toast } from '../state.js';
 import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { changePassword, me, signOut } from '../identity.js';
+import { passwordErrorKey } from '../logic/access.js';
+import { toast, unsavedWork } from '../state.js';
 import { Dialog } from './dialog.js';
-import { NewPasswordFields, confirmedPassword } from './password-fields.js';
+import { confirmedPassword, NewPasswordFields } from './password-fields.js';
 
 export function Account() {
   const [open, setOpen] = useState(false);

@@ -1,6 +1,6 @@
 import { html } from '../../vendor/ui.js';
-import { me } from '../identity.js';
 import { t } from '../i18n.js';
+import { me } from '../identity.js';
 import { author, setAuthor } from '../state.js';
 
 /** The author of a change: the signed-in user, or a text field if authentication is disabled. */

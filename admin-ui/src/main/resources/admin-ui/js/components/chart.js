@@ -1,6 +1,6 @@
 // Time-series chart. uPlot is loaded on first use.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
-import { formatRecent, formatMinute, formatNumber } from '../i18n.js';
+import { formatMinute, formatNumber, formatRecent } from '../i18n.js';
 
 const HEIGHT_PX = 110;
 /** Shorter drags are treated as accidental. */

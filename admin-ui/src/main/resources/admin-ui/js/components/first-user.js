@@ -1,12 +1,12 @@
 // Creates the first user, which enables authentication.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { me, signIn } from '../identity.js';
-import { t } from '../i18n.js';
-import { link } from '../state.js';
 import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { me, signIn } from '../identity.js';
+import { link } from '../state.js';
 import { Dialog } from './dialog.js';
-import { NewPasswordFields, confirmedPassword } from './password-fields.js';
+import { confirmedPassword, NewPasswordFields } from './password-fields.js';
 
 /** Shown while no users exist. */
 export function FirstUserBanner() {

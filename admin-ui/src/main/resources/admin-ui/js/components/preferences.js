@@ -1,6 +1,6 @@
 import { html } from '../../vendor/ui.js';
 import { language, languages, setLanguage, t } from '../i18n.js';
-import { theme, setTheme } from '../state.js';
+import { setTheme, theme } from '../state.js';
 
 /** Language and theme selectors. */
 export function Preferences() {

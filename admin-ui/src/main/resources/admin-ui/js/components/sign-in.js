@@ -1,13 +1,13 @@
 // The sign-in page. It overlays the current page, which keeps its state.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { isUserActive } from '../api.js';
-import { me, signInNeeded, ssoAvailable, signIn } from '../identity.js';
+import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
+import { me, signIn, signInNeeded, ssoAvailable } from '../identity.js';
 import { signInErrorKey } from '../logic/access.js';
 import { unsavedWork } from '../state.js';
-import { useSubmit } from '../hooks/requests.js';
-import { Preferences } from './preferences.js';
 import { Download } from './file-buttons.js';
+import { Preferences } from './preferences.js';
 
 /** Lets a user who can no longer sign in download unsaved edits. Hidden after inactivity, because a different person may be present. */
 function Unsaved() {

@@ -1,11 +1,13 @@
-// Side-by-side diff of two values. Binary values show their size.
-import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+// Side-by-side diff of two values. Secrets are masked until revealed, and binary values show their size.
+import { html, useEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
+import { languageOf } from '../editor/preload.js';
 import { formatNumber, t } from '../i18n.js';
 import { toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
-import { languageOf } from '../editor/preload.js';
+import { maskSecrets } from '../logic/secrets.js';
 import { Download } from './file-buttons.js';
 import { Icon } from './icon.js';
+import { DifferenceCount, useReveal } from './value.js';
 
 export const sizeOf = content => formatNumber(toBytes(content).length);
 
@@ -21,11 +23,16 @@ export function ValueDiff({ name, before, after, labels }) {
   const [below, setBelow] = useState(0);
   const [differences, setDifferences] = useState(0);
   const texts = isText(before) && isText(after);
+  const [revealed, reveal] = useReveal(name);
+  const plain = texts ? [before.value, after.value] : [];
+  const masked = useMemo(() => maskSecrets(name, plain), [name, texts, before.value, after.value]);
+  const [left, right] = revealed ? plain : masked;
   useEffect(() => {
-    if (texts) view.current.texts = { before: before.value, after: after.value, language: languageOf(name, after.value) };
-  }, [before.value, after.value, texts]);
+    if (texts) view.current.texts = { before: left, after: right, language: languageOf(name, after.value) };
+  }, [left, right, texts]);
   return html`<div class="compare">
-    <div class="sides quiet"><span>${labels[0]}</span><span class="row">${labels[1]}<span class="spacer"></span>
+    <div class="sides quiet"><span>${labels[0]}</span><span class="row">${labels[1]}<${DifferenceCount} a=${before} b=${after} /><span class="spacer"></span>
+      ${masked.some((text, i) => text !== plain[i]) && reveal}
       ${texts && differences > 1 && html`<button type="button" class="plain" aria-label=${t('diff.previous')} title=${t('diff.previous')} onClick=${() => view.current.showPrevious()}><${Icon} name="up" /></button>
         <button type="button" class="plain" aria-label=${t('diff.next')} title=${t('diff.next')} onClick=${() => view.current.showNext()}><${Icon} name="down" /></button>`}</span></div>
     ${texts ? html`<diff-view ref=${view} label-before=${labels[0]} label-after=${labels[1]}

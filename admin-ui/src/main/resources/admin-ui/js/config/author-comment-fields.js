@@ -1,6 +1,6 @@
 import { html } from '../../vendor/ui.js';
-import { t } from '../i18n.js';
 import { AuthorField } from '../components/author-field.js';
+import { t } from '../i18n.js';
 
 export const AuthorCommentFields = ({ comment, onComment, required }) => html`<div class="signature">
   <${AuthorField} />

@@ -1,11 +1,14 @@
 // Blame view: the author and time of each line.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { Skeleton } from '../components/skeleton.js';
+import { useReveal } from '../components/value.js';
 import { t } from '../i18n.js';
 import { blame } from '../logic/blame.js';
 import { isText } from '../logic/draft.js';
-import { Age } from '../components/age.js';
-import { Skeleton } from '../components/skeleton.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { maskSecrets } from '../logic/secrets.js';
 
 /** Maximum number of versions to load. Older lines are attributed to the oldest loaded version. */
 const READ_MAX = 50;
@@ -14,6 +17,7 @@ const READ_MAX = 50;
 export function Blame({ ns, name, revisions }) {
   const [attributed, setAttributed] = useState(/** @type {{version: number, line: string}[]|null} */ (null));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
+  const [revealed, reveal] = useReveal(name);
   useEffect(() => {
     let gone = false;
     const read = async () => {
@@ -31,10 +35,13 @@ export function Blame({ ns, name, revisions }) {
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!attributed) return html`<${Skeleton} />`;
   const by = new Map(revisions.map(revision => [revision.version, revision]));
-  return html`<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version, line }, i) => {
+  const text = attributed.map(({ line }) => line).join('');
+  const [masked] = maskSecrets(name, [text]);
+  const lines = (revealed ? text : masked).split(/\r?\n/);
+  return html`${masked !== text && html`<p>${reveal}</p>`}<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version }, i) => {
     const first = i === 0 || attributed[i - 1].version !== version;
     const revision = by.get(version);
     return html`<tr class=${first ? 'first' : ''} title=${revision?.comment}><td class="quiet">${first && html`${version} ${revision?.author}`}</td>
-      <td class="quiet">${first && revision && html`<${Age} ms=${revision.timeMs} />`}</td><td class="num quiet">${i + 1}</td><td>${line.replace(/\r?\n$/, '')}</td></tr>`;
+      <td class="quiet">${first && revision && html`<${Age} ms=${revision.timeMs} />`}</td><td class="num quiet">${i + 1}</td><td>${escapeInvisible(lines[i] ?? '')}</td></tr>`;
   })}</tbody></table></div>`;
 }

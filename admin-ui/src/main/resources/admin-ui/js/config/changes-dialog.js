@@ -1,17 +1,18 @@
-// Confirms changes to several keys, such as a promotion or a point-in-time restore.
+// Confirms changes to several keys, such as edited rows, a promotion or a point-in-time restore.
 import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { currentValue } from '../hooks/live-values.js';
+import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { stepOf } from '../logic/plan.js';
-import { useSubmit } from '../hooks/requests.js';
-import { Dialog } from '../components/dialog.js';
-import { currentValue } from '../hooks/live-values.js';
 import { author, toast } from '../state.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
 import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { colorOf, namespaceOf } from './namespaces.js';
 import { PlanTable, usePublishSteps } from './plan-table.js';
-import { AuthorCommentFields } from './author-comment-fields.js';
+import { AllRecipients } from './recipients.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 
@@ -70,6 +71,7 @@ export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, on
   return html`<${Dialog} title=${title} onClose=${onClose}><form onSubmit=${submit}>
     <p><strong class="ns" data-color=${colorOf(to)}>${t('carry.text', { to, changed: count('changed'), fresh: count('new'), gone: count('gone') })}</strong></p>
     <${PlanTable} key=${late.key} steps=${steps} label=${title} open=${late.key || (steps.length === 1 ? steps[0].key : '')} />
+    <${AllRecipients} ns=${to} keys=${steps.map(step => step.key)} />
     <${ConflictMarkerWarning} contents=${steps.map(step => step.after ?? ABSENT)} />
     ${review && html`<p class="banner plain">${t('publish.review')}</p>`}
     ${error && (late.authors ? html`<div class="banner warn" role="alert">${t('carry.late', { authors: late.authors })}</div>`

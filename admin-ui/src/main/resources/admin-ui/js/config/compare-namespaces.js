@@ -1,23 +1,23 @@
 // Compares namespaces, such as test, staging and production, and promotes values between them.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { Skeleton } from '../components/skeleton.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
+import { compareEntries, sameEntry } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
 import { environmentsOf } from '../logic/environments.js';
 import { matches } from '../logic/filter.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { stepOf } from '../logic/plan.js';
-import { sameEntry, excerpts, compareEntries } from '../logic/comparison.js';
-import { usePolled } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { Icon } from '../components/icon.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
-import { usePermission } from '../hooks/permission.js';
-import { Skeleton } from '../components/skeleton.js';
 import { route, setQuery } from '../state.js';
-import { ValueCell } from './value-cell.js';
+import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
 import { RemoteClusters } from './remote-clusters.js';
-import { remoteClusters, colorOf, NamespaceLink, namespaces, namespaceUrl } from './namespaces.js';
+import { ValueCells } from './value-cells.js';
 
 const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
 
@@ -64,21 +64,20 @@ const kindsOf = names => ({
 
 const named = (kind, names) => (kind.startsWith('not-') ? t('sides.lacks', { ns: names[Number(kind.slice(4))] }) : t(`sides.${kind || 'all'}`));
 
-/** @param {{names: string[], row: Row, ways: Way[], chosen: boolean, open: boolean, onChoose: any, onOpen: () => void, onCarry: (way: Way) => void}} props */
-function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCarry }) {
-  const shown = useMemo(() => excerpts(row), [row]);
+/** @param {{names: string[], row: Row, ways: Way[], chosen: boolean, open: boolean, onChoose: any, onOpen: () => void, onCopy: (way: Way) => void}} props */
+function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCopy }) {
   const { entries } = row;
   const next = i => ways.find(way => way.from === i && way.to === i + 1 && entries[i] && !sameEntry(entries[i], entries[i + 1]));
   /** Adjacent columns that differ. */
   const pairs = names.slice(1).map((_, i) => i).filter(i => !sameEntry(entries[i], entries[i + 1]));
+  const copyButton = i => {
+    const label = next(i) && t('sides.one', { key: row.key, to: names[i + 1] });
+    return label && html`<button type="button" class="plain next" title=${label} aria-label=${label} onClick=${() => onCopy({ from: i, to: i + 1, rows: [row] })}><${Icon} name="right" /></button>`;
+  };
   return html`<tr>
       <td>${row.differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
       <th scope="row"><a class="mono" href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}>${escapeInvisible(row.key)}</a></th>
-      ${names.map((name, i) => {
-        const label = next(i) && t('sides.one', { key: row.key, to: names[i + 1] });
-        return html`<${ValueCell} key=${name} of=${name} entry=${entries[i]} excerpt=${shown[i]} differs=${Boolean(entries[i ? i - 1 : 1]) && !sameEntry(entries[i], entries[i ? i - 1 : 1])}>
-          ${label && html`<button type="button" class="plain next" title=${label} aria-label=${label} onClick=${() => onCarry({ from: i, to: i + 1, rows: [row] })}><${Icon} name="right" /></button>`}</${ValueCell}>`;
-      })}
+      <${ValueCells} row=${row} labels=${names} action=${copyButton} />
       <td class="row-actions">${row.differs && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button>`}</td></tr>
     ${open && html`<tr key="open"><td colspan=${names.length + 3}>${pairs.map(i => html`<${ValueDiff} key=${i} name=${row.key} before=${entries[i] ?? ABSENT} after=${entries[i + 1] ?? ABSENT} labels=${[names[i], names[i + 1]]} />`)}</td></tr>`}`;
 }
@@ -123,7 +122,7 @@ function Table({ names, rows, onCopied }) {
         <th scope="col">${t('keys.key')}</th>${names.map(name => html`<th scope="col" key=${name}><${NamespaceLink} ns=${name} /></th>`)}
         <th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
       <tbody>${shown.slice(from, last).map(row => html`<${Line} key=${row.key} names=${names} row=${row} ways=${ways} chosen=${chosen.has(row.key)} open=${open === row.key}
-        onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCarry=${setWay} />`)}</tbody></table></div>
+        onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCopy=${setWay} />`)}</tbody></table></div>
     ${!shown.length && html`<p class="empty">${t(rows.some(row => row.differs) ? 'keys.nomatch' : 'sides.equal')}</p>`}
     ${shown.length > PAGE && html`<div class="row"><button type="button" disabled=${!from} onClick=${() => setFrom(from - PAGE)}>${t('page.previous')}</button>
       <button type="button" disabled=${last === shown.length} onClick=${() => setFrom(last)}>${t('page.next')}</button>

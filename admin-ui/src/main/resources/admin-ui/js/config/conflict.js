@@ -1,9 +1,9 @@
 // Resolves a conflict with a version that was published during editing.
 import { html } from '../../vendor/ui.js';
+import { ValueDiff } from '../components/value-diff.js';
 import { t } from '../i18n.js';
 import { canMerge, draftOf, keepMine, mergeBoth } from '../logic/draft.js';
 import { toast } from '../state.js';
-import { ValueDiff } from '../components/value-diff.js';
 
 export const versionLabel = version => (version.version ? t('key.version', { n: version.version }) : t('publish.new'));
 

@@ -1,10 +1,10 @@
 // Dialogs that create a namespace or a key.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { hasKey } from '../logic/keys.js';
-import { useSubmit } from '../hooks/requests.js';
-import { Dialog } from '../components/dialog.js';
 
 /** @param act validates the name or creates the resource */
 function NameDialog({ title, label, hint, act, onClose, onMade }) {

@@ -1,14 +1,16 @@
 // Deletes the displayed version of a key. Its history is retained and can be restored.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { ValueChange } from '../components/value.js';
+import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { author, toast } from '../state.js';
-import { useSubmit } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { versionLabel } from './conflict.js';
-import { Dialog } from '../components/dialog.js';
-import { catchVersionConflict } from './version-conflict.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
+import { versionLabel } from './conflict.js';
+import { AllRecipients } from './recipients.js';
+import { catchVersionConflict } from './version-conflict.js';
 
 export function DeleteDialog({ ns, name, shown, newest, onClose, onRemoved }) {
   const [comment, setComment] = useState('');
@@ -27,6 +29,8 @@ export function DeleteDialog({ ns, name, shown, newest, onClose, onRemoved }) {
   return html`<${Dialog} small=${!news} title=${t('remove.title', { name: `${ns}/${name}` })} onClose=${onClose}>
     <form onSubmit=${submit}>
       <p>${t('remove.text')}</p>
+      ${!news && html`<p><${ValueChange} name=${name} before=${target} after=${null} /></p>`}
+      <${AllRecipients} ns=${ns} keys=${[name]} />
       ${news && html`
         <div class="banner warn" role="alert">${t('conflict.text', { n: target.version, author: target.author || '–' })}</div>
         <${ValueDiff} name=${name} before=${shown} after=${target} labels=${[versionLabel(shown), versionLabel(target)]} />

@@ -1,12 +1,12 @@
 // Recently deleted keys, with a restore action.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { link, toast } from '../state.js';
-import { Age } from '../components/age.js';
-import { usePolled } from '../hooks/requests.js';
 import { RestoreDialog } from './restore-dialog.js';
 
 const SHOWN = 50;

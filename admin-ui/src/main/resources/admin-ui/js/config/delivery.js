@@ -1,12 +1,16 @@
 // Delivery status of a change, per instance.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatNumber, t } from '../i18n.js';
-import { countByState, groupByGrayRelease, inlineValue, isKnownState, totalCount } from '../logic/delivery.js';
-import { givenName } from '../logic/instance-names.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
-import { AbortGrayDialog } from './abort-gray.js';
+import { useReveal, Value } from '../components/value.js';
+import { formatNumber, t } from '../i18n.js';
+import { countByState, groupByGrayRelease, isKnownState, totalCount } from '../logic/delivery.js';
+import { isShortLine } from '../logic/excerpt.js';
+import { givenName } from '../logic/instance-names.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { naturalSortKey } from '../logic/keys.js';
+import { maskSecrets } from '../logic/secrets.js';
 
 const WAIT_MS = 20_000;
 const RETRY_MS = 2_000;
@@ -62,47 +66,47 @@ export function DeliveryBar({ counts }) {
     ${all.map(([state, n]) => html`<i key=${state} class=${state} style=${{ flexGrow: n }}></i>`)}</div>`;
 }
 
-/** Loads the gray values of a key that are short enough to display inline, by release number. @return {Record<string, string>} */
-function useGrayTexts(ns, name, releases) {
-  const [texts, setTexts] = useState(/** @type {Record<string, string>} */ ({}));
-  const asked = name ? releases.join() : '';
+/** Loads the gray value of a key. Returns undefined while loading. */
+function useGrayValue(ns, name, release) {
+  const [content, setContent] = useState(/** @type {any} */ (undefined));
   useEffect(() => {
-    let gone = false;
-    const update = (n, changes) => gone || setTexts(old => ({ ...old, [n]: inlineValue(changes.find(change => change.key === name)?.after) }));
-    for (const n of asked.split(',').filter(Boolean)) api.grayRelease(ns, n).then(answer => update(n, answer.changes), () => {}); // the release has ended
-    return () => { gone = true; };
-  }, [ns, name, asked]);
-  return texts;
+    if (!name || !release) return;
+    api.grayRelease(ns, release).then(({ changes }) => setContent(changes.find(change => change.key === name)?.after), () => {}); // the release has ended
+  }, [ns, name, release]);
+  return content;
 }
 
-/** Instance counts per gray value. */
-function GrayGroups({ ns, name, clients, mayEnd }) {
-  const [ending, setEnding] = useState(0);
-  const groups = groupByGrayRelease(clients);
-  const texts = useGrayTexts(ns, name, groups.filter(group => group.value === undefined).map(group => group.release));
-  return html`${groups.map(({ release, n, value = texts[release] }) => html`<span key=${release} class="state gray"><${Icon} name="gray" />
-    ${t(value ? 'delivery.by' : 'delivery.by.other', { n: formatNumber(n), value, release })}
-    ${mayEnd && html`<button type="button" class="plain" aria-label=${`${t('gray.abort')}: ${t('gray.name', { n: release })}`} onClick=${() => setEnding(release)}>${t('gray.abort')}</button>`}</span>`)}
-    ${ending > 0 && html`<${AbortGrayDialog} ns=${ns} number=${ending} onClose=${() => setEnding(0)} />`}`;
+const isInline = content => typeof content?.value === 'string' && isShortLine(content);
+
+/** The instances that are on one gray release. */
+function GrayGroup({ ns, name, release, n }) {
+  const content = useGrayValue(ns, name, release);
+  return html`<span class="state gray"><${Icon} name="gray" /><span>${isInline(content)
+    ? html`${t('delivery.by', { n: formatNumber(n) })} <${Value} name=${name} content=${content} />`
+    : t('delivery.by.other', { n: formatNumber(n) })} (${t('gray.name', { n: release })})</span></span>`;
 }
+
+/** The number of instances in each state, except for the given states. */
+export const StateCounts = ({ counts, except }) => countByState(counts).filter(([state]) => !except.includes(state))
+  .map(([state, n]) => html`<span key=${state} class="state ${state}"><${Icon} name=${iconOf(state)} />${inWords(state, n)}</span>`);
 
 /**
  * Progress bar and summary of a delivery.
  * @param counts delivery report
  * @param ns,name the key, if the report covers a single key
  * @param value the published value
- * @param mayEnd whether the user may abort gray releases
+ * @param gray the gray release, if the report covers only its targets
  */
-export function DeliveryProgress({ counts, latency, ns = '', name = '', value = /** @type {any} */ (undefined), mayEnd = false }) {
+export function DeliveryProgress({ counts, latency, ns = '', name = '', value = /** @type {any} */ (undefined), gray = 0 }) {
+  const content = useGrayValue(ns, name, gray) ?? value;
   const all = totalCount(counts);
-  if (!all) return html`<p class="quiet">${t('delivery.nobody')}</p>`;
-  const said = inlineValue(value);
-  const named = groupByGrayRelease(counts.clients ?? []).length ? ['applied', 'gray'] : ['applied'];
+  if (!all) return html`<p class="quiet">${t(gray ? 'audience.nobody' : 'delivery.nobody')}</p>`;
+  const groups = groupByGrayRelease(counts.clients ?? []);
+  const have = `delivery.${gray ? 'targets' : 'have'}${isInline(content) ? '.value' : ''}`;
   return html`<div class="part" role="status">
-    <p class="row"><strong>${t(said ? 'delivery.have.value' : 'delivery.have', { n: formatNumber(counts.applied), all: formatNumber(all), value: said })}</strong>
-      <${GrayGroups} ns=${ns} name=${name} clients=${counts.clients ?? []} mayEnd=${mayEnd} />
-      ${countByState(counts).filter(([state]) => !named.includes(state)).map(([state, n]) => html`<span key=${state} class="state ${state}"><${Icon} name=${iconOf(state)} />
-        ${inWords(state, n)}</span>`)}
+    <p class="row"><strong>${t(have, { n: formatNumber(counts.applied), all: formatNumber(all) })}${isInline(content) && html` <${Value} name=${name} content=${content} />`}</strong>
+      ${groups.map(({ release, n }) => html`<${GrayGroup} key=${release} ns=${ns} name=${name} release=${release} n=${n} />`)}
+      <${StateCounts} counts=${counts} except=${groups.length ? ['applied', 'gray'] : ['applied']} />
       <span class="spacer"></span>
       ${latency?.p99 > 0 && html`<span class="quiet">${t('delivery.took', { ms: formatNumber(Math.max(1, Math.round(latency.p99 / 1000))) })}</span>`}</p>
     <${DeliveryBar} counts=${counts} /></div>`;
@@ -114,13 +118,20 @@ const placeOf = client => ORDER.indexOf(client.state);
 
 /** The gray values of an instance. Older servers report only the release numbers. */
 const Gray = ({ client }) => html`${client.grayValues
-  ? client.grayValues.map(one => html`<div class="small">${one.key}${inlineValue(one) && `: ${one.value}`} <span class="quiet">${t('gray.name', { n: formatNumber(one.release) })}</span></div>`)
+  ? client.grayValues.map(one => html`<div class="small">${escapeInvisible(one.key)}${isInline(one) && html`: <${Value} name=${one.key} content=${one} />`} <span class="quiet">${t('gray.name', { n: formatNumber(one.release) })}</span></div>`)
   : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
+
+/** Why an instance does not use a value. The reason often quotes the value, so it is masked in the same way. */
+function Reason({ name, text }) {
+  const [revealed, reveal] = useReveal(name);
+  const [masked] = maskSecrets(name, [text]);
+  return html`${escapeInvisible(revealed ? text : masked)}${masked !== text && reveal}`;
+}
 
 /** @param held returns the version that an instance has, if known */
 export function InstanceTable({ clients, held }) {
   if (!clients.length) return null;
-  const shown = [...clients].sort((a, b) => placeOf(a) - placeOf(b)).slice(0, SHOWN);
+  const shown = [...clients].sort((a, b) => placeOf(a) - placeOf(b) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)).slice(0, SHOWN);
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('delivery.clients')}><table class="clients">
     <thead><tr><th scope="col">${t('delivery.application')}</th><th scope="col">${t('delivery.state')}</th>
       ${held && html`<th scope="col" class="num">${t('delivery.version')}</th>`}
@@ -129,7 +140,7 @@ export function InstanceTable({ clients, held }) {
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
       <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(`delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
-        ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${one.key}: ${one.reason}</div>`)}</td>
+        ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${escapeInvisible(one.key)}: <${Reason} name=${one.key} text=${one.reason} /></div>`)}</td>
       ${held && html`<td class="num">${held(client) ?? '–'}</td>`}
       <td class="mono">${client.address} <span class="quiet">→ ${client.server}</span></td>
       <td>${Object.entries(client.labels).map(([name, value]) => html`<span class="badge flat">${name}=${value}</span> `)}</td>

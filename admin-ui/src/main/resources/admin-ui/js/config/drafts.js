@@ -1,19 +1,21 @@
 // Drafts: review, approve, publish together, or discard.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { Dialog } from '../components/dialog.js';
+import { Icon } from '../components/icon.js';
+import { Skeleton } from '../components/skeleton.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
 import { describeAudience } from '../logic/audience.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { Age } from '../components/age.js';
-import { useSubmit } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { Dialog } from '../components/dialog.js';
-import { Skeleton } from '../components/skeleton.js';
 import { author, link, route, setQuery, toast } from '../state.js';
-import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { Recipients, useRecipients } from './recipients.js';
 
 const valueOf = side => (side.value === null ? ABSENT : side);
 
@@ -30,12 +32,17 @@ function DraftDiff({ ns, name, version, onSeen }) {
     : html`<${Skeleton} rows=${3} />`;
 }
 
+const GrayBadge = ({ draft }) => draft.first && html`<span class="badge warn"><${Icon} name="gray" />${describeAudience(draft.first)}</span> `;
+
 /** Confirms an action on drafts. `kind` is approve, publish or discard. */
 function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
   const [comment, setComment] = useState(drafts.length === 1 ? drafts[0].comment : '');
   const keys = drafts.map(draft => draft.key);
   const [seen, setSeen] = useState(/** @type {Record<string, any>} */ ({}));
   const goesOut = kind !== 'discard';
+  const rules = new Set(drafts.map(draft => JSON.stringify(draft.first)));
+  const recipients = useRecipients(ns, keys, { audience: goesOut && rules.size === 1 ? drafts[0].first : null });
+  const blocked = kind === 'publish' && (rules.size > 1 || !recipients.ready);
   const act = {
     approve: () => api.approve(ns, drafts.map(({ key, version }) => ({ key, version }))),
     publish: () => api.publishRelease(ns, { author: author.value, comment, drafts: drafts.map(({ key, version }) => ({ key, version })) }),
@@ -43,13 +50,14 @@ function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
   }[kind];
   const { submit, busy, error } = useSubmit(async () => { await act(); toast(t(`drafts.done.${kind}`, { n: formatNumber(keys.length) })); }, onDone);
   return html`<${Dialog} title=${t(`drafts.ask.${kind}`, { n: formatNumber(keys.length), ns })} onClose=${onClose}><form onSubmit=${submit}>
-    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${escapeInvisible(draft.key)}</h3><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version}
+    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${escapeInvisible(draft.key)} <${GrayBadge} draft=${draft} /></h3><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version}
       onSeen=${after => setSeen(old => ({ ...old, [draft.key]: after }))} /></section>`)}
+    ${goesOut && (rules.size === 1 ? html`<${Recipients} of=${recipients} />` : html`<p class="banner warn">${t('drafts.mixed')}</p>`)}
     ${goesOut && html`<${ConflictMarkerWarning} contents=${Object.values(seen)} />`}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${kind === 'publish' && html`<${AuthorCommentFields} comment=${comment} onComment=${setComment} />`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
-      <button class=${kind === 'discard' ? 'danger' : 'primary'} type="submit" disabled=${busy || (goesOut && keys.some(key => !seen[key]))}>${t(`drafts.${kind}`)}</button></div></form></${Dialog}>`;
+      <button class=${kind === 'discard' ? 'danger' : 'primary'} type="submit" disabled=${busy || blocked || (goesOut && keys.some(key => !seen[key]))}>${t(`drafts.${kind}`)}</button></div></form></${Dialog}>`;
 }
 
 /** @param {{ns: string, nsState: import('./namespaces.js').NamespaceState, review: boolean}} props */
@@ -81,11 +89,12 @@ export function Drafts({ ns, nsState, review }) {
         <th scope="row" class="long"><a class="mono" href=${`${link('config', ns, draft.key)}${draft.kind === 'PUT' ? '?take=1' : ''}`}>${escapeInvisible(draft.key)}</a>${
           draft.kind === 'DELETE' && html` <span class="badge bad flat">${t('kind.DELETE')}</span>`}</th>
         <td>${draft.author}</td><td><${Age} ms=${draft.timeMs} /></td><td>${draft.comment}</td>
-        <td>${draft.first && html`<span class="badge warn">${describeAudience({ percent: 100, labels: {}, addresses: [], ...draft.first })}</span> `}
+        <td><${GrayBadge} draft=${draft} />
           ${draft.outdated ? html`<span class="badge bad">${t('drafts.outdated', { n: draft.live })}</span>`
             : draft.approvedBy ? html`<span class="badge ok">${t('drafts.approved', { by: draft.approvedBy })}</span>`
               : review ? html`<span class="badge warn">${t(draft.byProgram ? 'drafts.waits.program' : 'drafts.waits', { n: draft.approvalsMissing })}</span>` : '–'}</td>
-        <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(looked === draft.key)} aria-label=${`${t('releases.see')} ${draft.key}`}
+        <td class="row-actions">${draft.outdated && draft.kind === 'PUT' && html`<a class="button merge" href=${`${link('config', ns, draft.key)}?take=1`}
+          aria-label=${`${t('conflict.merge')} ${draft.key}`}>${t('conflict.merge')}</a> `}<button type="button" class="plain" aria-expanded=${String(looked === draft.key)} aria-label=${`${t('releases.see')} ${draft.key}`}
           onClick=${() => setQuery({ look: looked === draft.key ? '' : draft.key }, true)}>${t('releases.see')}</button></td></tr>
         ${looked === draft.key && html`<tr key="looked"><td colspan="7"><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version} /></td></tr>`}`)}</tbody></table></div>
     ${late.length > 0 && html`<p class="banner warn" role="status">${t('drafts.late', { keys: late.map(draft => draft.key).join(', ') })}</p>`}

@@ -1,7 +1,7 @@
 // Exports a namespace as a ZIP file in the format of `latchkey export` and `latchkey import`.
 import * as api from '../api.js';
-import { toBytes } from '../logic/content.js';
 import { saveFile } from '../components/file-buttons.js';
+import { toBytes } from '../logic/content.js';
 
 export async function exportNamespace(ns) {
   const [entries, { zipSync }] = await Promise.all([api.values(ns), import('../../vendor/zip.js')]);

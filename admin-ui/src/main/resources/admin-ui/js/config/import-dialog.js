@@ -1,15 +1,16 @@
 // Imports files as keys: previews the changes, then publishes them.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { fromBytes } from '../logic/content.js';
 import { detectExporter, pathsToKeys, planOf } from '../logic/plan.js';
-import { useSubmit } from '../hooks/requests.js';
-import { Dialog } from '../components/dialog.js';
 import { author, toast } from '../state.js';
+import { AuthorCommentFields } from './author-comment-fields.js';
 import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { PlanTable, usePublishSteps } from './plan-table.js';
-import { AuthorCommentFields } from './author-comment-fields.js';
+import { AllRecipients } from './recipients.js';
 
 /** Maximum total size of an import. */
 const BYTES_MAX = 16_000_000;
@@ -69,6 +70,7 @@ export function ImportDialog({ ns, onClose }) {
     ${plan && html`<p role="status"><strong>${t('import.plan', { changed: formatNumber(changes.filter(x => x.kind === 'changed').length),
         fresh: formatNumber(changes.filter(x => x.kind === 'new').length), same: formatNumber(plan.filter(x => x.kind === 'same').length) })}</strong></p>
       <${PlanTable} steps=${plan} label=${t('import.title', { ns })} left=${left} onFlip=${flip} />
+      <${AllRecipients} ns=${ns} keys=${changes.map(step => step.key)} />
       <${ConflictMarkerWarning} contents=${changes.map(step => step.after)} />
       <${AuthorCommentFields} comment=${comment} onComment=${setComment} />`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>

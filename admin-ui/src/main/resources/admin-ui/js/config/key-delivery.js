@@ -1,13 +1,13 @@
 // The version of a key that each instance has.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Skeleton } from '../components/skeleton.js';
 import { t } from '../i18n.js';
 import { hasPublished, heldVersion } from '../logic/delivery.js';
-import { Skeleton } from '../components/skeleton.js';
 import { route, setQuery } from '../state.js';
-import { InstanceTable, DeliveryProgress, useDelivery } from './delivery.js';
+import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 
-export function KeyDelivery({ ns, name, newest, mayWrite }) {
+export function KeyDelivery({ ns, name, newest }) {
   const report = useDelivery(ns, newest.zxid);
   const [revisions, setRevisions] = useState(/** @type {any[]} */ ([]));
   useEffect(() => { api.history(ns, name).then(answer => setRevisions(answer.revisions), () => setRevisions([])); }, [newest.version]);
@@ -15,7 +15,7 @@ export function KeyDelivery({ ns, name, newest, mayWrite }) {
   if (!report) return html`<${Skeleton} />`;
   const behind = route.value.query.get('behind') === '1';
   const clients = report.clients.filter(client => !behind || client.state !== 'applied');
-  return html`<${DeliveryProgress} ns=${ns} name=${name} value=${newest} counts=${report} latency=${report.latencyMicros} mayEnd=${mayWrite} />
+  return html`<${DeliveryProgress} ns=${ns} name=${name} value=${newest} counts=${report} latency=${report.latencyMicros} />
     ${report.clients.length > 0 && html`<label class="choice"><input type="checkbox" id="behind" checked=${behind}
       onChange=${() => setQuery({ behind: behind ? '' : '1' }, true)} />${t('delivery.behind')}</label>`}
     <${InstanceTable} clients=${clients} held=${client => (hasPublished(client) ? newest.version : heldVersion(revisions, client.zxid))} />

@@ -1,15 +1,15 @@
 // Version history of a key: diff, blame and restore.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { Skeleton } from '../components/skeleton.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { usePermission } from '../hooks/permission.js';
 import { t } from '../i18n.js';
 import { me } from '../identity.js';
 import { keyTarget } from '../logic/access.js';
 import { ABSENT, isText } from '../logic/draft.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { Icon } from '../components/icon.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
-import { usePermission } from '../hooks/permission.js';
-import { Skeleton } from '../components/skeleton.js';
 import { link, route, setQuery } from '../state.js';
 import { versionLabel } from './conflict.js';
 import { VersionList } from './version-list.js';
@@ -70,7 +70,9 @@ function AuditLink({ ns, name }) {
   return offered && html`<p class="trail"><a href=${address}>${t('history.audit')}</a></p>`;
 }
 
-export function KeyHistory({ ns, name, newest, mayWrite, onRestored }) {
+/** @param gray the key's active gray releases */
+export function KeyHistory({ ns, name, newest, gray, mayWrite, onRestored }) {
+  const [grayEvents, setGrayEvents] = useState(/** @type {any[]} */ ([]));
   const [revisions, setRevisions] = useState(/** @type {any[]|null} */ (null));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   useEffect(() => {
@@ -81,16 +83,24 @@ export function KeyHistory({ ns, name, newest, mayWrite, onRestored }) {
     return () => { gone = true; };
   }, [newest.version]);
 
+  useEffect(() => {
+    if (!revisions) return undefined;
+    let gone = false;
+    api.grayEventsOf(ns, name, revisions.at(-1)?.timeMs ?? 0).then(events => gone || setGrayEvents(events), e => gone || e.status === 404 || setError(e));
+    return () => { gone = true; };
+  }, [revisions, gray.map(release => `${release.number} ${release.version}`).join()]);
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!revisions) return html`<${Skeleton} />`;
-  if (!revisions.length) return html`<p class="empty">${t('history.none')}</p>`;
+  const list = chosen => html`<${VersionList} ns=${ns} name=${name} revisions=${revisions} grayEvents=${grayEvents} newest=${newest} chosen=${chosen}
+    onChoose=${n => setQuery({ version: n, against: '' }, true)} />`;
+  if (!revisions.length) return grayEvents.length ? list(0) : html`<p class="empty">${t('history.none')}</p>`;
   const { query } = route.value;
   const at = Math.max(0, revisions.findIndex(one => String(one.version) === query.get('version')));
   const { version } = revisions[at];
   const against = query.has('against') ? Number(query.get('against')) : (revisions[at + 1]?.version ?? 0);
   return html`<${AuditLink} ns=${ns} name=${name} />
     <div class="history">
-      <${VersionList} ns=${ns} name=${name} revisions=${revisions} newest=${newest} chosen=${version} onChoose=${n => setQuery({ version: n, against: '' }, true)} />
+      ${list(version)}
       <${VersionDetails} ns=${ns} name=${name} revisions=${revisions} version=${version} against=${against} newest=${newest}
         mayWrite=${mayWrite} onRestored=${onRestored} />
     </div>`;

@@ -1,11 +1,11 @@
 // Key tree with mouse and keyboard navigation (WAI-ARIA tree pattern). Only visible rows are rendered, so the focus stays on the tree,
 // which uses aria-activedescendant.
 import { html, useEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
+import { Icon } from '../components/icon.js';
 import { t } from '../i18n.js';
 import { formatOf } from '../logic/formats.js';
-import { parentFolders, splitMatch, treeRows } from '../logic/keys.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { Icon } from '../components/icon.js';
+import { parentFolders, splitMatch, treeRows } from '../logic/keys.js';
 import { route, setQuery } from '../state.js';
 
 /** Must match --row in tokens.css. */

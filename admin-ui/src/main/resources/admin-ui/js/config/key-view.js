@@ -1,26 +1,28 @@
 // The page of one key: editor, versions and delivery status.
-import { html, useEffect, useLayoutEffect, useRef, useState } from '../../vendor/ui.js';
-import { t } from '../i18n.js';
-import { keyTarget } from '../logic/access.js';
-import { lineEnd } from '../logic/content.js';
-import { ABSENT, draftOf, withContent, isEdited, isText } from '../logic/draft.js';
-import { formatOf, schemaOf } from '../logic/formats.js';
-import { escapeInvisible } from '../logic/invisible.js';
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
-import { sizeOf } from '../components/value-diff.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
-import { useNewest } from '../hooks/live-values.js';
-import { usePermission } from '../hooks/permission.js';
 import { Popup } from '../components/popup.js';
 import { Skeleton } from '../components/skeleton.js';
-import { Tabs, currentTab } from '../components/tabs.js';
-import { unsavedWork, link, route, setQuery, toast } from '../state.js';
-import { ValueEditor } from './value-editor.js';
-import { useFindings } from './validation.js';
+import { currentTab, Tabs } from '../components/tabs.js';
+import { sizeOf } from '../components/value-diff.js';
+import { useNewest } from '../hooks/live-values.js';
+import { usePermission } from '../hooks/permission.js';
+import { useLeaveGuard, useSaveShortcut } from '../hooks/unsaved-edits.js';
+import { t } from '../i18n.js';
+import { keyTarget } from '../logic/access.js';
+import { audienceOf, choiceOf, isBlank, NOTHING_CHOSEN } from '../logic/audience.js';
+import { lineEnd } from '../logic/content.js';
+import { ABSENT, draftOf, isEdited, isText, withContent } from '../logic/draft.js';
+import { formatOf, schemaOf } from '../logic/formats.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { link, route, setQuery, toast, unsavedWork } from '../state.js';
 import { KeySummary } from './key-summary.js';
-import { flagsOf, NamespaceLink, namespaces } from './namespaces.js';
+import { flagsOf, loadNamespaces, NamespaceLink, namespaceOf } from './namespaces.js';
 import { OtherEditors } from './other-editors.js';
+import { useFindings } from './validation.js';
+import { ValueEditor } from './value-editor.js';
 
 /** @typedef {import('../logic/draft.js').Draft} Draft */
 
@@ -69,30 +71,6 @@ function useDraft(newest, busy, editor) {
   return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
 }
 
-/** Asks for confirmation before leaving unsaved edits. A layout effect, because the next click may navigate. */
-function useGuard(name, draft, dirty) {
-  useLayoutEffect(() => {
-    unsavedWork.guard = dirty ? () => confirm(t('key.unsaved')) : null;
-    unsavedWork.unsaved = dirty ? { name, content: draft } : null;
-    return () => { unsavedWork.guard = null; unsavedWork.unsaved = null; };
-  }, [draft, dirty]);
-}
-
-/** Handles Ctrl-S anywhere on the page. The action is deferred so that it sees the latest input. */
-function useSave(act) {
-  const latest = useRef(act);
-  latest.current = act;
-  useEffect(() => {
-    const onKeyDown = event => {
-      if (event.key !== 's' || !(event.ctrlKey || event.metaKey) || event.altKey) return;
-      event.preventDefault(); // suppress the browser's save dialog
-      setTimeout(() => latest.current());
-    };
-    addEventListener('keydown', onKeyDown);
-    return () => removeEventListener('keydown', onKeyDown);
-  }, []);
-}
-
 const Breadcrumb = ({ ns, name }) => html`<div class="where"><${NamespaceLink} ns=${ns} /><span aria-hidden="true">/</span>
   <h1 class="mono">${escapeInvisible(name)}</h1></div>`;
 
@@ -100,19 +78,33 @@ const Breadcrumb = ({ ns, name }) => html`<div class="where"><${NamespaceLink} n
 export function KeyView({ ns, name, nsState }) {
   const [newest, learn, refusal] = useNewest(ns, name);
   const write = usePermission('write', keyTarget(ns, name));
-  const [dialog, setDialog] = useState(/** @type {'publish'|'some'|'remove'|null} */ (null));
+  const [dialog, setDialog] = useState(/** @type {'publish'|'remove'|null} */ (null));
   const editor = useRef(/** @type {any} */ (null));
   const { draft, put, type, own } = useDraft(newest, dialog !== null, editor);
   const dirty = draft !== null && isEdited(draft);
-  /** Stored here so that it survives closing the publish dialog to resolve conflicts. */
+  // The comment and audience are stored here so that they survive closing the publish dialog to resolve conflicts.
   const [comment, setComment] = useState('');
+  const [choice, setChoice] = useState(/** @type {import('../logic/audience.js').Choice|null} */ (null));
+  /** The saved draft that was loaded into the editor, if any. */
+  const [saved, setSaved] = useState(/** @type {any} */ (null));
   const findings = useFindings(ns, name, dirty ? draft : null);
   const close = () => setDialog(null);
-  const publish = () => { if (dirty && write.allowed && !document.querySelector('dialog[open]')) setDialog('publish'); };
-  useGuard(name, draft, dirty);
-  useSave(publish);
-  useEffect(() => { if (!dirty) setComment(''); }, [dirty]);
-
+  const publish = () => {
+    if (choice && isBlank(audienceOf(choice))) setChoice(null);
+    setDialog('publish');
+  };
+  const publishGray = () => {
+    setChoice(choice ?? NOTHING_CHOSEN);
+    setDialog('publish');
+  };
+  useLeaveGuard(name, dirty ? draft : null);
+  useSaveShortcut(() => dirty && write.allowed && publish());
+  useEffect(() => {
+    if (dirty) return;
+    setComment('');
+    setChoice(null);
+    setSaved(null);
+  }, [dirty]);
   /** The `edit` parameter focuses the editor. */
   const edits = newest && draft && route.value.query.get('edit');
   useEffect(() => {
@@ -125,7 +117,12 @@ export function KeyView({ ns, name, nsState }) {
   const take = async () => {
     if (unsavedWork.guard && !unsavedWork.guard()) return;
     const { loadDraft } = await import('./load-draft.js');
-    put(await loadDraft(ns, name, newest));
+    const loaded = await loadDraft(ns, name, newest);
+    put(loaded.draft);
+    if (!isEdited(loaded.draft)) return;
+    setSaved(loaded.saved);
+    setComment(loaded.saved.comment);
+    setChoice(loaded.saved.first ? choiceOf(loaded.saved.first) : null);
   };
   useEffect(() => {
     if (!taken) return;
@@ -148,6 +145,7 @@ export function KeyView({ ns, name, nsState }) {
   };
   const published = answer => {
     changed(answer, draft);
+    if (!namespaceOf(ns)) loadNamespaces(); // the first key creates its namespace
     toast(t('key.published', { n: answer.version }));
   };
   const removed = answer => { close(); changed({ version: 0, zxid: answer.zxid }, ABSENT); };
@@ -164,9 +162,9 @@ export function KeyView({ ns, name, nsState }) {
       ${(write.allowed || dirty) && html`
         <button id="revert" onClick=${() => put(draftOf(draft.base))} disabled=${!dirty}>${t('key.revert')}</button>`}
       ${write.allowed && html`
-        <button id="publish-some" disabled=${!dirty && draft.base.version > 0} title=${t('key.some.long')} onClick=${() => setDialog('some')}>${t('key.some')}</button>
+        <button id="publish-some" disabled=${!dirty && draft.base.version > 0} title=${t('key.some.long')} onClick=${publishGray}>${t('key.some')}</button>
         <button id="publish" class="primary" disabled=${!dirty && draft.base.version > 0} title="Ctrl-S"
-          onClick=${() => setDialog('publish')}>${t('key.publish', { ns })}</button>
+          onClick=${publish}>${t('key.publish', { ns })}</button>
         <${Popup} id="key-menu" icon="more" label=${t('key.menu')} items=${[
           { id: 'delete', name: t('key.delete'), icon: 'delete', danger: true, disabled: !draft.base.version, act: () => setDialog('remove') }]} />`}
     </div>
@@ -177,26 +175,26 @@ export function KeyView({ ns, name, nsState }) {
       <a href=${`${link('config', ns)}?tab=drafts&look=${encodeURIComponent(name)}`}>${t('key.proposed.see')}</a>
       ${write.allowed && proposed.kind === 'PUT' && html`<button type="button" id="take-draft" onClick=${() => setQuery({ take: '1' }, true)}>${t('key.proposed.take')}</button>`}
       <${Age} ms=${proposed.timeMs} /></div>`}
-    ${gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh}
+    ${gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh}
       onEnded=${() => setQuery({ tab: 'delivery' })} />`)}
     ${dirty && newest.version !== draft.base.version && html`<div class="banner warn" role="alert">
       ${newest.version ? t('key.behind', { n: newest.version }) : t('key.behind.deleted')}
-      <button onClick=${() => setDialog('publish')}>${t('key.compare')}</button></div>`}
+      <button onClick=${publish}>${t('key.compare')}</button></div>`}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`) }))} shown=${shown} />
     <div class="fill" id="panel-value" role="tabpanel" aria-labelledby="tab-value" hidden=${shown !== 'value'}>
       <${ValueEditor} name=${name} draft=${draft} editor=${editor} format=${format} schema=${schemaOf(name, nsState.formats)} fixed=${fixed} mayWrite=${write.allowed} findings=${findings}
         onText=${type} onContent=${content => put(withContent(draft, content))} />
-      ${shown === 'value' && newest.version > 0 && html`<${KeySummary} ns=${ns} name=${name} newest=${newest} mayWrite=${write.allowed} />`}
+      ${shown === 'value' && newest.version > 0 && html`<${KeySummary} ns=${ns} name=${name} newest=${newest} />`}
     </div>
     <div class="fill" id="panel-history" role="tabpanel" aria-labelledby="tab-history" hidden=${shown !== 'history'}>
-      ${shown === 'history' && html`<${KeyHistory} ns=${ns} name=${name} newest=${newest} mayWrite=${write.allowed} onRestored=${restored} />`}
+      ${shown === 'history' && html`<${KeyHistory} ns=${ns} name=${name} newest=${newest} gray=${gray} mayWrite=${write.allowed} onRestored=${restored} />`}
     </div>
     <div class="fill" id="panel-delivery" role="tabpanel" aria-labelledby="tab-delivery" hidden=${shown !== 'delivery'}>
-      ${shown === 'delivery' && html`<${KeyDelivery} ns=${ns} name=${name} newest=${newest} mayWrite=${write.allowed} />`}
+      ${shown === 'delivery' && html`<${KeyDelivery} ns=${ns} name=${name} newest=${newest} />`}
     </div>
-    ${(dialog === 'publish' || dialog === 'some') && html`<${PublishDialog} someFirst=${dialog === 'some'} ns=${ns} name=${name} draft=${draft} newest=${newest} findings=${findings} nsState=${nsState}
-      review=${Boolean(namespaces.value?.find(one => one.name === ns)?.review)} onDraft=${put} comment=${comment} onComment=${setComment}
-      onClose=${close} onPublished=${published} />`}
+    ${dialog === 'publish' && html`<${PublishDialog} ns=${ns} name=${name} draft=${draft} newest=${newest} findings=${findings} nsState=${nsState}
+      review=${Boolean(namespaceOf(ns)?.review)} onDraft=${put} comment=${comment} onComment=${setComment}
+      choice=${choice} onChoice=${setChoice} saved=${saved} onSaved=${setSaved} onClose=${close} onPublished=${published} />`}
     ${dialog === 'remove' && html`<${DeleteDialog} ns=${ns} name=${name} shown=${draft.base} newest=${newest}
       onClose=${close} onRemoved=${removed} />`}`;
 }

@@ -1,16 +1,18 @@
 // The page of a namespace: keys, releases, drafts and instances.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatNumber, t } from '../i18n.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
-import { usePermission } from '../hooks/permission.js';
 import { Popup } from '../components/popup.js';
-import { Tabs, currentTab } from '../components/tabs.js';
+import { currentTab, Tabs } from '../components/tabs.js';
+import { usePermission } from '../hooks/permission.js';
+import { formatNumber, t } from '../i18n.js';
+import { toKey } from '../logic/keys.js';
 import { link, route, toast } from '../state.js';
 import { KeyTable } from './key-table.js';
-import { loadNamespaces, colorOf, namespaces } from './namespaces.js';
+import { colorOf, loadNamespaces, namespaces } from './namespaces.js';
+import { RowEditsBar, useRowEdits } from './row-edits.js';
 import { TimePicker } from './time-picker.js';
 
 const DeletedKeys = lazy(() => import('./deleted-keys.js').then(m => m.DeletedKeys));
@@ -26,8 +28,10 @@ const exportNamespace = ns => import('./export.js').then(m => m.exportNamespace(
 
 const TABS = ['keys', 'releases', 'drafts', 'clients', 'compare', 'deleted'];
 
-/** @param {{ns: string, names: string[]|null, nsState: import('./namespaces.js').NamespaceState, onNewKey: () => void}} props */
-export function NamespaceView({ ns, names, nsState, onNewKey }) {
+/** @param {{ns: string, keys: ReturnType<typeof import('../hooks/live-values.js').useKeys>, nsState: import('./namespaces.js').NamespaceState, onNewKey: () => void}} props */
+export function NamespaceView({ ns, keys, nsState, onNewKey }) {
+  const { names } = keys;
+  const edits = useRowEdits(ns);
   const [dialog, setDialog] = useState(/** @type {'import'|'settings'|'remove'|null} */ (null));
   const close = () => setDialog(null);
   const write = usePermission('write', `config:${ns}`).some;
@@ -58,14 +62,15 @@ export function NamespaceView({ ns, names, nsState, onNewKey }) {
     ${nsState.gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
     <div class="fill" role="tabpanel" id=${`panel-${shown}`} aria-labelledby=${`tab-${shown}`}>
-      ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} mayWrite=${write} />`}
-      ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} names=${names} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}
+      ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} gray=${nsState.gray} mayWrite=${write} />`}
+      ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} keys=${keys} edits=${edits} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}
       ${shown === 'releases' && html`<${Releases} ns=${ns} mayWrite=${write} />`}
       ${shown === 'drafts' && html`<${Drafts} ns=${ns} nsState=${nsState} review=${Boolean(known?.review)} />`}
-      ${shown === 'clients' && html`<${Subscribers} ns=${ns} />`}
+      ${shown === 'clients' && html`<${Subscribers} ns=${ns} example=${names?.length ? toKey(names[0]) : 'key'} />`}
       ${shown === 'compare' && html`<${CompareNamespaces} ns=${ns} />`}
       ${shown === 'deleted' && html`<${DeletedKeys} ns=${ns} mayWrite=${write} />`}
     </div>
+    <${RowEditsBar} ns=${ns} edits=${edits} />
     ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}

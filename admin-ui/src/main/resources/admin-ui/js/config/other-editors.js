@@ -1,9 +1,9 @@
 // Shows the other users who have the same key open.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { me } from '../identity.js';
-import { t } from '../i18n.js';
 import { Icon } from '../components/icon.js';
+import { t } from '../i18n.js';
+import { me } from '../identity.js';
 import { author } from '../state.js';
 
 const POLL_MS = 5000;

@@ -1,19 +1,21 @@
 // Compares a namespace at a point in time with its current state, and restores past values.
-import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
+import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatDateTime, formatNumber, t } from '../i18n.js';
-import { escapeInvisible } from '../logic/invisible.js';
-import { parsePointInTime } from '../logic/point-in-time.js';
-import { stepOf } from '../logic/plan.js';
-import { excerpts, compareEntries } from '../logic/comparison.js';
 import { Age } from '../components/age.js';
-import { usePolled } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
 import { Skeleton } from '../components/skeleton.js';
-import { link } from '../state.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatNumber, formatZonedTime, t } from '../i18n.js';
+import { describeAudience } from '../logic/audience.js';
+import { compareEntries } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { stepOf } from '../logic/plan.js';
+import { parsePointInTime } from '../logic/point-in-time.js';
+import { link } from '../state.js';
 import { ChangesDialog } from './changes-dialog.js';
-import { ValueCell } from './value-cell.js';
+import { ActiveGrayWarning } from './recipients.js';
+import { ValueCells } from './value-cells.js';
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
 
@@ -38,20 +40,20 @@ async function deletions(ns, rows) {
 
 /**
  * Compares past and current values, and reloads after each release.
- * @return {{rows?: Row[], unknown?: string[], gone?: Map<string, any>, error?: any, refresh: () => void}}
+ * @return {{rows?: Row[], unknown?: string[], grayThen?: any, gone?: Map<string, any>, error?: any, refresh: () => void}}
  */
 function usePointInTime(ns, at) {
   const { answer: newest, error: silent, refresh } = usePolled(() => api.releases(ns, 1).then(found => found.releases[0]?.number ?? 0), POLL_S, [ns]);
-  const [state, setState] = useState(/** @type {{of: string, rows?: Row[], unknown?: string[], gone?: Map<string, any>, error?: any}} */ ({ of: '' }));
+  const [state, setState] = useState(/** @type {{of: string, rows?: Row[], unknown?: string[], grayThen?: any, gone?: Map<string, any>, error?: any}} */ ({ of: '' }));
   const of = `${ns} ${at}`;
   useEffect(() => {
     if (newest === null || isFuture(at)) return undefined;
     let left = false;
     const look = async () => {
-      const [{ entries, unknown }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(orNone)]);
+      const [{ entries, unknown, gray }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(orNone)]);
       const lost = new Set(unknown);
       const rows = compareEntries(entries, now.filter(one => !lost.has(one.key)));
-      return { rows, unknown, gone: await deletions(ns, rows) };
+      return { rows, unknown, grayThen: gray, gone: await deletions(ns, rows) };
     };
     look().then(found => left || setState({ of, ...found }), error => left || setState({ of, error }));
     return () => { left = true; };
@@ -67,25 +69,29 @@ function Unavailable({ error }) {
     ${known === 'past.gone' && html`<span class="small">${error.message}</span>`}</div>`;
 }
 
+/** The gray releases that were active at that time. Their targets had other values than the table shows. */
+const GrayThen = ({ active, complete }) => html`${active.length > 0 && html`<div class="banner plain" id="gray-then"><ul class="changes">${active.map(release => html`<li key=${release.number}>
+    ${t('past.gray', { n: release.number, audience: describeAudience(release.audience), keys: release.keys.join(', ') + (release.changed > release.keys.length ? ', …' : '') })}</li>`)}</ul></div>`}
+  ${!complete && html`<p class="quiet">${t('past.gray.unknown')}</p>`}`;
+
 /** The latest change to a key. */
 const Since = ({ ns, row, change }) => html`<td class="since">${change && html`<a href=${`${link('config', ns, row.key)}?tab=history`}>${change.author || '–'}</a>
   <span class="quiet"> ${row.entries[1] ? '' : t('kind.DELETE')} <${Age} ms=${change.timeMs} />${change.comment && ` · “${change.comment}”`}</span>`}</td>`;
 
 function Line({ ns, row, change, chosen, open, onChoose, onOpen }) {
-  const shown = useMemo(() => excerpts(row), [row]);
   const { differs, entries } = row;
   return html`<tr>
       <td>${differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
       <th scope="row"><a class="mono" href=${link('config', ns, row.key)}>${escapeInvisible(row.key)}</a></th>
-      ${['past.then', 'past.now'].map((side, i) => html`<${ValueCell} key=${side} of=${t(side)} entry=${entries[i]} excerpt=${shown[i]} differs=${differs && entries.every(Boolean)} />`)}
+      <${ValueCells} row=${row} labels=${[t('past.then'), t('past.now')]} />
       <${Since} ns=${ns} row=${row} change=${differs && change} />
       <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button></td></tr>
     ${open && html`<tr key="open"><td colspan="6"><${ValueDiff} name=${row.key} before=${entries[0] ?? ABSENT} after=${entries[1] ?? ABSENT} labels=${[t('past.then'), t('past.now')]} /></td></tr>`}`;
 }
 
-/** @param {{ns: string, at: string, mayWrite: boolean}} props `at`: the URL parameter */
-export function PointInTimeView({ ns, at, mayWrite }) {
-  const { rows, unknown = [], gone, error, refresh } = usePointInTime(ns, at);
+/** @param {{ns: string, at: string, gray: any[], mayWrite: boolean}} props `at`: the URL parameter; `gray`: the active gray releases */
+export function PointInTimeView({ ns, at, gray, mayWrite }) {
+  const { rows, unknown = [], grayThen, gone, error, refresh } = usePointInTime(ns, at);
   const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
   const [open, setOpen] = useState('');
   const [whole, setWhole] = useState(false);
@@ -94,7 +100,7 @@ export function PointInTimeView({ ns, at, mayWrite }) {
   if (error) return html`<${Unavailable} error=${error} />`;
   if (!rows) return html`<${Skeleton} />`;
   const when = parsePointInTime(at);
-  const time = when && 'release' in when ? t('past.release', { n: when.release }) : formatDateTime(when?.ms);
+  const time = when && 'release' in when ? t('past.release', { n: when.release }) : formatZonedTime(when?.ms);
   const different = rows.filter(row => row.differs);
   const picked = different.filter(row => chosen.has(row.key));
   const back = picked.length ? picked : different;
@@ -108,9 +114,11 @@ export function PointInTimeView({ ns, at, mayWrite }) {
   const send = (to, signed, steps) => api.restore(to, { ...signed, at, versions: Object.fromEntries(steps.map(step => [step.key, step.before?.version ?? 0])) });
   return html`<div class="row" id="past"><strong role="status">${t(!then.length ? 'past.nothing' : different.length ? 'past.title' : 'past.equal', { time, n: formatNumber(different.length) })}</strong>
       <span class="spacer"></span>
-      ${then.length > 0 && html`<label class="choice"><input type="checkbox" name="whole" checked=${whole} onChange=${e => setWhole(e.target.checked)} />${t('past.whole', { n: formatNumber(then.length) })}</label>`}
+      ${then.length > 0 && html`<label class="choice"><input type="checkbox" name="whole" checked=${whole} onChange=${e => setWhole(e.target.checked)} />${t('past.whole')}</label>`}
       ${mayWrite && (picked.length > 0 || (then.length > 0 && different.length > 0)) && html`<button type="button" id="go-back" class="primary" onClick=${() => setRestoring(back)}>
         ${t(picked.length ? 'past.restore' : 'past.restore.all', { n: formatNumber(back.length) })}</button>`}</div>
+    <${GrayThen} ...${grayThen} />
+    ${gray.map(release => html`<${ActiveGrayWarning} key=${release.number} release=${release} />`)}
     ${unknown.length > 0 && html`<div class="banner warn" role="alert">${t('past.unknown', { keys: unknown.map(escapeInvisible).join(', ') })}</div>`}
     ${listed.length > 0 && html`<div class="scroll" tabindex="0" role="group" aria-label=${t('past.label')}><table id="then" class="sides-table">
       <thead><tr><th scope="col"><span class="unseen">${t('drafts.choose')}</span></th><th scope="col">${t('keys.key')}</th><th scope="col">${t('past.then')}</th>

@@ -2,25 +2,26 @@
 // to proceed.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { Dialog } from '../components/dialog.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { usePermission } from '../hooks/permission.js';
+import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
-import { audienceOf, isEverybody, isNobody, ONE_IN_TEN } from '../logic/audience.js';
+import { audienceOf } from '../logic/audience.js';
 import { draftOf, isText } from '../logic/draft.js';
 import { formatOf } from '../logic/formats.js';
-import { Age } from '../components/age.js';
-import { useSubmit } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { Dialog } from '../components/dialog.js';
-import { usePermission } from '../hooks/permission.js';
 import { author, setQuery, toast } from '../state.js';
-import { AudiencePicker, useSubscribers } from './audience-picker.js';
-import { ConflictResolver, versionLabel } from './conflict.js';
-import { InstanceTable, DeliveryProgress, useDelivery } from './delivery.js';
-import { FindingList } from './validation.js';
-import { GrayReleasePanel } from './gray-release.js';
-import { ConflictMarkerWarning } from './conflict-marker-warning.js';
-import { flagsOf } from './namespaces.js';
-import { catchVersionConflict } from './version-conflict.js';
+import { AudiencePicker } from './audience-picker.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { ConflictResolver, versionLabel } from './conflict.js';
+import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
+import { GrayReleasePanel } from './gray-release.js';
+import { flagsOf } from './namespaces.js';
+import { useRecipients } from './recipients.js';
+import { FindingList } from './validation.js';
+import { catchVersionConflict } from './version-conflict.js';
 
 /** Warns about binary content in a text format. The server performs all other validation. */
 const encodingWarning = (name, draft) => (isText(draft) || formatOf(name) === 'text' ? '' : t('publish.bytes'));
@@ -46,22 +47,25 @@ const GrayStarted = ({ ns, gray, nsState, onClose }) => html`<div class="part" i
 
 /**
  * @param review whether the namespace requires approval
- * @param someFirst whether to preselect a gray release
+ * @param choice the gray release audience; null for all instances
+ * @param saved the saved draft that the edit is based on, which publishing removes
  * @param onPublished called with the response after publishing to all instances
  */
-export function PublishDialog({ ns, name, draft, newest, comment, findings, nsState, review, someFirst, onDraft, onComment, onClose, onPublished }) {
+export function PublishDialog({ ns, name, draft, newest, comment, findings, nsState, review, choice, saved, onChoice, onSaved, onDraft, onComment, onClose, onPublished }) {
   /** A concurrent version that the user has not resolved yet. */
   const [theirs, setTheirs] = useState(newest.version === draft.base.version ? null : newest);
-  const [some, setSome] = useState(/** @type {import('../logic/audience.js').Choice|null} */ (someFirst ? ONE_IN_TEN : null));
   const [sent, setSent] = useState(/** @type {any} */ (null));
   /** Whether to bypass review. */
   const [override, setOverride] = useState(false);
-  const followers = useSubscribers(ns, [name]);
+  const audience = choice && audienceOf(choice);
+  const recipients = useRecipients(ns, [name], { audience });
   const { draft: proposed } = flagsOf(nsState, name);
   const mayOverride = usePermission('administer', `config:${ns}`).allowed && review;
   const proposes = review && !override;
-  const first = some && !isEverybody(audienceOf(some)) ? audienceOf(some) : undefined;
-
+  /** Whether the key's draft is still the one that was loaded. Another user's later draft must not be removed. */
+  const fromDraft = saved && (!proposed || proposed.timeMs <= saved.timeMs);
+  const priority = saved?.first?.priority;
+  const first = audience ? { ...audience, ...(priority ? { priority } : {}) } : undefined;
   /** Whether "Save as draft" submitted the form. */
   const asDraft = useRef(false);
   const saveDraft = event => {
@@ -70,35 +74,44 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
     asDraft.current = false;
   };
 
+  const signed = { author: author.value, comment };
+  const storeDraft = () => api.saveDraft(ns, name, draft, { base: draft.base.version, over: proposed ? (fromDraft ? saved : proposed).version : 0, first, ...signed })
+    .catch(e => { nsState.refresh(); throw e; }); // another user may have saved a draft
+  const release = async content => {
+    const done = await api.publishRelease(ns, { ...signed, ...content, override });
+    return done.gray ? { gray: await api.grayRelease(ns, done.gray) } : { ...done, version: done.changes?.[0].version ?? draft.base.version };
+  };
   const act = async () => {
-    const signed = { author: author.value, comment };
     if (proposes || asDraft.current) {
-      await api.saveDraft(ns, name, draft, { base: draft.base.version, over: proposed?.version ?? 0, first, ...signed })
-        .catch(e => { nsState.refresh(); throw e; }); // another user may have saved a draft
+      await storeDraft();
       return { proposed: true };
+    }
+    if (fromDraft && proposed) {
+      // The server publishes and removes a draft in one transaction, so the edits are saved to the draft first.
+      const stored = await storeDraft();
+      onSaved(stored);
+      return catchVersionConflict(ns, name, () => release({ drafts: [{ key: name, version: stored.version }] }));
     }
     const changes = [{ ...api.toChange(name, draft), ifVersion: draft.base.version }];
     return catchVersionConflict(ns, name, async () => {
-      if (first) return { gray: await api.startGray(ns, { ...first, ...signed, changes }) };
-      if (!override) return api.publish(ns, name, draft, draft.base.version, author.value, comment);
-      const release = await api.publishRelease(ns, { ...signed, changes, override });
-      return { ...release, version: release.changes?.[0].version ?? draft.base.version };
+      if (first) return { gray: await api.startGray(ns, { ...first, ...signed, changes, override }) };
+      return override ? release({ changes }) : api.publish(ns, name, draft, draft.base.version, author.value, comment);
     });
   };
   const { submit, busy, error } = useSubmit(act, answer => {
+    nsState.refresh();
     if (answer.inTheWay) setTheirs(answer.inTheWay);
     else if (answer.proposed) {
       toast(t(review ? 'publish.proposed' : 'publish.drafted'));
-      nsState.refresh();
+      onDraft(draftOf(draft.base)); // the draft now holds the edited value
       onClose();
     } else if (answer.gray) {
-      nsState.refresh();
       onDraft(draftOf(draft.base)); // the gray release now holds the edited value
       setSent(answer);
     } else {
       onPublished(answer);
       // without subscribers, there is no delivery to show
-      if (followers?.length) setSent(answer);
+      if (recipients.subscribers.length) setSent(answer);
       else onClose();
     }
   });
@@ -124,15 +137,15 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
       ${!busy && newest.version !== draft.base.version && html`
         <div class="banner warn" role="alert">${t('publish.meanwhile', { n: newest.version })}</div>`}
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-      <${AudiencePicker} ns=${ns} keys=${[name]} some=${some} onChange=${setSome} />
+      <${AudiencePicker} choice=${choice} recipients=${recipients} onChange=${onChoice} />
       <${AuthorCommentFields} comment=${comment} onComment=${onComment} required=${override} />
-      ${proposed && html`<p class="banner plain" id="over">${t('publish.over', { author: proposed.author })} <${Age} ms=${proposed.timeMs} /></p>`}
+      ${proposed && html`<p class="banner plain" id="over">${t(fromDraft ? 'publish.fromDraft' : 'publish.over', { author: proposed.author })} <${Age} ms=${proposed.timeMs} /></p>`}
       ${review && html`<p class="banner plain">${t('publish.review')}${mayOverride && html`<label class="choice">
         <input type="checkbox" name="override" checked=${override} onChange=${e => setOverride(e.target.checked)} />${t('publish.override')}</label>`}</p>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>${t('cancel')}</button>
-        ${!proposes && html`<button type="button" name="draft" disabled=${busy || isNobody(some)} onClick=${saveDraft}>${t('publish.draft')}</button>`}
-        <button id="publish-now" class="primary" type="submit" disabled=${busy || isNobody(some)}>
+        ${!proposes && html`<button type="button" name="draft" disabled=${busy || !recipients.ready} onClick=${saveDraft}>${t('publish.draft')}</button>`}
+        <button id="publish-now" class="primary" type="submit" disabled=${busy || !recipients.ready}>
           ${t(proposes ? 'publish.propose' : first ? 'publish.first' : 'publish.now', { ns })}</button>
       </div>
     </form>`}

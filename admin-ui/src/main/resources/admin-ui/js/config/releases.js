@@ -1,18 +1,20 @@
 // Release history and rollback.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { Dialog } from '../components/dialog.js';
+import { Skeleton } from '../components/skeleton.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { Age } from '../components/age.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { Dialog } from '../components/dialog.js';
-import { Skeleton } from '../components/skeleton.js';
 import { author, link, route, setQuery, toast } from '../state.js';
-import { versionLabel } from './conflict.js';
-import { InstanceTable, DeliveryProgress, useDelivery } from './delivery.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
+import { versionLabel } from './conflict.js';
+import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
+import { GrayEvent, withGrayEvents } from './gray-events.js';
+import { AllRecipients } from './recipients.js';
 
 const SHOWN = 50;
 const POLL_S = 5;
@@ -46,6 +48,7 @@ function RollbackDialog({ ns, release, onClose, onDone }) {
   }, onDone);
   return html`<${Dialog} title=${t('releases.undo.title', { n, ns })} onClose=${onClose}><form onSubmit=${submit}>
     <${Changes} changes=${release.changes} back />
+    <${AllRecipients} ns=${ns} keys=${release.changes.map(change => change.key)} />
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <${AuthorCommentFields} comment=${comment} onComment=${setComment} required />
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
@@ -81,8 +84,11 @@ const Reviewed = ({ release }) => release.approvedBy && html`<div class="quiet">
   { authors: (release.draftedBy ?? []).join(', '), approvers: release.approvedBy.join(', ') })}</div>`;
 
 /** The first few keys of a release. */
-const Keys = ({ ns, release }) => html`${release.changes.slice(0, 3).map(change => html`<a class="mono" href=${link('config', ns, change.key)}>${escapeInvisible(change.key)}</a> `)}
-  ${release.changed > 3 && html`<span class="quiet">+${formatNumber(release.changed - 3)}</span>`}`;
+const Keys = ({ ns, keys, total }) => html`${keys.slice(0, 3).map(key => html`<a class="mono" href=${link('config', ns, key)}>${escapeInvisible(key)}</a> `)}
+  ${total > 3 && html`<span class="quiet">+${formatNumber(total - 3)}</span>`}`;
+
+const GrayRow = ({ ns, event }) => html`<tr><td></td><td><${Age} ms=${event.timeMs} /></td><td>${event.author}</td>
+  <td class="long"><${Keys} ns=${ns} keys=${event.keys} total=${event.changed} /></td><td><${GrayEvent} event=${event} />${event.comment && ` · ${event.comment}`}</td><td></td></tr>`;
 
 export function Releases({ ns, mayWrite }) {
   const [before, setBefore] = useState(/** @type {number[]} */ ([]));
@@ -91,18 +97,19 @@ export function Releases({ ns, mayWrite }) {
   const [undoing, setUndoing] = useState(0);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} />`;
-  if (!answer.releases.length) return html`<p class="empty">${t('releases.none')}</p>`;
+  const rows = withGrayEvents(answer.releases, answer.grayEvents ?? []);
+  if (!rows.length) return html`<p class="empty">${t('releases.none')}</p>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.releases')}><table id="releases">
     <thead><tr><th scope="col" class="num">${t('releases.number')}</th><th scope="col">${t('releases.when')}</th><th scope="col">${t('releases.who')}</th>
       <th scope="col">${t('releases.keys')}</th><th scope="col">${t('releases.why')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
-    <tbody>${answer.releases.map((release, i) => html`<tr key=${release.number}>
+    <tbody>${rows.map(release => (release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
-        <td class="long"><${Keys} ns=${ns} release=${release} /></td>
+        <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} /></td>
         <td>${release.kind !== 'CHANGE' && html`<span class="badge flat">${t(`release.${release.kind}`)}</span> `}${release.comment}</td>
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => setUndoing(release.number)}>${t('releases.undo')}</button>`}
           <button type="button" class="plain" aria-expanded=${String(open === release.number)} aria-label=${`${t('releases.see')} ${release.number}`}
           onClick=${() => setQuery({ release: open === release.number ? '' : release.number }, true)}>${t('releases.see')}</button></td></tr>
-      ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${i === 0 && !before.length} /></td></tr>`}`)}</tbody>
+      ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${release === answer.releases[0] && !before.length} /></td></tr>`}`))}</tbody>
   </table></div>
   ${undoing > 0 && html`<${RollbackLoader} key=${undoing} ns=${ns} n=${undoing} onClose=${() => setUndoing(0)} onDone=${() => { setUndoing(0); refresh(); }} />`}
   ${(before.length > 0 || answer.next) && html`<div class="row">

@@ -1,10 +1,10 @@
 // Remote clusters: their namespaces, and signing in to them.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { signInErrorKey } from '../logic/access.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
-import { Dialog } from '../components/dialog.js';
 import { toast } from '../state.js';
 import { remoteClusters } from './namespaces.js';
 

@@ -1,15 +1,16 @@
 // Restores an earlier version by publishing it again, with the same diff and conflict check as any publish.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { useSubmit } from '../hooks/requests.js';
-import { ValueDiff } from '../components/value-diff.js';
 import { Dialog } from '../components/dialog.js';
+import { ValueDiff } from '../components/value-diff.js';
+import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
 import { author } from '../state.js';
-import { versionLabel } from './conflict.js';
-import { ConflictMarkerWarning } from './conflict-marker-warning.js';
-import { catchVersionConflict } from './version-conflict.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
+import { ConflictMarkerWarning } from './conflict-marker-warning.js';
+import { versionLabel } from './conflict.js';
+import { AllRecipients } from './recipients.js';
+import { catchVersionConflict } from './version-conflict.js';
 
 /** @param revision the version to restore, with its value @param newest the current version */
 export function RestoreDialog({ ns, name, revision, newest, onClose, onRestored }) {
@@ -29,6 +30,7 @@ export function RestoreDialog({ ns, name, revision, newest, onClose, onRestored 
       ${late && html`<div class="banner warn" role="alert">${shown.version
         ? t('history.late', { n: shown.version, author: shown.author || '–' }) : t('history.late.deleted')}</div>`}
       <${ValueDiff} name=${name} before=${shown} after=${revision} labels=${[`${t('history.now')}: ${versionLabel(shown)}`, `${t('history.then')}: ${t('key.version', { n })}`]} />
+      <${AllRecipients} ns=${ns} keys=${[name]} />
       <${ConflictMarkerWarning} contents=${[revision]} />
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <${AuthorCommentFields} comment=${comment} onComment=${setComment} required />

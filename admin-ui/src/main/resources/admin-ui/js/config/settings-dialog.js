@@ -1,11 +1,11 @@
 // Namespace settings.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { me } from '../identity.js';
-import { useSubmit } from '../hooks/requests.js';
 import { Dialog } from '../components/dialog.js';
 import { Skeleton } from '../components/skeleton.js';
+import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { me } from '../identity.js';
 import { toast } from '../state.js';
 import { loadNamespaces } from './namespaces.js';
 
@@ -14,14 +14,15 @@ const COLORS = ['', 'red', 'orange', 'yellow', 'green', 'blue', 'purple'];
 const LIMITS = ['releases', 'releaseDays', 'revisions', 'revisionDays', 'nodes', 'bytes'];
 
 function Fields({ settings }) {
+  const [review, setReview] = useState(Boolean(settings.review));
   return html`
     <label class="field"><span>${t('settings.description')}</span><input name="description" maxlength="2000" defaultValue=${settings.description} /></label>
     <fieldset><legend>${t('settings.color')}</legend><div class="row">${COLORS.map(color => html`<label class="choice">
       <input type="radio" name="color" value=${color} defaultChecked=${(settings.color ?? '') === color} />
       <span class="ns" data-color=${color || undefined}>${t(`color.${color || 'none'}`)}</span></label>`)}</div></fieldset>
-    <label class="choice"><input type="checkbox" name="review" defaultChecked=${settings.review} disabled=${!me.value?.signInRequired && !settings.review} />
+    <label class="choice"><input type="checkbox" name="review" checked=${review} onChange=${e => setReview(e.target.checked)} disabled=${!me.value?.signInRequired && !settings.review} />
       ${t('settings.review')}</label>
-    <label class="choice"><input type="checkbox" name="overlays" defaultChecked=${settings.reviewOverlays || !settings.review} />${t('settings.overlays')}</label>
+    <label class="choice nested"><input type="checkbox" name="overlays" disabled=${!review} defaultChecked=${settings.reviewOverlays || !settings.review} />${t('settings.overlays')}</label>
     ${settings.reviewEndAskedBy && html`<p class="quiet">${t('settings.review.asked', { who: settings.reviewEndAskedBy })}</p>`}
     <label class="choice"><input type="checkbox" name="auditReads" defaultChecked=${settings.auditReads} />${t('settings.auditReads')}</label>
     <details><summary>${t('settings.limits')}</summary><div class="question">${LIMITS.map(name => html`<label class="field"><span>${t(`settings.${name}`)}</span>

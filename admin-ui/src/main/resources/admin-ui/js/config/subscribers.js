@@ -1,21 +1,22 @@
 // The subscribers of a namespace and the delivery status of its latest change.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { usePolled } from '../hooks/requests.js';
+import { ClientSnippets } from '../components/client-snippets.js';
 import { Skeleton } from '../components/skeleton.js';
+import { usePolled } from '../hooks/requests.js';
+import { t } from '../i18n.js';
 import { route, setQuery } from '../state.js';
-import { InstanceTable, DeliveryProgress } from './delivery.js';
+import { DeliveryProgress, InstanceTable } from './delivery.js';
 
 const POLL_S = 3;
 
-export function Subscribers({ ns }) {
+export function Subscribers({ ns, example }) {
   const { answer, error } = usePolled(() => api.clientsOf(ns), POLL_S, [ns]);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} />`;
   const behind = route.value.query.get('behind') === '1';
   const clients = answer.clients.filter(client => !behind || client.state !== 'applied');
-  if (!answer.clients.length) return html`<div class="empty"><p>${t('followers.none')}</p><code>ConfigClient.connect("…").view("${ns}")</code></div>`;
+  if (!answer.clients.length) return html`<p>${t('followers.none')}</p><${ClientSnippets} ns=${ns} name=${example} />`;
   return html`<${DeliveryProgress} counts=${answer} />
     <label class="choice"><input type="checkbox" id="behind" checked=${behind} onChange=${() => setQuery({ behind: behind ? '' : '1' }, true)} />${t('delivery.behind')}</label>
     <${InstanceTable} clients=${clients} />`;

@@ -1,12 +1,12 @@
 // The value editor and its toolbar.
 import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import { Download, Upload } from '../components/file-buttons.js';
+import { Icon } from '../components/icon.js';
+import { BinaryValue } from '../components/value-diff.js';
+import { languageOf } from '../editor/preload.js';
 import { t } from '../i18n.js';
 import { isText } from '../logic/draft.js';
 import { canFormat } from '../logic/formats.js';
-import { languageOf } from '../editor/preload.js';
-import { BinaryValue } from '../components/value-diff.js';
-import { Download, Upload } from '../components/file-buttons.js';
-import { Icon } from '../components/icon.js';
 import { toast } from '../state.js';
 import { FindingList } from './validation.js';
 

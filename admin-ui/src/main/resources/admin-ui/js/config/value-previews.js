@@ -1,43 +1,45 @@
-// Value previews for the key table.
-import { html, signal, useEffect, useMemo } from '../../vendor/ui.js';
+// Loads the values for the key table.
+import { useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatNumber, t } from '../i18n.js';
-import { preview, PREVIEW_BYTES_MAX, fetchRanges } from '../logic/preview.js';
+import { fetchRanges, PREVIEW_BYTES_MAX } from '../logic/preview.js';
 import { isAudited } from './read-audit.js';
 
-const markOf = one => `${one.version} ${one.timeMs}`;
+/** Keeps typing in the filter from starting requests for each letter. */
+const DEBOUNCE_MS = 100;
+const RETRY_MS = 5000;
 
 /**
- * Loads the values of the listed keys, once per version. Loads nothing if reads are audited.
- * @param {any[]|undefined} keys key metadata in server order
- * @param {string|undefined} start the key that precedes them
+ * Loads the values of the visible keys, once per version. Loads nothing if reads are audited.
+ * @param {string} ns @param {any[]} visible key metadata @param {Map<string, any>} all metadata by key
+ * @return {{audited: boolean, error: Error|null, valueOf: (one: any) => any}}
  */
-export function useValuePreviews(ns, keys, start) {
-  // signals re-render only the cells, not the whole table
-  const known = useMemo(() => ({ audited: signal(false), values: new Map(), count: signal(0) }), [ns]);
+export function useValuePreviews(ns, visible, all) {
+  const values = useMemo(() => new Map(), [ns]);
+  const [state, setState] = useState({ audited: false, error: /** @type {Error|null} */ (null) });
+  const isCurrent = one => values.get(one.key)?.timeMs >= one.timeMs && values.get(one.key).version >= one.version;
   useEffect(() => {
-    let gone = false;
-    const ask = async () => {
-      known.audited.value = await isAudited(ns);
-      const marks = new Map(keys?.map(one => [one.key, markOf(one)]));
-      const isNew = one => one.bytes <= PREVIEW_BYTES_MAX && known.values.get(one.key)?.mark !== markOf(one);
-      for (const run of known.audited.value ? [] : fetchRanges(keys ?? [], start ?? '', isNew)) {
-        if (gone) return;
-        const { entries } = await api.valuesAfter(ns, run);
-        for (const entry of entries) known.values.set(entry.key, { mark: marks.get(entry.key), ...preview(entry) });
-        known.count.value++;
+    let stopped = false;
+    const load = async () => {
+      if (await isAudited(ns)) return setState({ audited: true, error: null });
+      const wanted = new Set(visible.filter(one => one.bytes <= PREVIEW_BYTES_MAX && !isCurrent(one)).map(one => one.key));
+      const ranges = wanted.size ? fetchRanges([...all.values()].sort((a, b) => (a.key < b.key ? -1 : 1)), wanted) : [];
+      for (const range of ranges) {
+        if (stopped) break;
+        const { entries, next } = await api.valuesAfter(ns, range);
+        for (const entry of entries) if (wanted.has(entry.key)) values.set(entry.key, entry);
+        if (next && entries.length < range.limit) ranges.push({ after: next, limit: range.limit - entries.length }); // the response reached its size limit
+        setState({ audited: false, error: null });
       }
+      return undefined;
     };
-    ask().catch(() => {}); // the table's own polling retries and reports errors
-    return () => { gone = true; };
-  }, [keys, known]);
-  return known;
-}
-
-/** @param one key metadata @param known the result of `useValuePreviews` */
-export function ValuePreview({ one, known }) {
-  const size = one.bytes === undefined ? '' : t('key.size', { n: formatNumber(one.bytes) });
-  const { text, word } = (known.count.value && known.values.get(one.key)) || {};
-  const told = known.audited.value ? t('brief.audited') : one.bytes > PREVIEW_BYTES_MAX ? t('brief.large', { n: formatNumber(one.bytes) }) : word && t(`brief.${word}`);
-  return html`<td class="brief cut" title=${size}>${told ? html`<span class="quiet">${told}</span>` : html`<bdi class="mono">${text}</bdi>`}</td>`;
+    const attempt = () => load().catch(error => {
+      if (stopped) return;
+      setState({ audited: false, error });
+      timer = setTimeout(attempt, RETRY_MS);
+    });
+    let timer = setTimeout(attempt, values.size ? DEBOUNCE_MS : 0);
+    return () => { stopped = true; clearTimeout(timer); };
+  }, [values, visible.map(one => `${one.key} ${one.version} ${one.timeMs}`).join()]);
+  // the previous version stays visible while the next one loads, so that an open input is not removed
+  return { ...state, valueOf: one => values.get(one.key) };
 }

@@ -3,6 +3,7 @@
 // interaction.
 import { firstInteraction } from '../api.js';
 import { t } from '../i18n.js';
+import { escapeInvisible, INVISIBLE, revealInvisible, symbolOf } from '../logic/invisible.js';
 
 /** @typedef {typeof import('../../vendor/editor.js')} Bundle */
 
@@ -56,6 +57,7 @@ const look = m => (looks ??= [
     '.cm-tooltip.cm-completionInfo': { padding: '6px 8px', maxWidth: '300px', whiteSpace: 'pre-wrap' },
     '.cm-diagnostic': { padding: '4px 8px' },
     '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'light-dark(#00000008, #ffffff0a)' },
+    '.cm-specialChar': { color: 'var(--bad)' },
     '.cm-cursor': { borderLeftColor: 'currentColor' },
     '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
       backgroundColor: 'light-dark(#bfe3d8, #2d5548) !important',
@@ -74,10 +76,16 @@ const phrases = () => ({
   replace: t('find.replace.one'), 'replace all': t('find.replace.all'), close: t('close'),
 });
 
+/** Shows invisible characters as lists do. @param {Bundle} m @param {boolean} trailingSpaces also mark these, which would be distracting while typing */
+export const specialCharacters = (m, trailingSpaces) => m.highlightSpecialChars({
+  addSpecialChars: new RegExp(`${INVISIBLE.source}${trailingSpaces ? '| (?= {0,80}$)' : ''}`, 'gu'),
+  render: code => Object.assign(document.createElement('span'), { className: 'cm-specialChar', textContent: symbolOf(String.fromCodePoint(code)) }),
+});
+
 /** @param end line separator; without it, CodeMirror would normalize line endings and change the value */
 export const baseExtensions = (m, end) => [
   m.EditorState.lineSeparator.of(end), m.EditorState.phrases.of(phrases()),
-  m.lineNumbers(), m.highlightSpecialChars(), m.drawSelection(), m.bracketMatching(), m.EditorView.lineWrapping,
+  m.lineNumbers(), m.drawSelection(), m.bracketMatching(), m.EditorView.lineWrapping,
   ...look(m),
 ];
 
@@ -130,13 +138,13 @@ export class CodeMirrorElement extends HTMLElement {
     this.onpointerdown = () => this.view || this.focus();
     const [first, second] = this.plain;
     const element = (textContent, className = '') => Object.assign(document.createElement('div'), { textContent, className });
-    if (second === undefined) return box.append(element(first));
+    if (second === undefined) return box.append(element(escapeInvisible(first)));
     const sides = [first, second].map(text => text.split('\n', SKETCHED));
     const marks = ['old', 'new'];
     sides.forEach((lines, i) => {
       const other = new Set(sides[1 - i]);
       const side = element('');
-      side.append(...lines.map(line => element(line || ' ', other.has(line) ? '' : marks[i])));
+      side.append(...lines.map(line => element(revealInvisible(line.trimStart()).padStart(line.length) || ' ', other.has(line) ? '' : marks[i])));
       box.append(side);
     });
   }

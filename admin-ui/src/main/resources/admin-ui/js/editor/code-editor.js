@@ -1,6 +1,6 @@
 // The <code-editor> element.
 import { lineEnd } from '../logic/content.js';
-import { baseExtensions, languageExtension, loadCodeMirror, CodeMirrorElement } from './base.js';
+import { baseExtensions, CodeMirrorElement, languageExtension, loadCodeMirror, specialCharacters } from './base.js';
 
 const MARK = '\uFEFF';
 
@@ -160,7 +160,7 @@ export class CodeEditor extends CodeMirrorElement {
     return new m.EditorView({
       doc: this.#text, root, parent: box,
       extensions: [
-        ...baseExtensions(m, end), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
+        ...baseExtensions(m, end), specialCharacters(m, false), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
         m.foldGutter(), m.lintGutter(), m.highlightActiveLine(), m.search({ top: true }), typingOver(m),
         m.keymap.of([...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap]),
         m.EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?|\n/g, end)),

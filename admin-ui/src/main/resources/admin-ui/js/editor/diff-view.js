@@ -1,6 +1,6 @@
 // The <diff-view> element.
 import { lineEnd } from '../logic/content.js';
-import { baseExtensions, languageExtension, CodeMirrorElement } from './base.js';
+import { baseExtensions, CodeMirrorElement, languageExtension, specialCharacters } from './base.js';
 
 /** Approximate line height. */
 const LINE_PX = 20;
@@ -27,7 +27,7 @@ class DiffView extends CodeMirrorElement {
     const end = ends.size === 1 ? [...ends][0] : '\n';
     const side = (doc, label) => ({
       doc,
-      extensions: [...baseExtensions(m, end), languageExtension(m, language), m.EditorState.readOnly.of(true), m.EditorView.editable.of(false),
+      extensions: [...baseExtensions(m, end), specialCharacters(m, true), languageExtension(m, language), m.EditorState.readOnly.of(true), m.EditorView.editable.of(false),
         m.EditorView.contentAttributes.of({ 'aria-label': this.getAttribute(label) ?? '', tabindex: '0', role: 'textbox',
           'aria-multiline': 'true', 'aria-readonly': 'true' })],
     });

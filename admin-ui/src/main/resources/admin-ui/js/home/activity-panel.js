@@ -1,10 +1,10 @@
 // The activity feed and metric charts, which share one time range.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatMinute, t } from '../i18n.js';
-import { selectRange, rangeToQuery, latestTimeOfDay, lastHours, parseRange, sampleTimes } from '../logic/time-range.js';
-import { usePolled } from '../hooks/requests.js';
 import { Chart } from '../components/chart.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatMinute, t } from '../i18n.js';
+import { lastHours, latestTimeOfDay, parseRange, rangeToQuery, sampleTimes, selectRange } from '../logic/time-range.js';
 import { route, setQuery } from '../state.js';
 import { Timeline } from './timeline.js';
 

@@ -1,15 +1,16 @@
 // Summarizes a release: the values of a few keys, if they are short, or else the number of keys.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { ShortChange } from '../components/value.js';
 import { isAudited } from '../config/read-audit.js';
-import { formatNumber, t } from '../i18n.js';
-import { describeChange } from '../logic/preview.js';
-import { escapeInvisible } from '../logic/invisible.js';
 import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
+import { formatNumber, t } from '../i18n.js';
+import { isShortLine } from '../logic/excerpt.js';
+import { escapeInvisible } from '../logic/invisible.js';
 
 const FEW = 3;
 const LETTERS = 80;
-/** Changes by release, cached across page visits. @type {Map<string, Promise<[string, string|null][]|null>>} */
+/** Changes by release, cached across page visits. @type {Map<string, Promise<any[]|null>>} */
 const cache = new Map();
 
 function nameOf(key) {
@@ -20,7 +21,8 @@ function nameOf(key) {
 async function loadChanges({ namespace, number: n }) {
   if (await isAudited(namespace)) return null;
   const { changes } = await api.release(namespace, n);
-  return changes.map(({ key, kind, before, after }) => [nameOf(key), kind === 'DELETE' ? null : describeChange(before, after)]);
+  const brief = side => (side.value === null || isShortLine(side) ? side : { kept: false }); // do not cache long values
+  return changes.map(({ key, kind, before, after }) => ({ key, kind, before: brief(before), after: brief(after) }));
 }
 
 function cachedChanges(event) {
@@ -31,9 +33,12 @@ function cachedChanges(event) {
   return answer;
 }
 
+/** Lists the keys of an event, or counts them if there are many. */
+export const keyNames = event => (event.changed > FEW ? t('timeline.keys', { n: formatNumber(event.changed), key: nameOf(event.keys[0]) }) : event.keys.map(nameOf).join(', '));
+
 /** @param early whether to load the values before the first interaction */
 export function ReleaseSummary({ event, address, early }) {
   const [line, found] = useLoadWhenVisible(event.changed <= FEW ? () => (early ? Promise.resolve() : api.firstInteraction).then(() => cachedChanges(event)) : null);
-  const names = event.changed > FEW ? t('timeline.keys', { n: formatNumber(event.changed), key: nameOf(event.keys[0]) }) : event.keys.map(nameOf).join(', ');
-  return html`<a ref=${line} href=${address}>${found?.map(([key, what]) => `${key} ${what ?? t('kind.DELETE')}`.trim()).join(', ') ?? names}</a>`;
+  return html`<span ref=${line}>${found?.map(({ key, kind, before, after }, i) => html`${i > 0 && ', '}<a href=${address}>${nameOf(key)}</a> ${
+    kind === 'DELETE' ? t('kind.DELETE') : html`<${ShortChange} name=${key} before=${before} after=${after} />`}`) ?? html`<a href=${address}>${keyNames(event)}</a>`}</span>`;
 }

@@ -1,16 +1,19 @@
 // The server table: add and remove members, and transfer leadership.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { t } from '../i18n.js';
-import { toast, watchCluster } from '../state.js';
-import { useSubmit } from '../hooks/requests.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
 import { usePermission } from '../hooks/permission.js';
+import { useSubmit } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { stateOf } from '../logic/health.js';
 import { formatZxid } from '../logic/zxid.js';
+import { toast, watchCluster } from '../state.js';
 
 const COLUMNS = ['server', 'role', 'state', 'acked', 'weight', 'address'];
-const badge = state => ({ up: 'ok', synchronizing: 'warn', down: 'bad' })[state] ?? 'flat';
+/** The placeholder peer address of a server that has no peers. */
+const STANDALONE = 'localhost:1';
+const badge = state => ({ up: 'ok', synchronizing: 'warn', leaderless: 'warn', down: 'bad' })[state] ?? 'flat';
 const role = s => t(`role.${s.kind === 'OBSERVER' && s.role === 'FOLLOWING' ? 'OBSERVING' : s.role}`);
 
 const question = (name, { serverId: id }) =>
@@ -26,16 +29,16 @@ export function Servers({ status }) {
     <div class="heading"><h2>${t('servers.title')}</h2>
       ${administer && html`<button type="button" onClick=${() => open('add')}>${t('servers.add')}</button>`}</div>
     <div class="scroll" tabindex="0" role="group" aria-label=${t('servers.title')}><table>
-      <thead><tr>${COLUMNS.map(x => html`<th scope="col">${t(`servers.${x}`)}</th>`)}
+      <thead><tr>${COLUMNS.map(x => html`<th scope="col" title=${x === 'acked' ? t('servers.acked.long') : undefined}>${t(`servers.${x}`)}</th>`)}
         <th scope="col"><span class="unseen">${t('servers.actions')}</span></th></tr></thead>
       <tbody>${status.servers.map(s => html`<tr key=${s.serverId}>
         <th scope="row">${s.serverId}${s.serverId === status.serverId ? ` (${t('servers.this')})` : ''}</th>
         <td>${role(s)}${s.kind === 'NONE' ? html` <span class="quiet">${t('servers.nomember')}</span>` : ''}</td>
-        <td><span class="badge ${badge(s.state)}">${t(`server.${s.state}`)}</span></td>
+        <td><span class="badge ${badge(stateOf(s))}">${t(`server.${stateOf(s)}`)}</span></td>
         <td class="mono">${s.ackedZxid ? formatZxid(s.ackedZxid) : '–'}</td>
         <td>${s.kind === 'VOTER' ? s.weight : '–'}</td>
-        <td class="mono">${s.address ?? '–'}</td>
-        <td class="row-actions">${administer && html`<${Actions} s=${s} leader=${status.leader} open=${open} />`}</td>
+        <td>${s.address === STANDALONE ? html`<span class="quiet">${t('servers.standalone')}</span>` : html`<span class="mono">${s.address ?? '–'}</span>`}</td>
+        <td class="row-actions">${administer && html`<${Actions} s=${s} leader=${status.leader} voters=${status.servers.filter(one => one.kind === 'VOTER').length} open=${open} />`}</td>
       </tr>`)}</tbody>
     </table></div>
     ${dialog?.kind === 'add' && html`<${AddServer} server=${dialog.server} version=${dialog.version} members=${status.servers.filter(s => s.kind !== 'NONE')}
@@ -52,13 +55,13 @@ async function removeServer(id, version) {
   toast(t('servers.remove.done', { id }));
 }
 
-function Actions({ s, leader, open }) {
+function Actions({ s, leader, voters, open }) {
   const mayLead = s.kind === 'VOTER' && s.weight > 0 && s.state === 'up' && s.serverId !== leader;
   const button = (name, kind, danger) => html`<button type="button" class=${danger ? 'plain danger' : 'plain'}
     aria-label=${t(`${name}.of`, { id: s.serverId })} onClick=${() => open(kind, s)}>${t(name)}</button>`;
   return html`
     ${mayLead && button('servers.lead', 'lead')}
-    ${s.kind === 'NONE' ? button('servers.admit', 'add') : button('servers.remove', 'remove', true)}`;
+    ${s.kind === 'NONE' ? button('servers.admit', 'add') : (s.kind !== 'VOTER' || voters > 1) && button('servers.remove', 'remove', true)}`;
 }
 
 /** @param server a connected non-member to add; undefined to enter one manually */

@@ -1,13 +1,14 @@
-// The activity feed, newest first: releases, leader and membership changes, and force-releases.
+// The activity feed, newest first: releases, gray releases, leader and membership changes, and force-releases.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatRecent, t } from '../i18n.js';
-import { usePolled } from '../hooks/requests.js';
 import { Icon } from '../components/icon.js';
 import { Skeleton } from '../components/skeleton.js';
+import { GrayEvent } from '../config/gray-events.js';
 import { NamespaceLink } from '../config/namespaces.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatRecent, t } from '../i18n.js';
 import { link } from '../state.js';
-import { ReleaseSummary } from './release-summary.js';
+import { keyNames, ReleaseSummary } from './release-summary.js';
 
 const POLL_S = 3;
 const SHOWN = 30;
@@ -16,18 +17,22 @@ const EARLY = 4;
 const SHOWN_MAX = 500;
 /** The server's maximum page size, used when filtering by time. */
 const SEARCHED = 1000;
-const ICONS = { release: 'release', leader: 'leader', down: 'offline', up: 'server', joined: 'plus', left: 'close', started: 'refresh', lock: 'locks' };
+const ICONS = { release: 'release', gray: 'gray', leader: 'leader', down: 'offline', up: 'server', joined: 'plus', left: 'close', started: 'refresh', lock: 'locks' };
 
 function Release({ event, early }) {
   const address = `${link('config', event.namespace)}?tab=releases&release=${event.number}`;
-  return html`<${NamespaceLink} ns=${event.namespace} /> <${ReleaseSummary} event=${event} address=${address} early=${early} /> <span class="quiet">${event.author}${event.comment && ` · “${event.comment}”`}</span>`;
+  return html`<${NamespaceLink} ns=${event.namespace} /> <${ReleaseSummary} event=${event} address=${address} early=${early} /> <span class="quiet">· ${event.author}${event.comment && ` · “${event.comment}”`}</span>`;
 }
 
-const Lock = ({ event }) => html`${t('timeline.lock', { name: event.name, owner: event.owner || event.session })}
+const Gray = ({ event }) => html`<${NamespaceLink} ns=${event.namespace} /> <a href=${`${link('config', event.namespace)}?tab=releases`}>${keyNames(event)}</a>${' '}
+  <${GrayEvent} event=${event} /> <span class="quiet">· ${event.author}${event.comment && ` · “${event.comment}”`}</span>`;
+
+const Lock = ({ event }) => html`${t(event.held === false ? 'timeline.dequeued' : 'timeline.lock', { name: event.name, owner: event.owner || event.session })}
   <span class="quiet"> ${event.author}${event.reason && ` · “${event.reason}”`}</span>`;
 
 function What({ event, early }) {
   if (event.kind === 'release') return html`<${Release} event=${event} early=${early} />`;
+  if (event.kind === 'gray') return html`<${Gray} event=${event} />`;
   if (event.kind === 'lock') return html`<${Lock} event=${event} />`;
   return html`<span class=${event.kind === 'down' ? 'bad' : ''}>${t(`timeline.${event.kind}`, { id: event.server })}</span>
     ${event.kind === 'down' && event.seenBy && html` <span class="quiet">${t('timeline.seen', { n: event.seenBy.length, ids: event.seenBy.join(', ') })}</span>`}`;
@@ -47,7 +52,7 @@ export function Timeline({ span }) {
   const first = events.filter(event => event.kind === 'release').slice(0, EARLY);
   const since = unknown && html`<p class="quiet">${t('timeline.since', { time: formatRecent(answer.serversSinceMs) })}</p>`;
   if (!events.length) return html`<p class="quiet" id="timeline">${t(cut ? 'timeline.far' : span ? 'timeline.nothing' : 'timeline.none')}</p>${since}`;
-  return html`<ol class="timeline" id="timeline">${events.map(event => html`<li key=${`${event.timeMs} ${event.kind} ${event.namespace ?? event.server} ${event.number}`}>
+  return html`<ol class="timeline" id="timeline">${events.map(event => html`<li key=${`${event.timeMs} ${event.kind} ${event.namespace ?? event.server} ${event.number} ${event.zxid}`}>
       <span class="quiet">${formatRecent(event.timeMs)}</span><${Icon} name=${ICONS[event.kind]} /><span><${What} event=${event} early=${first.includes(event)} /></span></li>`)}</ol>
     ${since}
     ${cut && html`<p class="quiet">${t('timeline.far')}</p>`}

@@ -1,6 +1,7 @@
 // Hooks that load keys and values once and keep them current from the event stream.
-import { useEffect, useState } from '../../vendor/ui.js';
+import { useEffect, useSignal, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { toBytes } from '../logic/content.js';
 import { ABSENT } from '../logic/draft.js';
 import { applyEvents, toKeyList } from '../logic/keys.js';
 import { subscribe } from '../stream/subscribe.js';
@@ -52,29 +53,45 @@ function keepInSync(ns, { read, onRead, onChanges, onRefusal }) {
   return { refresh, stop };
 }
 
+/** Applies change events to the metadata of keys. Values are dropped, because they can be large. @param {Map<string, any>} byKey */
+function withChanges(byKey, changes) {
+  for (const { deleted, value, encoding, ...metadata } of changes) {
+    if (deleted) byKey.delete(metadata.key);
+    else byKey.set(metadata.key, { ...metadata, bytes: metadata.bytes ?? toBytes({ value, encoding }).length });
+  }
+  return { byKey };
+}
+
 /**
- * Returns the sorted key names of a namespace (null while loading) and the load error.
- * @return {[string[]|null, Error|null]}
+ * Returns the sorted key names of a namespace (null while loading), their metadata, and the load error. The metadata is a signal, so that a
+ * new version re-renders only the components that read it.
  */
 export function useKeys(ns) {
   const [state, setState] = useState(/** @type {{ns: string|null, names: string[]|null}} */ ({ ns: null, names: null }));
   const [refusal, setRefusal] = useState(/** @type {{ns: string, error: Error|null}|null} */ (null));
+  const details = useSignal({ byKey: new Map() });
   useEffect(() => {
     if (!ns) return undefined;
     const { stop } = keepInSync(ns, {
       // a namespace does not exist until its first key is published
       read: signal => api.keys(ns, signal).catch(e => { if (e.status === 404) return []; throw e; }),
-      onRead: (keys, since) => setState({ ns, names: applyEvents(toKeyList(keys), since) }),
+      onRead: (keys, since) => {
+        details.value = withChanges(new Map(keys.map(one => [one.key, one])), since);
+        setState({ ns, names: applyEvents(toKeyList(keys.map(one => one.key)), since) });
+      },
       onRefusal: error => setRefusal({ ns, error }),
-      onChanges: changes => setState(old => {
-        if (old.ns !== ns || !old.names) return old;
-        const names = applyEvents(old.names, changes);
-        return names === old.names ? old : { ns, names };
-      }),
+      onChanges: changes => {
+        details.value = withChanges(details.peek().byKey, changes);
+        setState(old => {
+          if (old.ns !== ns || !old.names) return old;
+          const names = applyEvents(old.names, changes);
+          return names === old.names ? old : { ns, names };
+        });
+      },
     });
     return stop;
   }, [ns]);
-  return [state.ns === ns ? state.names : null, refusal && refusal.ns === ns ? refusal.error : null];
+  return { names: state.ns === ns ? state.names : null, details, error: refusal && refusal.ns === ns ? refusal.error : null };
 }
 
 /** Loads the current version of a key, or ABSENT. */

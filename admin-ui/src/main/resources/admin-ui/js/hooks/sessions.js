@@ -1,8 +1,8 @@
 // Session lookup for pages that display client names.
 import { useMemo } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { usePolled } from './requests.js';
 import { usePermission } from './permission.js';
+import { usePolled } from './requests.js';
 
 const POLL_S = 10;
 

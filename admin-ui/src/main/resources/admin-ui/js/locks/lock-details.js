@@ -1,17 +1,16 @@
 // One lock with its holders and its full queue.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { PagePlaceholder } from '../components/page-placeholder.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
+import { useSessions } from '../hooks/sessions.js';
 import { formatNumber, t } from '../i18n.js';
 import { withOwnerLabels } from '../logic/instance-names.js';
-import { Age } from '../components/age.js';
-import { usePolled } from '../hooks/requests.js';
-import { usePermission } from '../hooks/permission.js';
-import { RemoveEntryDialog } from './remove-entry-dialog.js';
-import { PagePlaceholder } from '../components/page-placeholder.js';
-import { useSessions } from '../hooks/sessions.js';
-import { formatZxid } from '../logic/zxid.js';
 import { route, setQuery, useTitle } from '../state.js';
-import { TableHead, HeldSince, LockKind } from './shared.js';
+import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { HeldSince, LockKind, TableHead, TokenCell } from './shared.js';
 import { LockSummary } from './summaries.js';
 
 function EntryRow({ place, entry, held, answer, at, onTake }) {
@@ -19,12 +18,12 @@ function EntryRow({ place, entry, held, answer, at, onTake }) {
     <td>${place}</td>
     <td>${t(`locks.mode.${entry.mode}`)}</td>
     <th scope="row">${entry.owner || '–'}</th>
-    <td class="mono">${entry.session}</td>
-    <td class="mono" title=${entry.token}>${formatZxid(entry.token)}</td>
-    <td><${Age} ms=${entry.sinceMs} now=${answer.nowMs} at=${at} /></td>
-    <td>${held ? html`<${HeldSince} entry=${entry} answer=${answer} at=${at} />` : '–'}</td>
-    <td class="row-actions">${onTake && html`<button type="button" class="plain danger" onClick=${onTake}
-      aria-label=${t('locks.take.of', { owner: entry.owner || entry.session })}>${t('locks.take')}</button>`}</td>
+    <td class="mono" data-label=${t('locks.session')}>${entry.session}</td>
+    <${TokenCell} token=${entry.token} />
+    <td data-label=${t('locks.since.long')}><${Age} ms=${entry.sinceMs} now=${answer.nowMs} at=${at} /></td>
+    <td data-label=${t('locks.granted.long')}>${held ? html`<${HeldSince} entry=${entry} answer=${answer} at=${at} />` : '–'}</td>
+    <td class="row-actions">${onTake && html`<button type="button" class=${held ? 'plain danger' : 'plain'} onClick=${onTake}
+      aria-label=${t(held ? 'locks.take.of' : 'locks.dequeue.of', { owner: entry.owner || entry.session })}>${t(held ? 'locks.take' : 'locks.dequeue')}…</button>`}</td>
   </tr>`;
 }
 
@@ -51,7 +50,7 @@ export function LockDetails({ path }) {
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
       ${!lock && html`<p class="empty">${t('locks.unused')}</p>`}
-      ${lock && html`<table>
+      ${lock && html`<table class="stacked">
         <${TableHead} names=${['place', 'mode', 'owner', 'session', 'token', 'since.long', 'granted.long']} last=${t('locks.actions')} />
         <tbody>
           ${withOwnerLabels(lock.holders, sessions).map(e => row(e, html`<span class="badge ok">${t('locks.holds')}</span>`, true))}

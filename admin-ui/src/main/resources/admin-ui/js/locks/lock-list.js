@@ -1,21 +1,20 @@
 // All locks that are held or requested.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatDateTime, formatNumber, t } from '../i18n.js';
-import { shortNames } from '../logic/wait-cycle.js';
-import { filterLocks } from '../logic/filter.js';
-import { lastHours, sampleTimes } from '../logic/time-range.js';
-import { withOwnerLabels } from '../logic/instance-names.js';
-import { usePolled } from '../hooks/requests.js';
 import { Chart } from '../components/chart.js';
-import { usePermission } from '../hooks/permission.js';
 import { Skeleton } from '../components/skeleton.js';
-import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
 import { useSessions } from '../hooks/sessions.js';
-import { formatZxid } from '../logic/zxid.js';
+import { formatDateTime, formatNumber, t } from '../i18n.js';
+import { filterLocks, matches } from '../logic/filter.js';
+import { shortNames, withOwnerLabels } from '../logic/instance-names.js';
+import { lastHours, sampleTimes } from '../logic/time-range.js';
+import { parseFencingToken } from '../logic/zxid.js';
 import { link, route, setQuery, useTitle } from '../state.js';
 import { Deadlocks } from './deadlocks.js';
-import { TableHead, HeldSince, LockKind } from './shared.js';
+import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { HeldSince, LockKind, TableHead, TokenCell } from './shared.js';
 
 const SHOWN = 200;
 const PLACES = 3;
@@ -32,25 +31,27 @@ function Row({ lock, answer, at, onTake }) {
   const [first] = lock.holders;
   return html`<tr>
     <th scope="row" class="long"><a class="mono" href=${link('locks', lock.path)}>${lock.name}</a><${LockKind} lock=${lock} /></th>
-    <td>${first ? first.owner || html`<span class="mono">${first.session}</span>` : '–'}${lock.held > 1 && html` <span class="quiet">+${formatNumber(lock.held - 1)}</span>`}</td>
+    <td data-label=${t('locks.holder')}>${first ? first.owner || html`<span class="mono">${first.session}</span>` : '–'}${lock.held > 1 && html` <span class="quiet">+${formatNumber(lock.held - 1)}</span>`}</td>
     <td>${first && html`<${HeldSince} entry=${first} answer=${answer} at=${at} />`}</td>
-    <td><${Waiting} lock=${lock} /></td>
-    <td class="mono" title=${first?.token}>${first && formatZxid(first.token)}</td>
+    <td data-label=${t('locks.waiting')}><${Waiting} lock=${lock} /></td>
+    <${TokenCell} token=${first?.token} />
     <td class="row-actions">${first && onTake && html`<button type="button" class="plain danger" aria-label=${`${t('locks.release')} ${lock.name}`}
       onClick=${() => onTake({ lock, entry: first, held: true })}>${t('locks.release')}</button>`}</td>
   </tr>`;
 }
 
-/** Recent force-releases. Renders nothing if there are none. */
-function ForcedReleases() {
+/** Recent force-releases and removed waiters. Renders nothing if there are none. */
+function ForcedReleases({ filter }) {
   const { answer } = usePolled(api.forcedReleases, 5);
-  if (!answer || answer.forcedReleases.length === 0) return null;
-  return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.taken')}><h2>${t('locks.taken')}</h2><table>
-    <${TableHead} names=${['taken.when', 'name', 'owner', 'taken.by', 'taken.reason']} />
-    <tbody>${answer.forcedReleases.map(r => html`<tr key=${r.zxid}>
+  const records = answer?.forcedReleases.filter(r => matches(filter, r.name, r.owner, r.session, r.token) || r.token === parseFencingToken(filter)) ?? [];
+  if (!records.length) return null;
+  return html`<section class="panel scroll" id="interventions" tabindex="0" aria-label=${t('locks.taken')}><h2>${t('locks.taken')}</h2><table>
+    <${TableHead} names=${['taken.when', 'taken.action', 'name', 'owner', 'token', 'taken.by', 'taken.reason']} />
+    <tbody>${records.map(r => html`<tr key=${r.zxid}>
       <td>${formatDateTime(r.timeMs)}</td>
+      <td>${t(r.held ? 'locks.take' : 'locks.dequeue')}</td>
       <td class="mono long">${r.name}</td>
-      <td>${r.owner || r.session}${!r.held && html` <span class="quiet">(${t('locks.taken.waited')})</span>`}</td>
+      <td>${r.owner || r.session}</td><${TokenCell} token=${r.token} />
       <td>${r.author || '–'} <span class="quiet">${r.from}</span></td>
       <td>${r.reason}</td>
     </tr>`)}</tbody>
@@ -62,7 +63,7 @@ function Table({ answer, at, filter, sessions, onTake }) {
   const shown = filterLocks(locks, filter, PLACES);
   return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
     ${answer.locks.length === 0 && html`<p class="empty">${t('locks.none')}</p>`}
-    ${answer.locks.length > 0 && html`<table id="locks">
+    ${answer.locks.length > 0 && html`<table id="locks" class="stacked">
       <${TableHead} names=${['name', 'holder', 'since.held', 'waiting', 'token']} last=${t('locks.actions')} />
       <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
     </table>`}
@@ -90,8 +91,8 @@ export function LockList() {
   const [taking, setTaking] = useState(/** @type {any} */ (null));
   const mayTake = usePermission('administer', 'lock:').some;
   const { answer, at, error, refresh } = usePolled(
-    () => (filtered ? api.locks(order, SEARCHED.locks, SEARCHED.places) : api.locks(order, SHOWN, PLACES)),
-    filtered ? 5 : 2, [order, filtered]);
+    () => (filtered ? api.findLocks(parseFencingToken(filter), order, SEARCHED.locks, SEARCHED.places) : api.locks(order, SHOWN, PLACES)),
+    filtered ? 5 : 2, [order, filtered, parseFencingToken(filter)]);
   const sessions = useSessions();
   return html`<div class="page">
     <div class="heading"><h1>${t('locks.title')}${answer && html` <span class="quiet">${formatNumber(answer.total)}</span>`}</h1>
@@ -107,7 +108,7 @@ export function LockList() {
     ${answer ? html`<${Table} answer=${answer} at=${at} filter=${filter.trim()} sessions=${sessions} onTake=${mayTake && setTaking} />`
       : !error && html`<${Skeleton} />`}
     <${Contention} />
-    <${ForcedReleases} />
+    <${ForcedReleases} filter=${filter} />
     ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)} onDone=${() => { setTaking(null); refresh(); }} />`}
   </div>`;
 }

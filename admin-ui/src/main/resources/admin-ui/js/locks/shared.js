@@ -1,7 +1,7 @@
 // Components shared by the lock tables.
 import { html } from '../../vendor/ui.js';
-import { formatRecent, t } from '../i18n.js';
 import { Age } from '../components/age.js';
+import { formatRecent, t } from '../i18n.js';
 
 export const LockKind = ({ lock }) => {
   if (lock.kind === 'ELECTION') return html` <span class="badge flat">${t('locks.election')}</span>`;
@@ -22,3 +22,6 @@ export function HeldSince({ entry, answer, at }) {
   if (entry.heldSinceMs) return html`<${Age} ms=${entry.heldSinceMs} now=${answer.nowMs} at=${at} />`;
   return answer.knownSinceMs ? html`<span class="whole">${t('locks.before', { time: formatRecent(answer.knownSinceMs) })}</span>` : '–';
 }
+
+/** A fencing token in decimal. The tooltip has the hexadecimal form that the Java client prints. */
+export const TokenCell = ({ token }) => html`<td class="mono" data-label=${t('locks.token')} title=${token && `0x${BigInt(token).toString(16)}`}>${token}</td>`;

@@ -1,76 +1,44 @@
 // Gray release audiences.
 
-/** The state of the audience form. @typedef {{percent: string, labels: Record<string, string>, addresses: string}} Choice */
-/** An audience in API form. @typedef {{percent: number, labels: Record<string, string>, addresses: string[]}} Audience */
+/** The state of the audience form. @typedef {{percent: string, labels: Record<string, string>, addresses: string, instances: string[]}} Choice */
+/** An audience in API form. An instance must match all fields. @typedef {{percent?: number, labels?: Record<string, string>, addresses?: string[], instances?: string[]}} Audience */
+
+const NAMES_SHOWN = 5;
 
 /** @type {Choice} */
-export const NOTHING_CHOSEN = { percent: '', labels: {}, addresses: '' };
+export const NOTHING_CHOSEN = { percent: '', labels: {}, addresses: '', instances: [] };
 
-/** The initial selection. @type {Choice} */
-export const ONE_IN_TEN = { percent: '10', labels: {}, addresses: '' };
-
-/** The selection after the last instance is cleared. @type {Choice} */
-export const NOBODY = { percent: '0', labels: {}, addresses: '' };
-
-/** @param {Choice|null} choice null for all instances */
-export const isNobody = choice => choice?.percent === '0';
-
-/** @type {Audience} */
-export const EVERYBODY = { percent: 100, labels: {}, addresses: [] };
-
-/** @param {Choice} choice @return {Audience} */
-export const audienceOf = ({ percent, labels, addresses }) => ({
+/** Omits an empty `instances`, which older servers would reject as an unknown field. @param {Choice} choice @return {Audience} */
+export const audienceOf = ({ percent, labels, addresses, instances }) => ({
   percent: percent === '' ? 100 : Number(percent),
   labels: Object.fromEntries(Object.entries(labels).filter(([, value]) => value)),
   addresses: addresses.split(/[\s,;]+/).filter(Boolean),
+  ...(instances.length ? { instances } : {}),
 });
 
 /** @param {Audience} audience @return {Choice} */
-export const choiceOf = ({ percent, labels, addresses }) =>
-  ({ percent: percent === 100 ? '' : String(percent), labels, addresses: addresses.join(' ') });
+export const choiceOf = ({ percent = 100, labels = {}, addresses = [], instances = [] }) =>
+  ({ percent: percent === 100 ? '' : String(percent), labels, addresses: addresses.join(' '), instances });
 
-/** Whether the audience has no restrictions. @param {Audience} audience */
-export const isEverybody = ({ percent, labels, addresses }) => percent === 100 && !Object.keys(labels).length && !addresses.length;
+/** Whether an audience restricts by percentage, label or address. @param {Audience} audience */
+export const hasRule = ({ percent = 100, labels = {}, addresses = [] }) => percent !== 100 || Object.keys(labels).length > 0 || addresses.length > 0;
+
+/** Whether an audience has neither a rule nor instances. It must never be sent, because it would match all instances. @param {Audience} audience */
+export const isBlank = audience => !hasRule(audience) && !audience.instances?.length;
 
 /** @param {Audience} audience */
-export const describeAudience = ({ percent, labels, addresses }) => [
-  ...(percent < 100 ? [`${percent} %`] : []), ...Object.entries(labels).map(([name, value]) => `${name}=${value}`), ...addresses,
+export const describeAudience = ({ percent = 100, labels = {}, addresses = [], instances = [] }) => [
+  ...instances.slice(0, NAMES_SHOWN), ...(instances.length > NAMES_SHOWN ? [`+${instances.length - NAMES_SHOWN}`] : []),
+  ...(percent < 100 ? [`${percent}%`] : []), ...Object.entries(labels).map(([name, value]) => `${name}=${value}`), ...addresses,
 ].join(', ');
 
-/** @typedef {{address: string, labels: Record<string, string>}} Instance */
-
-/** @param {Choice} choice without a percentage or CIDR block @param {Instance} one */
-const fits = ({ labels, addresses }, one) =>
-  Object.entries(labels).every(([name, value]) => one.labels[name] === value) && (!addresses || addresses.split(' ').includes(one.address));
-
 /**
- * Adds the instances that have the same address and labels as a selected one.
- * @template {Instance} T
- * @param {T[]} some
- * @param {T[]} all
- * @return {T[]}
+ * Returns an instance's bucket, 0 to 99, in a gray release. A percentage selects the buckets below it. Must match the server's `GrayTargeting`,
+ * whose dry run can evaluate only the buckets of the next new release.
+ * @param {number} release @param {string} instance
  */
-export function withTwins(some, all) {
-  const looks = (/** @type {T} */ one) => JSON.stringify([one.address, Object.entries(one.labels).sort()]);
-  const known = new Set(some.map(looks));
-  return all.filter(one => known.has(looks(one)));
-}
-
-/**
- * Derives the shortest rule that matches only the selected instances, or else the narrowest. `others` lists the additional matches.
- * @template {Instance} T
- * @param {T[]} chosen
- * @param {T[]} all
- * @return {{choice: Choice, others: T[]}}
- */
-export function ruleFor(chosen, all) {
-  if (!chosen.length) return { choice: NOBODY, others: [] };
-  const addresses = [...new Set(chosen.map(one => one.address))].join(' ');
-  const shared = Object.entries(chosen[0].labels).filter(([name, value]) => chosen.every(one => one.labels[name] === value));
-  /** @type {Choice[]} */
-  const rules = [{ percent: '', labels: {}, addresses }, ...shared.map(label => ({ percent: '', labels: Object.fromEntries([label]), addresses: '' })),
-    { percent: '', labels: Object.fromEntries(shared), addresses }];
-  const othersBy = (/** @type {Choice} */ rule) => all.filter(one => !chosen.includes(one) && fits(rule, one));
-  const choice = rules.find(rule => !othersBy(rule).length) ?? rules[rules.length - 1];
-  return { choice, others: othersBy(choice) };
+export function percentBucket(release, instance) {
+  let hash = `${release} ${instance}`.split('').reduce((sum, unit) => (Math.imul(sum, 31) + unit.charCodeAt(0)) | 0, 0);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x45d9f3b);
+  return (((hash ^ (hash >>> 16)) % 100) + 100) % 100;
 }

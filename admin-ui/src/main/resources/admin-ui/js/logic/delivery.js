@@ -1,4 +1,5 @@
 // Summaries of delivery reports.
+import { sortNaturally } from './keys.js';
 
 /**
  * @typedef {'applied'|'unconfirmed'|'gray'|'pending'|'restart'|'refused'|'overridden'|'offline'} State
@@ -31,27 +32,18 @@ export function countByState(report) {
 /** @param {Record<string, any>} report */
 export const totalCount = report => countByState(report).reduce((sum, [, n]) => sum + n, 0);
 
-/** Maximum length of an inline value. */
-const SHORT = 40;
-
-/** @param {{value?: string|null, encoding?: string}|undefined} content @return {string} empty if the value is too long or binary */
-export const inlineValue = content => (typeof content?.value === 'string' && content.encoding !== 'base64' && content.value.length <= SHORT && !/[\n\r\0]/.test(content.value)
-  ? content.value : '');
-
 /**
  * Groups the instances on a gray value by their effective release, largest group first.
  * @param {Client[]} clients
- * @return {{release: number, n: number, value?: string}[]}
+ * @return {{release: number, n: number}[]}
  */
 export function groupByGrayRelease(clients) {
-  /** @type {Map<number, {release: number, n: number, value?: string}>} */
+  /** @type {Map<number, {release: number, n: number}>} */
   const all = new Map();
   for (const { state, grayValues = [] } of clients) {
     if (state !== 'gray' || !grayValues.length) continue;
-    // with several keys, there is no single value to show
-    const { release, value } = grayValues[0];
-    const group = all.get(release) ?? { release, n: 0, value };
-    all.set(release, { release, n: group.n + 1, value: grayValues.length === 1 && group.value === value ? value : undefined });
+    const { release } = grayValues[0];
+    all.set(release, { release, n: (all.get(release)?.n ?? 0) + 1 });
   }
   return [...all.values()].sort((a, b) => b.n - a.n || a.release - b.release);
 }
@@ -79,7 +71,7 @@ export const subscribersOf = (clients, keys) => clients.filter(({ prefix }) =>
 
 /**
  * Returns the label names and values in use, sorted.
- * @param {Client[]} clients
+ * @param {{labels: Record<string, string>}[]} clients
  * @return {[name: string, values: string[]][]}
  */
 export function labelsOf(clients) {
@@ -90,3 +82,20 @@ export function labelsOf(clients) {
   }
   return [...all].map(([name, values]) => /** @type {[string, string[]]} */ ([name, [...values].sort()])).sort(([a], [b]) => (a < b ? -1 : 1));
 }
+
+/** @typedef {{instance: string, address: string, prefix: string}} Subscription */
+
+/**
+ * Returns the subscribers that receive a release. An instance does not receive it if gray releases override all of the keys that it subscribes to.
+ * @template {Subscription} T
+ * @param {T[]} subscribers @param {string[]} keys @param {{keys: {key: string}[], clients: Subscription[]}[]} gray
+ */
+export const recipientsOf = (subscribers, keys, gray) => subscribers.filter(client => {
+  const overridden = gray.filter(release => release.clients.some(one => one.instance === client.instance && one.address === client.address))
+    .flatMap(release => release.keys.map(({ key }) => key));
+  return subscribersOf([client], keys.filter(key => !overridden.includes(key))).length > 0;
+});
+
+/** Returns the distinct instance names of each application, sorted. @param {{application: string, instance: string}[]} clients @return {[string, string[]][]} */
+export const byApplication = clients => [...new Set(clients.map(client => client.application))].sort()
+  .map(application => [application, sortNaturally([...new Set(clients.filter(client => client.application === application).map(client => client.instance))])]);

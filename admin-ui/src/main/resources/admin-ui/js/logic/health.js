@@ -1,6 +1,6 @@
 // Derives the health badge from the cluster status. The worst known condition wins.
 
-/** @typedef {{serverId: number, kind: string, role: string, state: string, readOnly?: boolean}} Server */
+/** @typedef {{serverId: number, kind: string, role: string, state: string, address?: string, clients?: string|null, readOnly?: boolean}} Server */
 /** @typedef {{serverId: number, serving: boolean, readOnly: boolean, role: string, servers: Server[], attention?: string[]}} Status */
 /** @typedef {{level: 'ok'|'warn'|'bad'|'flat', word: string, values: Record<string, string|number>}} Verdict */
 
@@ -12,11 +12,18 @@ const those = servers => ({ n: servers.length, ids: servers.map(s => s.serverId)
 /** Whether a note reports a certain or possible deadlock. @param {string} note */
 export const isDeadlock = note => /^(possible )?deadlock:/.test(note);
 
+/** The API reports a server without a leader as synchronizing, although it has nothing to catch up with. @param {Server} server */
+export const stateOf = server => (server.state === 'synchronizing' && server.role === 'LOOKING' ? 'leaderless' : server.state);
+
+/** Returns the server's warnings, except for deadlocks and those that repeat `memberProblems`. @param {Status} status */
+export const otherWarnings = status => (status.attention ?? []).filter(note => !isDeadlock(note)
+  && !status.servers.some(s => s.state === 'down' && note.startsWith(`server ${s.serverId} `)));
+
 /** Returns the problems of cluster members, worst first. @param {Status} status @return {Verdict[]} */
 export function memberProblems(status) {
   const members = status.servers.filter(s => s.kind !== 'NONE');
   const down = members.filter(s => s.state === 'down');
-  const behind = members.filter(s => s.state !== 'up' && s.state !== 'down');
+  const behind = members.filter(s => stateOf(s) === 'synchronizing');
   const full = members.filter(s => s.readOnly);
   return [
     ...(down.length ? [known('warn', 'down', those(down))] : []),

@@ -33,3 +33,13 @@ export function instanceLabel(name, session) {
  * @return {(T & {owner: string})[]}
  */
 export const withOwnerLabels = (entries, sessions) => entries.map(entry => ({ ...entry, owner: instanceLabel(entry.owner, sessions.get(entry.session)) || entry.session }));
+
+/**
+ * Shortens each client's name to its first part, if the results are unique.
+ * @param {{owner?: string, session: string}[]} clients
+ */
+export function shortNames(clients) {
+  const whole = clients.map(one => one.owner || one.session);
+  const short = whole.map(name => name.split(' · ')[0]);
+  return new Set(short).size === short.length ? short : whole;
+}

@@ -23,6 +23,9 @@ function search(names, name, from = 0, to = names.length) {
   return low;
 }
 
+/** Converts a name in a key list back to its key. @param {string} name */
+export const toKey = name => name.replaceAll(SLASH, '/');
+
 /** @param {string[]} keys */
 export const toKeyList = keys => keys.map(packed).sort();
 
@@ -86,6 +89,10 @@ export function splitMatch(row, text) {
 
 /** Pads numbers so that 9 sorts before 10. @param {string} name */
 export const naturalSortKey = name => name.replace(/\d+/g, digits => digits.padStart(12, '0'));
+
+/** Returns a sorted copy in which 9 precedes 10. @param {string[]} names */
+export const sortNaturally = names => names.map(name => [naturalSortKey(name), name])
+  .sort(([a], [b]) => (a < b ? -1 : Number(a > b))).map(([, name]) => name);
 
 /**
  * @template {{row: Row}} T

@@ -3,3 +3,12 @@ export function formatZxid(text) {
   const n = BigInt(text);
   return n === 0n ? '–' : `${n >> 32n}:${n & 0xffffffffn}`;
 }
+
+/**
+ * Parses a fencing token as a decimal number, or as `0xHEX;LOCK`, which the Java client prints. Returns it in decimal, or an empty string.
+ * @param {string} text
+ */
+export function parseFencingToken(text) {
+  const [, digits] = /^([1-9]\d{9,17}|0x[\da-f]{9,15})(?:;.*)?$/i.exec(text.trim()) ?? [];
+  return digits ? String(BigInt(digits)) : '';
+}

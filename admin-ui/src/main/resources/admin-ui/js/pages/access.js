@@ -1,19 +1,19 @@
 // The Access page: users, roles, tokens and the audit log. Non-administrators see only their own tokens.
 import { html } from '../../vendor/ui.js';
-import * as api from '../api.js';
 import { AuditLog } from '../access/audit-log.js';
-import { PermissionCheck } from '../access/permission-check.js';
 import { ClientPortPanel } from '../access/client-port.js';
+import { PermissionCheck } from '../access/permission-check.js';
 import { RolesPanel } from '../access/roles.js';
 import { TokensPanel } from '../access/tokens.js';
 import { UsersPanel } from '../access/users.js';
-import { me } from '../identity.js';
-import { t } from '../i18n.js';
-import { assignableRoles } from '../logic/access.js';
-import { usePolled } from '../hooks/requests.js';
+import * as api from '../api.js';
 import { FirstUserBanner } from '../components/first-user.js';
-import { usePermission } from '../hooks/permission.js';
 import { PagePlaceholder } from '../components/page-placeholder.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
+import { t } from '../i18n.js';
+import { me } from '../identity.js';
+import { assignableRoles } from '../logic/access.js';
 import { link, route } from '../state.js';
 
 const PARTS = ['users', 'roles', 'tokens', 'why', 'audit'];

@@ -1,24 +1,24 @@
 // The Configuration page: the key tree on the left, and the selected namespace or key on the right.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
-import { t } from '../i18n.js';
-import { withQuery } from '../logic/routes.js';
-import { filterKeys } from '../logic/keys.js';
-import { link, route, setQuery, useTitle } from '../state.js';
-import { KeyView } from '../config/key-view.js';
-import { KeyTree } from '../config/key-tree.js';
-import { loadNamespaces, colorOf, lastNamespace, rememberNamespace, useNamespaceState, useNamespaces } from '../config/namespaces.js';
-import { NamespaceView } from '../config/namespace-view.js';
-import { NewKeyDialog, NewNamespaceDialog } from '../config/create-dialogs.js';
-import { loadWhenIdle } from '../editor/preload.js';
 import { Icon } from '../components/icon.js';
+import { Skeleton } from '../components/skeleton.js';
+import { NewKeyDialog, NewNamespaceDialog } from '../config/create-dialogs.js';
+import { KeyTree } from '../config/key-tree.js';
+import { KeyView } from '../config/key-view.js';
+import { NamespaceView } from '../config/namespace-view.js';
+import { colorOf, lastNamespace, loadNamespaces, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
+import { loadWhenIdle } from '../editor/preload.js';
 import { useKeys } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
-import { Skeleton } from '../components/skeleton.js';
+import { t } from '../i18n.js';
+import { filterKeys } from '../logic/keys.js';
+import { withQuery } from '../logic/routes.js';
+import { link, route, setQuery, useTitle } from '../state.js';
 
 /** Navigates while preserving the sidebar's filter and open folders. */
-const go = (...parts) => {
+const go = (parts, more = {}) => {
   const { query } = route.value;
-  location.hash = withQuery(link('config', ...parts), { filter: query.get('filter') ?? '', open: query.get('open') ?? '' });
+  location.hash = withQuery(link('config', ...parts), { filter: query.get('filter') ?? '', open: query.get('open') ?? '', ...more });
 };
 
 function Sidebar({ ns, namespaces, names, refusal, selected, nsState, onNewNamespace, onNewKey }) {
@@ -38,7 +38,7 @@ function Sidebar({ ns, namespaces, names, refusal, selected, nsState, onNewNames
       ${mayWrite && html`<button id="new-key" class="plain" onClick=${onNewKey} disabled=${!ns} title=${t('key.new')}
         aria-label=${t('key.new')}><${Icon} name="plus" /></button>`}
     </div>
-    ${shown ? html`<${KeyTree} key=${ns} names=${shown} filter=${filter} selected=${selected} nsState=${nsState} onSelect=${key => go(ns, key)} />`
+    ${shown ? html`<${KeyTree} key=${ns} names=${shown} filter=${filter} selected=${selected} nsState=${nsState} onSelect=${key => go([ns, key])} />`
       : refusal ? html`<p class="empty">${refusal.message}</p>` : ns && html`<div class="tree"><${Skeleton} /></div>`}
   </aside>`;
 }
@@ -56,7 +56,8 @@ export function ConfigPage() {
   const key = levels.length ? levels.join('/') : undefined; // accept unescaped slashes in the key
   const last = lastNamespace();
   const ns = asked || (namespaces?.some(one => one.name === last) ? last : namespaces?.[0]?.name) || '';
-  const [names, refusal] = useKeys(ns);
+  const keys = useKeys(ns);
+  const { names } = keys;
   // a namespace has no drafts or gray releases until it exists
   const nsState = useNamespaceState(namespaces?.some(one => one.name === ns) ? ns : '');
   useEffect(() => { if (asked) rememberNamespace(asked); }, [asked]);
@@ -73,14 +74,14 @@ export function ConfigPage() {
   const all = namespaces ?? [];
   const newKey = () => setDialog('key');
   return html`<div class="config">
-    <${Sidebar} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${refusal}
+    <${Sidebar} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${keys.error}
       selected=${key} nsState=${nsState} onNewNamespace=${() => setDialog('namespace')} onNewKey=${newKey} />
     <section class="work own" data-color=${colorOf(ns)} aria-label=${key ?? t('config.title')}>
       ${key ? html`<${KeyView} key=${`${ns}/${key}`} ns=${ns} name=${key} nsState=${nsState} />`
-        : ns ? html`<${NamespaceView} key=${ns} ns=${ns} names=${names} nsState=${nsState} onNewKey=${newKey} />`
+        : ns ? html`<${NamespaceView} key=${ns} ns=${ns} keys=${keys} nsState=${nsState} onNewKey=${newKey} />`
           : html`<${NoNamespaces} namespaces=${namespaces} onNewNamespace=${() => setDialog('namespace')} />`}
     </section>
-    ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => { loadNamespaces(); go(name); }} />`}
-    ${dialog === 'key' && html`<${NewKeyDialog} names=${names} onClose=${close} onMade=${name => go(ns, name)} />`}
+    ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => { loadNamespaces(); go([name]); }} />`}
+    ${dialog === 'key' && html`<${NewKeyDialog} names=${names} onClose=${close} onMade=${name => go([ns, name], { edit: 1 })} />`}
   </div>`;
 }

@@ -1,21 +1,23 @@
 // The Home page: cluster health, warnings and activity.
-import { html } from '../../vendor/ui.js';
+import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { formatNumber, t } from '../i18n.js';
-import { NamespaceLink, useNamespaces } from '../config/namespaces.js';
-import { ServerDetails } from '../home/server-details.js';
-import { ActivityPanel } from '../home/activity-panel.js';
-import { Timeline } from '../home/timeline.js';
-import { isDeadlock, memberProblems } from '../logic/health.js';
-import { usePolled } from '../hooks/requests.js';
 import { FirstUserBanner } from '../components/first-user.js';
 import { Icon } from '../components/icon.js';
-import { Servers } from '../home/servers.js';
 import { PagePlaceholder } from '../components/page-placeholder.js';
+import { NamespaceLink, useNamespaces } from '../config/namespaces.js';
+import { ActivityPanel } from '../home/activity-panel.js';
+import { QuickStart } from '../home/quick-start.js';
+import { ServerDetails } from '../home/server-details.js';
+import { Servers } from '../home/servers.js';
+import { Timeline } from '../home/timeline.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatNumber, t } from '../i18n.js';
+import { isDeadlock, memberProblems, otherWarnings } from '../logic/health.js';
 import { cluster, health, link, useTitle } from '../state.js';
 
 const ICONS = { ok: 'applied', warn: 'warning', bad: 'error', flat: 'server' };
 const DEADLOCKS_S = 5;
+const NAMESPACES_S = 5;
 
 function HealthHeading({ status }) {
   const { level, word, values } = health.value;
@@ -31,11 +33,20 @@ function Attention({ status }) {
   const { answer } = usePolled(noted ? api.deadlocks : null, DEADLOCKS_S, [noted]);
   const deadlocks = answer?.deadlocks.length ?? 0;
   const certain = answer?.deadlocks.filter(deadlock => deadlock.certain).length ?? 0;
-  const all = [...memberProblems(status).map(({ word, values }) => t(`health.${word}`, values)), ...status.attention.filter(text => !isDeadlock(text))];
+  const all = [...memberProblems(status).map(({ word, values }) => t(word === 'down' ? 'home.down' : `health.${word}`, values)), ...otherWarnings(status)];
   if (!all.length && !deadlocks) return null;
   return html`<section class="panel" aria-label=${t('home.attention')}><h2>${t('home.attention')}</h2><ul class="attention">
     ${deadlocks > 0 && html`<li><${Icon} name="warning" /><span>${certain ? t('home.deadlocks', { n: formatNumber(certain) }) : t('home.possibleDeadlocks', { n: formatNumber(deadlocks) })} <a href=${link('locks')}>${t('home.see')}</a></span></li>`}
     ${all.map(text => html`<li><${Icon} name="warning" /><span>${text}</span></li>`)}</ul></section>`;
+}
+
+/** Returns whether no namespace exists, or null while loading. Stops polling once one does. */
+function useIsEmpty() {
+  const [used, setUsed] = useState(false);
+  const { answer, error } = usePolled(used ? null : api.namespaces, NAMESPACES_S, [used]);
+  useEffect(() => { if (answer?.namespaces.length) setUsed(true); }, [answer]);
+  if (answer) return answer.namespaces.length === 0;
+  return used || error ? false : null;
 }
 
 /** Home for users who may not view the cluster: their namespaces and the activity in them. */
@@ -50,10 +61,13 @@ function RestrictedHome() {
 export function HomePage() {
   useTitle(t('nav.home'));
   const status = cluster.value;
+  const empty = useIsEmpty();
   if (health.value.word === 'hidden') return html`<${RestrictedHome} />`;
-  if (!status) return html`<${PagePlaceholder} title=${t('nav.home')} />`;
+  // wait for `empty`, so that the quick start does not push the page down under the pointer
+  if (!status || (status.serving && empty === null)) return html`<${PagePlaceholder} title=${t('nav.home')} />`;
   return html`<div class="page">
     <${HealthHeading} status=${status} />
+    ${empty && html`<${QuickStart} />`}
     <${FirstUserBanner} />
     <${Attention} status=${status} />
     <section class="panel" aria-label=${t('servers.title')}><${Servers} status=${status} /></section>

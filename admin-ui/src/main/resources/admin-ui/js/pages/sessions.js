@@ -1,15 +1,15 @@
 // The Clients page: sessions with their addresses, locks and subscriptions.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { me } from '../identity.js';
-import { formatNumber, t } from '../i18n.js';
-import { matches } from '../logic/filter.js';
-import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
-import { usePolled } from '../hooks/requests.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
-import { usePermission } from '../hooks/permission.js';
 import { PagePlaceholder } from '../components/page-placeholder.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatNumber, t } from '../i18n.js';
+import { me } from '../identity.js';
+import { matches } from '../logic/filter.js';
+import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
 import { link, route, setQuery, toast, useTitle } from '../state.js';
 
 const POLL_S = 3;
@@ -38,8 +38,8 @@ function Application({ name, sessions, signIn, nodes, open, onFlip }) {
 
 function Row({ session: s, signIn, nodes, part, onEnd }) {
   return html`<tr>
-    <th scope="row" class=${part ? 'part-of' : ''}>${s.application || '–'} <span class="mono quiet">${s.id}</span></th>
-    <td class="mono">${s.address?.replace(/^\//, '') ?? '–'}${s.server && html` <span class="quiet">→ ${s.server}</span>`}</td>
+    <th scope="row" class=${part ? 'part-of' : 'single'}>${s.application || '–'} <span class="mono quiet">${s.id}</span></th>
+    <td class="mono whole">${s.address?.replace(/^\//, '') ?? '–'}${s.server && html` <span class="quiet">→ ${s.server}</span>`}</td>
     ${signIn && html`<td>${s.user ?? (s.address ? t('sessions.nobody') : '–')}</td>`}
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />

@@ -1,22 +1,22 @@
 // The Znodes page: the tree as ZooKeeper clients see it. Changes require edit mode.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Skeleton } from '../components/skeleton.js';
+import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
 import { formatDateTime, formatNumber, t } from '../i18n.js';
 import { ownerOf } from '../logic/znode.js';
-import { usePolled } from '../hooks/requests.js';
-import { usePermission } from '../hooks/permission.js';
-import { Skeleton } from '../components/skeleton.js';
 import { formatZxid } from '../logic/zxid.js';
 import { link, route, useTitle } from '../state.js';
 import { ZnodeData } from '../znodes/data.js';
-import { CopyZnodeDialog, NewZnodeDialog, DeleteZnodeDialog } from '../znodes/dialogs.js';
+import { CopyZnodeDialog, DeleteZnodeDialog, NewZnodeDialog } from '../znodes/dialogs.js';
 
 const childPath = (path, name) => (path === '/' ? `/${name}` : `${path}/${name}`);
 const at = path => `${link('tree')}?path=${encodeURIComponent(path)}`;
 
 function Crumbs({ path }) {
   const names = path.split('/').filter(Boolean);
-  return html`<nav class="row mono" aria-label=${t('tree.path')}>
+  return html`<nav class="row mono crumbs" aria-label=${t('tree.path')}>
     <a href=${at('/')}>/</a>
     ${names.map((name, i) => html`<a href=${at(`/${names.slice(0, i + 1).join('/')}`)}>${name}</a>${i < names.length - 1 ? html`<span class="quiet">/</span>` : ''}`)}
   </nav>`;
@@ -61,7 +61,7 @@ export function ZnodesPage() {
   const [dialog, setDialog] = useState(/** @type {'new'|'copy'|'remove'|null} */ (null));
   const close = () => setDialog(null);
   return html`<div class="page">
-    <div class="row"><h1 class="unseen">${t('tree.title')}</h1><${Crumbs} path=${path} /><span class="spacer"></span>
+    <div class="row"><h1 class="unseen">${t('nav.tree')}</h1><${Crumbs} path=${path} /><span class="spacer"></span>
       ${editing && html`<button type="button" id="new-znode" onClick=${() => setDialog('new')}>${t('tree.new')}</button>
         <button type="button" id="copy-znode" disabled=${path === '/' || answer?.below === undefined} onClick=${() => setDialog('copy')}>${t('tree.copy')}</button>
         <button type="button" id="remove-znode" class="danger" disabled=${path === '/' || !answer} onClick=${() => setDialog('remove')}>${t('key.delete')}</button>`}

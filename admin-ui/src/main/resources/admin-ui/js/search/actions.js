@@ -1,13 +1,13 @@
 // Actions in the search palette. Actions that modify data open their usual confirmation dialog.
 import * as api from '../api.js';
-import { lastNamespace } from '../config/namespaces.js';
-import { me } from '../identity.js';
-import { language, languages, setLanguage, t } from '../i18n.js';
-import { keyTarget } from '../logic/access.js';
-import { withQuery } from '../logic/routes.js';
-import { matches, matchesAllWords } from '../logic/filter.js';
 import { confirmSignOut } from '../components/account.js';
-import { link, route, theme, setTheme } from '../state.js';
+import { lastNamespace } from '../config/namespaces.js';
+import { language, languages, setLanguage, t } from '../i18n.js';
+import { me } from '../identity.js';
+import { keyTarget } from '../logic/access.js';
+import { matches, matchesAllWords } from '../logic/filter.js';
+import { withQuery } from '../logic/routes.js';
+import { link, route, setTheme, theme } from '../state.js';
 
 /** @typedef {import('./sources.js').Hit} Hit */
 

@@ -1,9 +1,10 @@
 // The search palette, opened with Ctrl-K, a slash or the header button.
 import { html, signal, useEffect, useRef, useState } from '../../vendor/ui.js';
-import { formatNumber, t } from '../i18n.js';
-import { useNamespaces } from '../config/namespaces.js';
-import { escapeInvisible } from '../logic/invisible.js';
 import { Icon } from '../components/icon.js';
+import { useReveal } from '../components/value.js';
+import { useNamespaces } from '../config/namespaces.js';
+import { formatNumber, t } from '../i18n.js';
+import { escapeInvisible } from '../logic/invisible.js';
 import { searchAll } from './sources.js';
 
 const open = signal(false);
@@ -46,6 +47,7 @@ function Palette({ onClose }) {
   const dialog = useRef(/** @type {any} */ (null));
   const [text, setText] = useState('');
   const [at, setAt] = useState(0);
+  const [revealed, reveal] = useReveal(t('search.found'));
   const namespaces = useNamespaces();
   const { groups, done } = useHits(text.trim());
   const hits = groups.flatMap(group => group.hits);
@@ -77,9 +79,10 @@ function Palette({ onClose }) {
         ${group.hits.map(hit => {
           const n = i++;
           return html`<div role="option" id=${`hit-${n}`} key=${hit.href ?? hit.text} aria-selected=${String(n === chosen)} onClick=${() => go(hit)} onPointerMove=${() => setAt(n)}>
-            <${Icon} name=${hit.icon} /><span class="cut">${escapeInvisible(hit.text)}</span><span class="quiet cut">${hit.more && escapeInvisible(hit.more)}</span></div>`;
+            <${Icon} name=${hit.icon} /><span class="cut">${escapeInvisible(hit.text)}</span><span class="quiet cut">${escapeInvisible((revealed && hit.unmasked) || hit.more || '')}</span></div>`;
         })}</div>`)}
     </div>
+    ${hits.some(hit => hit.unmasked) && html`<p class="actions">${reveal}</p>`}
     ${(!hits.length || !text.trim()) && html`<p class="empty" role="status">${!text.trim() ? t('search.hint') : done
       ? t('search.none', { n: formatNumber(namespaces?.length ?? 0) }) : t('loading')}</p>`}
   </dialog>`;

@@ -1,12 +1,14 @@
 // Search sources.
 import * as api from '../api.js';
-import { me } from '../identity.js';
 import { t } from '../i18n.js';
+import { me } from '../identity.js';
 import { matchesAllWords } from '../logic/filter.js';
 import { formatOf } from '../logic/formats.js';
+import { maskSearchResult } from '../logic/secrets.js';
+import { parseFencingToken } from '../logic/zxid.js';
 import { link } from '../state.js';
 
-/** A link or an action. @typedef {{icon: string, text: string, more: string, href?: string, act?: () => void}} Hit */
+/** A link or an action. `unmasked` is set if `more` hides a secret. @typedef {{icon: string, text: string, more: string, unmasked?: string, href?: string, act?: () => void}} Hit */
 /** @typedef {{name: string, hits: Hit[]}} Group */
 
 const EACH = 8;
@@ -15,15 +17,20 @@ const KEYS = 20;
 const pages = words => ['home', 'config', 'locks', 'sessions', 'tree', ...(me.value?.signInRequired ? ['access'] : [])]
   .filter(page => matchesAllWords(words, page, t(`nav.${page}`))).map(page => ({ icon: page, text: t(`nav.${page}`), more: '', href: link(page) }));
 
-const keys = async (words, signal) => (await api.search(words, KEYS, signal)).found.map(one => ({
-  icon: formatOf(one.key), text: `${one.namespace}/${one.key}`, more: one.text.trim() || one.comment, href: `${link('config', one.namespace, one.key)}?edit=1`,
-}));
+const keys = async (words, signal) => (await api.search(words, KEYS, signal)).found.map(one => {
+  const masked = maskSearchResult(one.key, one.text, one.line);
+  return {
+    icon: formatOf(one.key), text: `${one.namespace}/${one.key}`, more: masked || one.comment, unmasked: masked === one.text ? undefined : one.text,
+    href: `${link('config', one.namespace, one.key)}?edit=1`,
+  };
+});
 
 const namespaces = async words => (await api.namespaces()).namespaces.filter(one => matchesAllWords(words, one.name, one.description))
   .map(one => ({ icon: 'config', text: one.name, more: one.description ?? '', href: link('config', one.name) }));
 
-const locks = async words => (await api.locks('waiting', 1000, 20)).locks
-  .filter(lock => matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session])))
+const locks = async words => (await api.findLocks(parseFencingToken(words), 'waiting', 1000, 20)).locks
+  .filter(lock => [...lock.holders, ...lock.queue].some(entry => entry.token === parseFencingToken(words))
+    || matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session])))
   .map(lock => ({ icon: 'locks', text: lock.name, more: lock.holders[0]?.owner || '', href: link('locks', lock.path) }));
 
 const sessions = async words => (await api.sessions()).sessions.filter(one => matchesAllWords(words, one.id, one.address, one.user, one.application))

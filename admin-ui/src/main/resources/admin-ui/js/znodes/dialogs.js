@@ -1,10 +1,10 @@
 // Dialogs that create, copy and delete znodes.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { Dialog } from '../components/dialog.js';
+import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { toBytes } from '../logic/content.js';
-import { useSubmit } from '../hooks/requests.js';
-import { Dialog } from '../components/dialog.js';
 import { toast } from '../state.js';
 
 export function NewZnodeDialog({ parent, onClose, onDone }) {

@@ -39,6 +39,15 @@ final class AccessibilityCheck {
         browser.screenshot(screenshot);
     }
 
+    /** Checks the current view in the light and dark themes. Works while a dialog covers the theme selector. */
+    void checkBothThemes(String screenshot) {
+        browser.run("document.documentElement.dataset.theme = 'dark'");
+        checkColours(screenshot + ", dark");
+        browser.screenshot(screenshot + "-dark");
+        browser.run("delete document.documentElement.dataset.theme");
+        check(screenshot, screenshot);
+    }
+
     /** For a page that was checked in other colours. */
     void checkColours(String what) {
         seeNoObstacles(what, Map.of("runOnly", List.of("color-contrast")));

@@ -36,6 +36,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.fill("dialog input[name=name]", name);
         browser.click("dialog button.primary");
         browser.see("h1", name);
+        browser.see("code-editor:focus-within");
         browser.write(text);
         publish(comment);
     }
@@ -189,7 +190,7 @@ class AdminUiIT extends BrowserTestBase {
             wear("auto");
             browser.see("td .badge", "holder");
             browser.tabTo(
-                    "td button[aria-label^='Force release the entry of "
+                    "td button[aria-label^='Force release the lock held by "
                             + ProcessHandle.current().pid() + "']",
                     false);
             browser.press(Keys.ENTER);
@@ -307,6 +308,10 @@ class AdminUiIT extends BrowserTestBase {
         browser.see(".toast", "is the leader.");
         browser.see("#health", "Not connected: server " + leader);
         browser.screenshot("server-down");
+        go("home");
+        browser.see(".attention li", "Not connected: server " + leader);
+        browser.seeNoMore(".attention li", "is not connected"); // the server's own warning would be a duplicate
+        browser.run("location.hash = '#/config/health/key'");
         new ConcurrentEditor(cluster.api(follower)).publish("health", "key", "after");
         browser.seeWritten("after");
         cluster.startMissing();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
@@ -401,6 +402,11 @@ public final class Browser implements AutoCloseable {
     /** Waits until a script in the page returns true. */
     void await(String body) {
         patiently().withMessage("never true: " + body).until(d -> run(body) == Boolean.TRUE);
+    }
+
+    /** Waits until a condition outside the page holds. */
+    void until(String description, BooleanSupplier condition) {
+        patiently().withMessage(description).until(d -> condition.getAsBoolean());
     }
 
     String written() {

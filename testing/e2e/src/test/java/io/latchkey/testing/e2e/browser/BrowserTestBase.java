@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.testing.e2e.Cluster;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +59,15 @@ abstract class BrowserTestBase {
     /** The address of a page, as in {@code config/orders}. */
     final String address(int server, String page) {
         return cluster.api(server) + "/?" + ++opened + "#/" + page;
+    }
+
+    /** Returns an instant after all earlier changes and before all later ones. */
+    static Instant instantBetweenChanges() {
+        long now = System.currentTimeMillis() + 1;
+        while (System.currentTimeMillis() <= now) {
+            Thread.onSpinWait();
+        }
+        return Instant.ofEpochMilli(now);
     }
 
     final void open(String page) {

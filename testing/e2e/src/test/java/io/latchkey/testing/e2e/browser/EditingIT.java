@@ -257,7 +257,7 @@ class EditingIT extends BrowserTestBase {
         browser.see("#keys .brief", "<b id='bold'>x</b>");
         browser.see("#keys .brief[title='20,000 bytes']", "Large: 20,000 bytes");
         browser.see("#keys .brief", "Binary");
-        browser.see("#keys .brief", "Encrypted");
+        browser.see("#keys .brief", "••••••");
         others.publish("listed", "db/pool.max", "30");
         browser.see("#keys .brief", "30");
     }
@@ -269,7 +269,7 @@ class EditingIT extends BrowserTestBase {
         others.publishTogether("told", List.of("a", "b", "c", "d", "e"));
         open("home");
         browser.see("#timeline li", "pool.max 20 → 2");
-        browser.see("#timeline li", "pool.max = 20");
+        browser.see("#timeline li", "pool.max (none) → 20");
         browser.see("#timeline li", "5 keys: a, …");
         openKey("told", "pool.max");
         browser.click("#tab-history");

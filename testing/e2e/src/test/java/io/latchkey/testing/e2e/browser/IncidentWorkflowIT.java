@@ -49,7 +49,7 @@ class IncidentWorkflowIT extends BrowserTestBase {
         browser.see("#matching", "1 of 10 connected instances matches");
         browser.fill("dialog input[name=author]", "Ann");
         browser.press(Keys.ENTER);
-        browser.see("#arriving", "1 of 1 instance has it");
+        browser.see("#arriving", "1 of 1 targeted instance has 250");
         browser.click("#arriving button.primary", "Publish to all");
         browser.click("dialog form button[type=submit]", "Publish to all");
         browser.see("#panel-delivery", "10 of 10 instances have 250");
@@ -88,8 +88,7 @@ class IncidentWorkflowIT extends BrowserTestBase {
         go("access");
         browser.click("#new-user");
         browser.fill("dialog input[name=user]", "eve");
-        browser.click("dialog select[name=role]");
-        browser.press(namespace, Keys.ENTER);
+        browser.click("dialog input[value='editor:" + namespace + "']");
         browser.fill("dialog input[name=password]", PASSWORD);
         browser.press(Keys.TAB, PASSWORD, Keys.ENTER);
         browser.see("td .badge", "editor:" + namespace);

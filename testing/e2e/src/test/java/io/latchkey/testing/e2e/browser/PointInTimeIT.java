@@ -15,15 +15,6 @@ class PointInTimeIT extends BrowserTestBase {
         super(1, "");
     }
 
-    /** Later than all that was published, and earlier than all that will be. */
-    private static Instant between() {
-        long now = System.currentTimeMillis() + 1;
-        while (System.currentTimeMillis() <= now) {
-            Thread.onSpinWait();
-        }
-        return Instant.ofEpochMilli(now);
-    }
-
     private void publish(String namespace, String key, String value, String author, String why) throws Exception {
         others.publish(namespace, key, value.getBytes(StandardCharsets.UTF_8), author, why);
     }
@@ -33,7 +24,7 @@ class PointInTimeIT extends BrowserTestBase {
         publish("night", "pool.max", "20", "Ann", "first");
         publish("night", "calm", "1", "Ann", "first");
         publish("night", "gone", "x", "Ann", "first");
-        Instant then = between();
+        Instant then = instantBetweenChanges();
         publish("night", "pool.max", "60", "Ben", "Black Friday");
         publish("night", "made", "y", "Cy", "a new feature");
         others.delete("night", "gone");
@@ -79,7 +70,7 @@ class PointInTimeIT extends BrowserTestBase {
     void a_moment_that_nobody_can_know_is_no_empty_past() throws Exception {
         others.publish("known", "busy", "0");
         others.publish("known", "calm", "1");
-        Instant then = between();
+        Instant then = instantBetweenChanges();
         for (int i = 1; i <= 101; i++) {
             others.publish("known", "busy", "v" + i);
         }

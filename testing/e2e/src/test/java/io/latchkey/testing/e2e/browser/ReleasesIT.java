@@ -69,20 +69,22 @@ class ReleasesIT extends BrowserTestBase {
         openKey("shop", "pool.max");
         browser.write("20");
         browser.pressWithControl("s");
-        browser.see("dialog fieldset", "All instances (10)");
+        browser.see("#recipients", "10 of 10 connected instances");
         browser.click("#some");
-        browser.see("#matching", " of 10 connected instances ");
+        browser.see("#matching", "Select instances");
         browser.click("dialog .instances label", "orders");
         browser.see("#matching", "10 of 10 connected instances match");
         browser.click("dialog .instances label", "orders");
         browser.see("#publish-now:disabled");
-        browser.click("dialog .instances .ticks label", "orders-0");
+        browser.click("dialog summary");
+        browser.choose("dialog select[name=label-stage]", "canary");
+        browser.see("dialog input[aria-label='orders-0']:checked");
         browser.see("dialog summary", "stage=canary");
         browser.see("#matching", "1 of 10 connected instances matches");
         browser.fill("dialog input[name=author]", "Ann");
         browser.screenshot("publish-to-some");
         browser.click("#publish-now");
-        browser.see("#arriving", "1 of 1 instance has it");
+        browser.see("#arriving", "1 of 1 targeted instance has 20");
         browser.screenshot("gray");
         assertThat(having("20")).isEqualTo(1);
         assertThat(others.text("shop", "pool.max")).isEqualTo("10");
@@ -113,6 +115,9 @@ class ReleasesIT extends BrowserTestBase {
         openKey("incident", "pool.max");
         browser.write("50");
         browser.click("#publish-some");
+        browser.click("dialog summary");
+        browser.fill("dialog input[name=percent]", "10");
+        browser.click("dialog input[name=unmatched]");
         browser.fill("dialog input[name=author]", "Ann");
         browser.click("#publish-now");
         browser.click("#arriving button.primary", "Publish to all");
@@ -197,7 +202,7 @@ class ReleasesIT extends BrowserTestBase {
                 Files.writeString(folder.resolve("new.txt"), "你好").toString());
         browser.load("#import-files", paths);
         browser.see("dialog", "1 changed, 1 new, 1 unchanged");
-        browser.click("#plan button");
+        browser.click("#plan button[aria-expanded]");
         browser.seeDiff("before", "after");
         browser.screenshot("import");
         browser.fill("dialog input[name=author]", "Ann");
@@ -227,7 +232,6 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("dialog button[name=draft]");
         browser.see("#proposed", "Ann");
         assertThat(others.text("drafts", "limit")).isEqualTo("1");
-        browser.click("#revert");
         browser.see("#proposed a ~ time"); // as it gets longer each second, it would push the link away from the mouse
         browser.click("#proposed a");
         browser.click("#drafts input");
@@ -248,7 +252,6 @@ class ReleasesIT extends BrowserTestBase {
         browser.fill("dialog input[name=author]", "Ann");
         browser.click("dialog button[name=draft]");
         browser.see("#proposed", "Ann");
-        browser.click("#revert");
         others.publish("late", "pool", "max=9\nmin=1\n");
         open("config/late?tab=drafts");
         browser.click("#drafts input");
@@ -263,6 +266,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
         assertThat(others.text("late", "pool")).isEqualTo("max=9\nmin=1\nname=x");
+        browser.seeNoMore("#proposed", "");
     }
 
     @Test

@@ -205,7 +205,8 @@ class SignInIT extends BrowserTestBase {
         openAs("ann", PASSWORD, "access/users");
         browser.click("#new-user");
         browser.fill("dialog input[name=user]", "eve");
-        browser.choose("dialog select[name=role]", "editor:orders");
+        browser.see("dialog label", "edit keys in all namespaces");
+        browser.click("dialog input[value='editor:orders']");
         browser.fill("dialog input[name=password]", PASSWORD);
         browser.fill("dialog input[name=again]", PASSWORD);
         browser.screenshot("new-user");

@@ -160,7 +160,7 @@ class UnsavedEditsIT extends BrowserTestBase {
             browser.fill("main input[type=search]", "billing ");
             browser.see("#locks th", "report");
             browser.fill("main input[type=search]", "nobody");
-            browser.see("main", "No lock name, holder or waiter matches");
+            browser.see("main", "No lock name, holder, waiter or fencing token matches");
             browser.screenshot("locks-none");
             orders.ensureValid();
             report.ensureValid();

@@ -1,0 +1,12 @@
+// The history of gray releases, as shown in the activity feed, the release list and the version list.
+import { html } from '../../vendor/ui.js';
+import { t } from '../i18n.js';
+import { describeAudience } from '../logic/audience.js';
+import { escapeInvisible } from '../logic/invisible.js';
+
+/** A start, change, abort or promotion, with its targets. */
+export const GrayEvent = ({ event }) => html`<span class="badge warn flat">${t(`gray.event.${event.action}`, { n: event.number })}</span>${' '}
+  ${escapeInvisible([event.previousAudience, event.audience].filter(Boolean).map(describeAudience).join(' → '))}`;
+
+/** Merges gray release events into a list of releases or versions, newest first. Events are marked by their `action`. */
+export const withGrayEvents = (entries, events) => [...entries, ...events].sort((a, b) => Number(BigInt(b.zxid ?? 0) - BigInt(a.zxid ?? 0)));

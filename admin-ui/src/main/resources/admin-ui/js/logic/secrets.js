@@ -1,0 +1,108 @@
+// Masks secrets for display. This prevents accidental disclosure on screen; it is not access control.
+
+const MASK = '••••••';
+
+/** Matched against the lowercase words of a name, separated by spaces. */
+const SECRET_WORDS = new RegExp([
+  'passw(?:or)?d|passphrase|secret|credential|密码|密钥|口令',
+  '(?:token|pwd|\\bpass|\\bauthorization)\\d*\\b',
+  '(?:api|access|private|signing|encrypt(?:ion)?|master|license|account|client|auth|app|ssh|tls|jwt|hmac|aes) ?keys?\\b',
+].join('|'));
+
+/** Whether a key or property name suggests a secret, such as `db/password` or `apiKey`. @param {string} name */
+export const isSecretName = name => /\.(?:pem|key)$/i.test(name)
+  || SECRET_WORDS.test(name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase().replace(/[^\p{L}\d]+/gu, ' '));
+
+/** @typedef {(name: string, secret: string) => string} Mask */
+
+/** A property name and its separator, in properties, YAML, TOML, JSON, XML attributes or URL parameters. */
+const PROPERTY = /(?<![\p{L}\w.[\]-])([\p{L}\w.[\]-]{1,200})["']?[ \t]{0,40}[:=][ \t]*/gu;
+const FIRST_IN_LINE = /^\s*(?:[-#]\s*|export )?["']?$/;
+const QUOTED = /^(?:"(?:[^"\\]|\\.)*"|'[^']*')/;
+const XML_ELEMENT = /(<([\w.:-]{1,100}(?:\s[^<>]{0,200})?)>)(<!\[CDATA\[[^<]*|[^<]+)/g;
+const URL_PASSWORD = /(:\/\/[^\s:/@]{0,200}:)([^\s/]{1,500})(?=@)/g;
+const CIPHER = /(\{cipher\})([^\s"'<]+)/g;
+
+/** @param {string} line */
+const indentOf = line => line.search(/\S|$/);
+
+/**
+ * Returns a predicate that accepts the lines on which a secret continues.
+ * @param {string} line @param {string} value the rest of the line after the separator
+ * @return {(next: string, previous: string) => boolean}
+ */
+function continuation(line, value) {
+  const quotes = /^("""|''')(?!.*\1)/.exec(value)?.[1];
+  if (quotes) return (_, previous) => previous === line || !previous.includes(quotes);
+  const indent = line.search(/[^\s-]|$/);
+  return (next, previous) => previous.endsWith('\\') || !next.trim() || indentOf(next) > indent || (!value && /^\s*- /.test(next) && indentOf(next) === indent);
+}
+
+/** Masks the values of secret properties, and private keys. Preserves the number of lines. @param {string} text @param {Mask} mask */
+function maskProperties(text, mask) {
+  /** @type {ReturnType<typeof continuation>|null} */
+  let continues = null;
+  let previous = '';
+  /** The last `name` property, which applies to a following `value` property. */
+  let label = '';
+
+  /** @param {string} line */
+  const maskLine = line => {
+    let [result, done] = ['', 0];
+    for (const match of line.matchAll(PROPERTY)) {
+      if (match.index < done) continue;
+      const from = match.index + match[0].length;
+      const name = match[1] === 'value' ? label : match[1];
+      if (match[1] === 'name' || match[1] === 'key') label = /^["']?([\w.-]*)/.exec(line.slice(from, from + 200))?.[1] ?? '';
+      if (!isSecretName(name)) continue;
+      const rest = line.slice(from);
+      const first = FIRST_IN_LINE.test(line.slice(0, match.index));
+      if (first) continues = continuation(line, rest);
+      const quoted = /^("""|''')/.test(rest) ? undefined : QUOTED.exec(rest)?.[0];
+      const secret = quoted ?? (first || /^["'{[]/.test(rest) ? rest : rest.slice(0, rest.search(/[\s&;"'<]|$/)));
+      result += line.slice(done, from) + (quoted ? quoted[0] + mask(name, quoted.slice(1, -1)) + quoted[0] : mask(name, secret));
+      done = from + secret.length;
+    }
+    return result + line.slice(done);
+  };
+
+  return text.replace(/[^\r\n]+/g, line => {
+    const continued = continues?.(line, previous);
+    previous = line;
+    if (continued) return line.slice(0, indentOf(line)) + mask(`${indentOf(line)}`, line.trim());
+    continues = null;
+    const masked = maskLine(line);
+    const pem = masked.search(/(?<=PRIVATE KEY-----)/);
+    if (pem < 0) return masked;
+    continues = (_, last) => !last.includes('-----END');
+    return masked.slice(0, pem) + mask('pem', masked.slice(pem));
+  });
+}
+
+/**
+ * Masks the secrets in several values of one key. Different secrets of the same property are numbered, so that a change stays visible.
+ * @param {string} key @param {string[]} texts
+ */
+export function maskSecrets(key, texts) {
+  /** @type {Map<string, Map<string, number>>} */
+  const seen = new Map();
+  /** @type {Mask} */
+  const mask = (name, secret) => {
+    if (!secret || secret.startsWith(MASK)) return secret;
+    const variants = seen.get(name) ?? new Map();
+    const n = variants.get(secret) ?? variants.size + 1;
+    seen.set(name, variants.set(secret, n));
+    return n === 1 ? MASK : `${MASK}(${n})`;
+  };
+  if (isSecretName(key)) return texts.map(text => mask(key, text));
+  return texts.map(text => maskProperties(text, mask)
+    .replace(XML_ELEMENT, (all, tag, name, content) => (isSecretName(name) && !name.endsWith('/') ? tag + content.replace(/\S.*/g, (/** @type {string} */ line) => mask(name, line)) : all))
+    .replace(URL_PASSWORD, (_, start, password) => start + mask(start, password))
+    .replace(CIPHER, (_, start, encrypted) => start + mask(start, encrypted)));
+}
+
+/**
+ * Masks one line of a value, as returned by a search. A later line that is not a property may continue a secret, so it is masked entirely.
+ * @param {string} key @param {string} text @param {number} line 1-based; 0 also means the first line
+ */
+export const maskSearchResult = (key, text, line) => (line > 1 && !/^\S+\s*[:=]\s*[^\s=]|^</.test(text) ? MASK : maskSecrets(key, [text])[0]);
