@@ -185,8 +185,8 @@ final class Follower extends RoleState {
         return isSuccessor && phase == Phase.DISCOVERY && ticks <= SUCCESSOR_LIMIT_TICKS;
     }
 
-    private boolean isCurrentSession(int from, long messageBond, Message m) {
-        if (from == leader && messageBond == followerSession) {
+    private boolean isCurrentSession(int from, long messageSession, Message m) {
+        if (from == leader && messageSession == followerSession) {
             quietTicks = 0;
             return true;
         }

@@ -41,8 +41,8 @@ final class Learner {
         return followerSession != NO_SESSION;
     }
 
-    boolean hasSession(long messageBond) {
-        return followerSession == messageBond && hasSession();
+    boolean hasSession(long messageSession) {
+        return followerSession == messageSession && hasSession();
     }
 
     void followerSession(FollowerInfo info, QuorumConfig quorum) {

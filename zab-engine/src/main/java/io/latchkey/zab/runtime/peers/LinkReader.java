@@ -70,8 +70,8 @@ public final class LinkReader implements PeerFrame.Receiver {
     }
 
     @Override
-    public void onFollowerSession(long newBond) {
-        followerSession = newBond;
+    public void onFollowerSession(long newSession) {
+        followerSession = newSession;
     }
 
     @Override
