@@ -58,6 +58,7 @@ final class TwoSemaphores {
                 .sessionTimeout(Duration.ofSeconds(20)) // a new session would look anew
                 .connectTimeout(Duration.ofHours(1))
                 .lockRoot(ROOT)
+                .owner("application") // The default contains the PID, which would make runs differ.
                 .stockProtocol(true)
                 .executor(process::offer)
                 .loop(NetworkLoop.over(process))
