@@ -174,6 +174,76 @@ paths:
                     type: array
                     items: {$ref: "#/components/schemas/Change"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/subscriptions:
+    post:
+      tags: [configuration]
+      operationId: pollSubscription
+      summary: Receive an instance's values, including gray values, and acknowledge them
+      description: >-
+        A long poll that any server can continue and that is safe to retry. Each request registers the instance and
+        reports its status. The namespace need not exist.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id, sequence, instance]
+              properties:
+                id: {type: string, minLength: 8, maxLength: 100, description: "A random ID of this subscription, such as a UUID. Keep it secret, and use a new one after a restart"}
+                sequence: {type: integer, format: int64, minimum: 1, description: Increases by 1 with each request}
+                instance: {type: string, description: The instance name}
+                application: {type: string, description: Defaults to the instance name}
+                labels:
+                  type: object
+                  additionalProperties: {type: string}
+                prefix: {type: string, description: Subscribe only to this key and the keys under it}
+                cursor: {type: string, description: "The `cursor` of the previous response, which acknowledges that response. Omit it to receive all values"}
+                waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0}
+                pending: {type: boolean, default: false, description: The instance is still applying the values and does not acknowledge them yet}
+                rejected:
+                  type: array
+                  maxItems: 100
+                  description: All values that the instance currently rejects, oldest first
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [key, reason]
+                    properties:
+                      key: {type: string}
+                      version: {type: integer, description: The received version. Omit it for a deleted key}
+                      reason: {type: string}
+                closed: {type: boolean, default: false, description: The instance is exiting cleanly}
+      responses:
+        "200":
+          description: The next changes, or none if the wait timed out
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cursor, reset, more, changes]
+                properties:
+                  cursor: {type: string}
+                  reset: {type: boolean, description: Discard all values before applying the changes}
+                  more: {type: boolean, description: Poll again before using the values}
+                  namespaceExists: {type: boolean, description: Present with `reset`}
+                  replaced: {type: boolean, description: "With `reset`, true if a backup was restored"}
+                  changes:
+                    type: array
+                    items:
+                      type: object
+                      required: [key, version, value]
+                      properties:
+                        key: {type: string}
+                        version: {type: integer, description: Negative for a gray value}
+                        value: {type: [string, "null"], description: Null if the key was deleted}
+                        encoding: {$ref: "#/components/schemas/Encoding"}
+        "204": {description: The subscription was closed}
+        default: {$ref: "#/components/responses/Problem"}
+
   /api/v1/namespaces/{namespace}/delivery:
     get:
       tags: [configuration]
@@ -2880,6 +2950,7 @@ components:
         pending: {type: integer, description: Connected instances that have not acknowledged the change yet}
         refused: {type: integer, description: Instances that rejected the value}
         offline: {type: integer, description: Instances that disconnected in the last ten minutes and were not replaced by one with the same name}
+        anonymous: {type: integer, description: "Subscribers of the namespace that cannot acknowledge: ZooKeeper connections with watches, event streams and `changes` polls"}
         restart: {type: integer, description: Instances that apply the value after a restart}
         overridden: {type: integer, description: "Instances in which another property source, such as the command line, takes precedence"}
         unconfirmed: {type: integer, description: "Clients that have bound the value but may still use something built from the previous one. Absent on older servers"}
@@ -2904,6 +2975,7 @@ components:
         pending: {type: integer}
         refused: {type: integer}
         offline: {type: integer}
+        anonymous: {type: integer, description: "Subscribers of the namespace that cannot acknowledge: ZooKeeper connections with watches, event streams and `changes` polls"}
         restart: {type: integer}
         overridden: {type: integer}
         unconfirmed: {type: integer}

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
 public final class DeliveryGossip implements PeerGossip {
     private final DeliveryTable table;
     private final Map<Integer, PeerCursor> cursors = new HashMap<>();
+    private final Map<Integer, SentCounts> sentCounts = new HashMap<>();
+
+    private record SentCounts(long link, long revision, Map<String, Integer> counts) {}
 
     /** @param change the table change up to which the peer is current */
     private record PeerCursor(long link, long change) {}
@@ -30,6 +34,49 @@ public final class DeliveryGossip implements PeerGossip {
 
     @Override
     public List<byte[]> pendingMessages(int peer, long link) {
+        List<byte[]> instances = instancesSince(peer, link);
+        List<byte[]> counts = countsSince(peer, link);
+        return counts.isEmpty()
+                ? instances
+                : Stream.concat(instances.stream(), counts.stream()).toList();
+    }
+
+    /** Counts travel in separate pieces, because an older server discards the rest of a piece after an unknown entry. */
+    private List<byte[]> countsSince(int peer, long link) {
+        SentCounts sent = sentCounts.get(peer);
+        long revision = table.anonymous().revision();
+        if (sent != null && sent.link() == link && sent.revision() == revision) {
+            return List.of();
+        }
+        Map<String, Integer> before = sent == null || sent.link() != link ? Map.of() : sent.counts();
+        Map<String, Integer> now = table.anonymous().localCounts();
+        sentCounts.put(peer, new SentCounts(link, revision, now));
+        List<byte[]> pieces = new ArrayList<>();
+        Buffer piece = Buffer.buffer();
+        for (String namespace : Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .toList()) {
+            int count = now.getOrDefault(namespace, 0);
+            if (count != before.getOrDefault(namespace, 0)) {
+                piece = append(piece, DeliveryGossipCodec.anonymous(namespace, count), pieces);
+            }
+        }
+        if (piece.length() > 0) {
+            pieces.add(piece.getBytes());
+        }
+        return pieces;
+    }
+
+    /** Appends an entry to the piece or, if that is full, to a new one. Returns the piece that contains the entry. */
+    private static Buffer append(Buffer piece, Buffer entry, List<byte[]> full) {
+        if (piece.length() + entry.length() <= PeerStatus.BYTES_MAX) {
+            return piece.appendBuffer(entry);
+        }
+        full.add(piece.getBytes());
+        return entry;
+    }
+
+    private List<byte[]> instancesSince(int peer, long link) {
         PeerCursor before = cursors.get(peer);
         boolean fresh = before == null || before.link() != link;
         long from = fresh || before == null ? 0 : before.change();
@@ -46,11 +93,7 @@ public final class DeliveryGossip implements PeerGossip {
             Buffer one = each.joined() > from
                     ? DeliveryGossipCodec.whole(each.who(), each.receipt())
                     : DeliveryGossipCodec.receipt(each.who().id(), each.receipt());
-            if (piece.length() + one.length() > PeerStatus.BYTES_MAX) {
-                pieces.add(piece.getBytes());
-                piece = Buffer.buffer();
-            }
-            piece.appendBuffer(one);
+            piece = append(piece, one, pieces);
         }
         if (piece.length() > 0) {
             pieces.add(piece.getBytes());
@@ -67,6 +110,7 @@ public final class DeliveryGossip implements PeerGossip {
     @Override
     public void onPeerLost(int peer) {
         cursors.remove(peer);
+        sentCounts.remove(peer);
         table.lostPeer(peer);
     }
 
@@ -78,6 +122,7 @@ public final class DeliveryGossip implements PeerGossip {
         private static final Logger log = LoggerFactory.getLogger(DeliveryGossipCodec.class);
         private static final byte WHOLE = 2;
         private static final byte RECEIPT = 3;
+        private static final byte ANONYMOUS = 4;
         /** Ensures that a client and its acknowledgment always fit in one message. */
         private static final int REFUSED_BYTES_MAX = 1_500;
 
@@ -105,6 +150,12 @@ public final class DeliveryGossip implements PeerGossip {
             return body(out, receipt);
         }
 
+        static Buffer anonymous(String namespace, int count) {
+            Buffer out = Buffer.buffer().appendByte(ANONYMOUS);
+            text(out, namespace);
+            return out.appendInt(count);
+        }
+
         private static void id(Buffer out, ConfigSubscriber.Id id) {
             out.appendLong(id.client()).appendInt(id.feed());
         }
@@ -128,7 +179,8 @@ public final class DeliveryGossip implements PeerGossip {
                                         Math.min(
                                                 REASON_CHARACTERS_MAX,
                                                 each.reason().length())));
-                if (refused.length() + one.length() > REFUSED_BYTES_MAX) {
+                if (refused.length() + one.length()
+                        > Math.min(REFUSED_BYTES_MAX, PeerStatus.BYTES_MAX - out.length() - 1)) {
                     break; // A sample is enough for display.
                 }
                 refused.appendBuffer(one);
@@ -160,6 +212,8 @@ public final class DeliveryGossip implements PeerGossip {
                     ConfigSubscriber who = new ConfigSubscriber(
                             in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
                     table.peerUpdate(peer, who, receipt());
+                } else if (kind == ANONYMOUS) {
+                    table.anonymous().setPeerCount(peer, text(), in.getInt());
                 } else if (kind == RECEIPT) {
                     table.peerUpdate(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
                 } else {

@@ -21,6 +21,7 @@ public final class DeliveryTable {
     private static final int GONE_MAX = 10_000;
 
     private final LongSupplier nowMs;
+    private final AnonymousSubscribers anonymous;
     /** The number of changes that have been assigned a sequence number. */
     private final AtomicLong changesStarted = new AtomicLong();
     /** The number of changes that are visible in the table. */
@@ -34,6 +35,12 @@ public final class DeliveryTable {
     /** @param nowMs the wall clock, in epoch milliseconds */
     public DeliveryTable(LongSupplier nowMs) {
         this.nowMs = nowMs;
+        this.anonymous = new AnonymousSubscribers(nowMs);
+    }
+
+    /** Returns the counts of the subscribers that have no record in this table. */
+    public AnonymousSubscribers anonymous() {
+        return anonymous;
     }
 
     /**
@@ -128,6 +135,7 @@ public final class DeliveryTable {
 
     /** Evicts clients that left or were lost long ago. Call periodically. */
     public void evictExpired() {
+        anonymous.evictExpired();
         long now = nowMs.getAsLong();
         own.values().removeIf(each -> isExpired(each.receipt(), now));
         others.values().forEach(known -> known.values().removeIf(each -> isExpired(each.receipt(), now)));
@@ -155,6 +163,7 @@ public final class DeliveryTable {
     // Updates from peers.
 
     void forgetPeer(int peer) {
+        anonymous.forgetPeer(peer);
         others.put(peer, new ConcurrentHashMap<>());
         peerUpdate.incrementAndGet();
     }
@@ -177,6 +186,7 @@ public final class DeliveryTable {
 
     /** Marks the clients of an unreachable peer as lost until they reconnect to some server. */
     void lostPeer(int peer) {
+        anonymous.forgetPeer(peer);
         long now = nowMs.getAsLong();
         ofPeer(peer)
                 .replaceAll((id, known) -> known.receipt().presence() == SubscriberPresence.CONNECTED
@@ -223,8 +233,23 @@ public final class DeliveryTable {
 
     private static void add(SubscriberEntry known, String namespace, Map<ConfigSubscriber.Id, SubscriberEntry> found) {
         if (known.who().namespace().equals(namespace)) {
-            found.merge(known.who().id(), known, DeliveryTable::newer);
+            found.merge(known.who().id(), known, DeliveryTable::current);
         }
+    }
+
+    /**
+     * Chooses between two servers' records of one subscription. An HTTP subscription is never reopened, and the other
+     * servers that it has polled only see it time out, so its clean exit takes precedence.
+     */
+    private static SubscriberEntry current(SubscriberEntry a, SubscriberEntry b) {
+        if (a.who().feed() == HttpSubscribers.FEED) {
+            for (SubscriberEntry each : List.of(a, b)) {
+                if (each.receipt().presence() == SubscriberPresence.LEFT) {
+                    return each;
+                }
+            }
+        }
+        return newer(a, b);
     }
 
     /** Prefers the connected entry. If neither or both are connected, prefers the more recent. */

@@ -3,6 +3,7 @@ package io.latchkey.server.http;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
+import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.admin.AccessRoutes;
 import io.latchkey.server.http.admin.AdminServerRoutes;
@@ -27,6 +28,7 @@ import io.latchkey.server.http.config.PreflightRoutes;
 import io.latchkey.server.http.config.ReleaseRoutes;
 import io.latchkey.server.http.config.SearchRoutes;
 import io.latchkey.server.http.config.SettingsRoutes;
+import io.latchkey.server.http.config.SubscriptionRoutes;
 import io.latchkey.server.http.locks.ForcedReleaseRoutes;
 import io.latchkey.server.http.locks.LeaseRoutes;
 import io.latchkey.server.http.locks.LockEventRoutes;
@@ -92,8 +94,9 @@ final class ApiRouter {
         this.accessCheck = new AuthorizationHandler(loop, adapter);
         this.adapter = adapter;
         this.guard = new CrossSiteGuard(shared.config(), accessCheck::isOpen);
-        EventRoutes streams = new EventRoutes(events);
-        List<Endpoint> all = new ArrayList<>(endpoints(loop, streams, shared.openApi()));
+        EventRoutes streams =
+                new EventRoutes(events, shared.dependencies().deliveries().anonymous());
+        List<Endpoint> all = new ArrayList<>(endpoints(loop, streams, shared.subscribers(), shared.openApi()));
         all.addAll(adapter.endpoints());
         this.endpoints = List.copyOf(all);
         PendingOutput output = new PendingOutput(shared.dependencies().ledger());
@@ -102,7 +105,8 @@ final class ApiRouter {
     }
 
     /** Returns all operations in the OpenAPI document. */
-    static List<Endpoint> endpoints(HttpLoopContext loop, EventRoutes streams, Buffer openApi) {
+    static List<Endpoint> endpoints(
+            HttpLoopContext loop, EventRoutes streams, HttpSubscribers subscribers, Buffer openApi) {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
         endpoints.addAll(new MetricsRoutes(loop).endpoints());
@@ -133,6 +137,7 @@ final class ApiRouter {
         endpoints.addAll(new TokenRoutes(loop).endpoints());
         endpoints.addAll(new ClusterProxyRoutes(loop.config()).endpoints());
         endpoints.addAll(streams.endpoints());
+        endpoints.addAll(new SubscriptionRoutes(loop, streams.hub(), subscribers).endpoints());
         endpoints.addAll(new LockEventRoutes(loop, streams).endpoints());
         endpoints.add(Endpoint.of(
                 GET, "/openapi.yaml", RequiredPermission.NOTHING, request -> sendOpenApi(request, openApi)));

@@ -8,6 +8,7 @@ import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.ConnectionGate;
@@ -75,6 +76,11 @@ public final class HttpApi {
                         new KeyIndex(),
                         new KeyChangeIndex(),
                         new AtomicLong(),
+                        new HttpSubscribers(
+                                dependencies.deliveries(),
+                                ledger.watches,
+                                charge -> charge.releaseLater(vertx),
+                                System::nanoTime),
                         CompatAdapter.of(config.compat().served(), dependencies),
                         new SharedPort(vertx, config.port()),
                         new SharedPort(vertx, config.compat().nacosPort())))
@@ -193,6 +199,7 @@ public final class HttpApi {
         private static final int FIRST_LINE_BYTES_MAX = 40_000;
 
         private static final int HEADERS_BYTES_MAX = 16_384;
+        private static final int SUBSCRIBER_EXPIRY_MS = 1_000;
         /** The HTTP/2 limit. A client that needs more opens another connection. */
         private static final int STREAMS_PER_CONNECTION = 100;
 
@@ -265,6 +272,8 @@ public final class HttpApi {
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).router());
             server = made;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.heartbeat());
+            vertx.setPeriodic(
+                    SUBSCRIBER_EXPIRY_MS, ignored -> shared.subscribers().expire());
             PasswordChecker signIns = shared.dependencies().passwords();
             vertx.setPeriodic(AuditEventRecorder.FLUSH_MS, ignored -> {
                 signIns.audit().flush(attached);

@@ -3,6 +3,7 @@ package io.latchkey.server.http;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.http.support.AdapterFactory;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
@@ -27,6 +28,7 @@ record HttpContext(
         KeyChangeIndex history,
 
         AtomicLong exposedZxid,
+        HttpSubscribers subscribers,
         AdapterFactory adapters,
         SharedPort port,
         SharedPort nacosPort) {}

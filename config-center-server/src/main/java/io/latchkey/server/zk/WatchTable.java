@@ -4,6 +4,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.delivery.AnonymousSubscribers;
 import io.latchkey.server.monitoring.MinAvgMax;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.WatchList;
@@ -47,6 +48,7 @@ final class WatchTable {
 
     private final MemoryAccount account;
     private final BufferCharge charge;
+    private final ConfigWatchers configWatchers;
     private final int watchesMax;
     private final int watchesMaxEach;
     private final WatchIndex nodes = new WatchIndex();
@@ -65,7 +67,8 @@ final class WatchTable {
     private final AtomicInteger watchers = new AtomicInteger();
 
     /** @param watchesMaxEach the limit per watcher */
-    WatchTable(int watchesMax, int watchesMaxEach, MemoryAccount account) {
+    WatchTable(int watchesMax, int watchesMaxEach, MemoryAccount account, AnonymousSubscribers anonymous) {
+        this.configWatchers = new ConfigWatchers(anonymous);
         this.account = account;
         this.charge = new BufferCharge(account);
         this.watchesMax = watchesMax;
@@ -107,17 +110,20 @@ final class WatchTable {
 
     void addNodeWatch(String path, WatchingConnection watcher) {
         nodes.add(path, watcher, WatchMode.ONE_SHOT);
+        configWatchers.add(path, watcher, false);
         publish();
     }
 
     void addChildWatch(String path, WatchingConnection watcher) {
         children.add(path, watcher, WatchMode.ONE_SHOT);
+        configWatchers.add(path, watcher, false);
         publish();
     }
 
     /** @param mode any mode except ONE_SHOT */
     void addPersistent(String path, WatchingConnection watcher, WatchMode mode) {
         nodes.add(path, watcher, mode);
+        configWatchers.add(path, watcher, mode == WatchMode.RECURSIVE);
         if (mode == WatchMode.PERSISTENT) {
             children.add(path, watcher, mode);
         }
@@ -155,6 +161,7 @@ final class WatchTable {
     void removeAll(WatchingConnection watcher) {
         nodes.removeAll(watcher);
         children.removeAll(watcher);
+        configWatchers.remove(watcher);
         publish();
     }
 
@@ -233,7 +240,7 @@ final class WatchTable {
     }
 
     private void publish() {
-        charge.resize(nodes.bytes + children.bytes);
+        charge.resize(nodes.bytes + children.bytes + configWatchers.bytes());
         total.lazySet(nodes.size + children.size);
         ofNodes.lazySet(nodes.size);
         paths.lazySet(nodes.byPath.size());

@@ -108,8 +108,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         this.server = server;
         this.readAuditCache = new ReadAuditCache(server.signIn.passwords());
         ZkLimits limits = server.config.limits();
-        this.watches =
-                new WatchTable(limits.watchesPerLoopMax(), limits.watchesPerConnectionMax(), server.memory.watches);
+        this.watches = new WatchTable(
+                limits.watchesPerLoopMax(),
+                limits.watchesPerConnectionMax(),
+                server.memory.watches,
+                server.deliveries.anonymous());
         this.memory = new LoopMemory(server.memory, task -> context.runOnContext(ignored -> task.run()));
         this.sweepMs = Math.min(Math.max(server.config.tickMs() / 4, SWEEP_MS_MIN), SWEEP_MS_MAX);
     }

@@ -2,6 +2,7 @@ package io.latchkey.server.http;
 
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.support.Endpoint;
@@ -34,7 +35,8 @@ final class ApiOperations {
                     new KeyIndex(),
                     new AccessStore(),
                     new AccessWriter(view));
-            return ApiRouter.endpoints(loop, new EventRoutes(hub), Buffer.buffer());
+            return ApiRouter.endpoints(
+                    loop, new EventRoutes(hub, new DeliveryTable(() -> 0).anonymous()), null, Buffer.buffer());
         }
     }
 }

@@ -31,6 +31,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/namespaces/{namespace}/gray/{number}        all have again what is published, whatever that is
             POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
+            POST   /api/v1/namespaces/{namespace}/subscriptions        changes nothing
             POST   /api/v1/access/sign-in                              changes nothing of others
             POST   /api/v1/access/sign-out                             changes nothing of others
             PUT    /api/v1/access/me/password                          names the old password

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.zab.tree.Acl;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class WatchMemoryTest {
     private final MemoryLedger ledger = new MemoryLedger(new MemoryBudget(16 << 20));
-    private final WatchTable table = new WatchTable(Integer.MAX_VALUE, Integer.MAX_VALUE, ledger.watches);
+    private final WatchTable table = new WatchTable(
+            Integer.MAX_VALUE, Integer.MAX_VALUE, ledger.watches, new DeliveryTable(() -> 0).anonymous());
 
     private record Watcher(long sessionId) implements WatchingConnection {
         @Override

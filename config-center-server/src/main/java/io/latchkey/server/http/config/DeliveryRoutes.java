@@ -43,6 +43,7 @@ public final class DeliveryRoutes {
     private static final String STATES_HEADER = "Latchkey-Delivery-States";
 
     private static final String ZXID = "zxid";
+    private static final String ANONYMOUS = "anonymous";
     private static final int WAIT_MS_MAX = 60_000;
     private static final int POLL_INTERVAL_MS = 20;
 
@@ -146,7 +147,8 @@ public final class DeliveryRoutes {
                     who -> lastChange(releases, who),
                     key -> GrayOverlay.published(center, new ConfigKey(namespace, key)));
             DeliveryReport report = DeliveryReport.of(deliveries.of(namespace), requested);
-            JsonObject json = counts(new JsonObject().put("namespace", namespace), report);
+            JsonObject json = counts(new JsonObject().put("namespace", namespace), report)
+                    .put(ANONYMOUS, deliveries.anonymous().count(namespace));
             return ApiResponse.ok(json.put("clients", clients(loop, request.caller(), namespace, report)));
         });
     }
@@ -195,7 +197,7 @@ public final class DeliveryRoutes {
                     .put("comment", revision.comment())
                     .put("timeMs", revision.timeMs());
         }
-        json.put("keys", keys);
+        json.put("keys", keys).put(ANONYMOUS, deliveries.anonymous().count(namespace));
         return counts(json, report)
                 .put(
                         "latencyMicros",

@@ -3,6 +3,7 @@ package io.latchkey.server.http.config;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.delivery.AnonymousSubscribers;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
@@ -33,7 +34,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Server-sent events for the changes of a namespace. All other event streams are also opened here. */
-public record EventRoutes(SubscriptionDispatcher hub) {
+public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anonymous) {
     public static final String CONTENT_TYPE = "text/event-stream";
 
     private static final int WAIT_MS_MAX = 60_000;
@@ -56,6 +57,7 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
         ChangePoll poll = new ChangePoll(hub, request.namespace(), request.caller(), lastEventZxid, waitMs > 0);
         RequestLimiter.beginWaiting(request.context());
+        RequestLimiter.onComplete(request.context(), anonymous.addPoll(request.namespace()));
         request.respond(poll.begin().map(body -> new ApiResponse(200, Map.of(), body)));
         Vertx vertx = request.context().vertx();
         long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.complete());
@@ -75,6 +77,14 @@ public record EventRoutes(SubscriptionDispatcher hub) {
         EventStream stream = new EventStream(hub, open(request), namespace, request.caller(), lastEventZxid);
         stream.begin();
         RequestLimiter.onComplete(request.context(), stream::unsubscribe);
+        if (!isFromAdminUi(request)) {
+            RequestLimiter.onComplete(request.context(), anonymous.add(namespace));
+        }
+    }
+
+    /** Browsers send Sec-Fetch-Site only over TLS and to localhost, but elsewhere the UI has a sign-in cookie. */
+    private static boolean isFromAdminUi(ApiRequest request) {
+        return "same-origin".equals(request.header("Sec-Fetch-Site")) || request.header("Cookie") != null;
     }
 
     /**

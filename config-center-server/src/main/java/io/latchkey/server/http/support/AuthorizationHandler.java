@@ -29,6 +29,7 @@ public final class AuthorizationHandler {
                     "history/{key}",
                     "history",
                     "changes",
+                    "subscriptions",
                     "events",
                     "releases/{release}",
                     "gray/{number}",

@@ -247,7 +247,7 @@ public final class ProblemException extends RuntimeException {
         return of(415, "unsupported-media-type", "Unsupported media type", detail);
     }
 
-    static ProblemException notServing() {
+    public static ProblemException notServing() {
         return of(
                 503,
                 "not-serving",

@@ -1,0 +1,195 @@
+package io.latchkey.server.delivery;
+
+import io.latchkey.server.common.MemoryAccount;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances that poll this server over HTTP, and their records in the {@link DeliveryTable}. An instance is
+ * connected while it has a request in progress, and for a grace period afterwards. Thread-safe.
+ */
+public final class HttpSubscribers {
+    /** The {@link ConfigSubscriber#feed} of every HTTP subscription. Each has its own client ID. */
+    public static final int FEED = Integer.MAX_VALUE;
+
+    /** The time in which an instance must send its next request after a response. */
+    static final long RESPONSE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** The same after it has closed a connection, which it does both to report a new status and by crashing. */
+    static final long DISCONNECT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final DeliveryTable table;
+    private final MemoryAccount account;
+    private final Consumer<SubscriptionCharge> releaseCharge;
+    private final LongSupplier nanoClock;
+    private final Map<Long, Instance> instances = new HashMap<>();
+
+    private static final class Instance {
+        private final SubscriptionCharge charge;
+        private ConfigSubscriber who;
+        private long sequence;
+        private boolean polling;
+        private boolean closed;
+        private long expiryNanos;
+        private long zxid;
+        private List<RejectedValue> refused = List.of();
+
+        /** When the oldest unacknowledged change was sent, if {@link #unacknowledged}. */
+        private long sentNanos;
+
+        private boolean unacknowledged;
+        private long tookMicros;
+
+        Instance(ConfigSubscriber who, SubscriptionCharge charge) {
+            this.who = who;
+            this.charge = charge;
+        }
+    }
+
+    /**
+     * @param releaseCharge releases the memory of an instance that is no longer connected
+     * @param nanoClock as {@link System#nanoTime}
+     */
+    public HttpSubscribers(
+            DeliveryTable table,
+            MemoryAccount account,
+            Consumer<SubscriptionCharge> releaseCharge,
+            LongSupplier nanoClock) {
+        this.table = table;
+        this.account = account;
+        this.releaseCharge = releaseCharge;
+        this.nanoClock = nanoClock;
+    }
+
+    /**
+     * Registers a request. One that arrives after a later request of its subscription has no effect on the status.
+     *
+     * @param sequence increases by 1 with each request of the subscription, to any server
+     * @return null if the memory for the subscription is not available
+     */
+    public synchronized @Nullable Request begin(ConfigSubscriber who, long sequence, List<RejectedValue> refused) {
+        Instance known = instances.get(who.client());
+        if (known != null && (known.closed || sequence <= known.sequence)) {
+            return new Request(known, -1);
+        }
+        boolean same = known != null && known.who.equals(who);
+        Instance instance = known != null && same ? known : new Instance(who, new SubscriptionCharge(account, who));
+        if (!instance.charge.tryCharge(refused)) {
+            return null;
+        }
+        if (known != null && !same) {
+            known.closed = true;
+            known.charge.release();
+        }
+        // After a gap the instance has polled another server. Joining again makes this record the newer one.
+        boolean joins = !same || sequence != instance.sequence + 1;
+        if (joins) {
+            instance.who = who;
+            instance.zxid = 0;
+            instances.put(who.client(), instance);
+            table.joined(who, 0);
+        }
+        if (joins || !refused.equals(instance.refused)) {
+            instance.refused = List.copyOf(refused);
+            table.acknowledge(instance.who, instance.zxid, instance.tookMicros, refused);
+        }
+        instance.sequence = sequence;
+        instance.polling = true;
+        return new Request(instance, sequence);
+    }
+
+    /** Marks the instances whose grace period has elapsed as lost. Must be called periodically. */
+    public synchronized void expire() {
+        long now = nanoClock.getAsLong();
+        instances.values().removeIf(instance -> {
+            boolean expired = !instance.polling && now - instance.expiryNanos >= 0;
+            if (expired) {
+                releaseCharge.accept(instance.charge);
+                if (!instance.closed) {
+                    table.unregister(instance.who, false);
+                }
+                instance.closed = true;
+            }
+            return expired;
+        });
+    }
+
+    /** One request of an instance. Its methods have no effect once a later request has arrived. */
+    public final class Request {
+        private final Instance instance;
+        private final long sequence;
+
+        private Request(Instance instance, long sequence) {
+            this.instance = instance;
+            this.sequence = sequence;
+        }
+
+        private void ifCurrent(Runnable action) {
+            synchronized (HttpSubscribers.this) {
+                if (instance.sequence == sequence && !instance.closed) {
+                    action.run();
+                }
+            }
+        }
+
+        /** Records that the instance has processed all changes up to this zxid. */
+        public void acknowledge(long zxid) {
+            ifCurrent(() -> {
+                if (zxid <= instance.zxid) {
+                    return;
+                }
+                long tookNanos = instance.unacknowledged ? nanoClock.getAsLong() - instance.sentNanos : 0;
+                instance.tookMicros = TimeUnit.NANOSECONDS.toMicros(tookNanos);
+                instance.unacknowledged = false;
+                instance.zxid = zxid;
+                table.acknowledge(
+                        instance.who,
+                        zxid,
+                        instance.tookMicros,
+                        instance.refused,
+                        tookNanos > TimeUnit.SECONDS.toNanos(1));
+            });
+        }
+
+        /** Records that the response contains changes. */
+        public void sendingChanges() {
+            ifCurrent(() -> {
+                if (!instance.unacknowledged) {
+                    instance.unacknowledged = true;
+                    instance.sentNanos = nanoClock.getAsLong();
+                }
+            });
+        }
+
+        /** Records that the instance must reload all values, which voids its acknowledgments. */
+        public void sendingSnapshot() {
+            ifCurrent(() -> {
+                instance.zxid = 0;
+                table.markPending(instance.who);
+            });
+        }
+
+        /** Records a clean exit. The instance stays known for the grace period, so that late requests are ignored. */
+        public void close() {
+            ifCurrent(() -> {
+                finish(true);
+                instance.closed = true;
+                table.unregister(instance.who, true);
+            });
+        }
+
+        /** Starts the grace period. */
+        public void finish(boolean responded) {
+            ifCurrent(() -> {
+                instance.polling = false;
+                instance.expiryNanos =
+                        nanoClock.getAsLong() + (responded ? RESPONSE_GRACE_NANOS : DISCONNECT_GRACE_NANOS);
+            });
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.latchkey.server.http.config;
+
+import io.latchkey.protocol.Sha256;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.GrayOverlay;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Permission;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Selects the values that one HTTP subscriber receives: readable keys under its prefix, with its gray values. */
+final class SubscriptionView {
+    /** The size at which a response is continued in another one. A single release is never split. */
+    static final int PAGE_BYTES = 1 << 20;
+
+    private static final int ENTRY_BYTES = 100;
+
+    private final ConfigSubscriber who;
+    private final AuthenticatedCaller caller;
+    private final GrayOverlay overlay;
+
+    /** Thread-safe, because {@link GrayOverlay#values} is. */
+    SubscriptionView(ConfigSubscriber who, AuthenticatedCaller caller, GrayReleaseStore grayReleases) {
+        this.who = who;
+        this.caller = caller;
+        this.overlay = new GrayOverlay(grayReleases, who);
+    }
+
+    static long hash(String text) {
+        return ByteBuffer.wrap(Sha256.of(text)).getLong();
+    }
+
+    /** Returns a hash that changes when the subscriber's values can change without a release. */
+    long scope(DataTree tree) {
+        StringBuilder text = new StringBuilder(who.namespace() + "/" + who.prefix());
+        new TreeMap<>(overlay.values(tree))
+                .forEach((key, change) -> text.append('\0')
+                        .append(key)
+                        .append('\0')
+                        .append(change.revision().version()));
+        if (!caller.isAllowed(Action.READ, Resource.namespace(who.namespace()))) {
+            caller.policy().rolesOf(caller.who()).stream()
+                    .flatMap(role -> role.rules().stream())
+                    .map(Permission::toString)
+                    .sorted()
+                    .forEach(rule -> text.append('\n').append(rule));
+        }
+        return hash(text.toString());
+    }
+
+    private boolean includes(String key) {
+        return who.subscribesTo(key) && caller.canReadKey(who.namespace(), key);
+    }
+
+    /** Returns the published changes that reach the subscriber. */
+    List<KeyChange> filter(List<KeyChange> changes, DataTree tree) {
+        Map<String, KeyChange> gray = overlay.values(tree);
+        return changes.stream()
+                .filter(change -> includes(change.key().key())
+                        && !gray.containsKey(change.key().key()))
+                .toList();
+    }
+
+    static int bytes(KeyChange change) {
+        byte[] value = change.value();
+        return ENTRY_BYTES + change.key().key().length() + (value == null ? 0 : value.length);
+    }
+
+    static JsonObject response(SubscriptionCursor cursor, boolean reset, List<KeyChange> changes) {
+        JsonArray listed = ApiJson.array(
+                changes,
+                change -> ApiJson.putBytes(
+                        new JsonObject()
+                                .put("key", change.key().key())
+                                .put("version", change.revision().version()),
+                        "value",
+                        change.value()));
+        return new JsonObject()
+                .put("cursor", cursor.encode())
+                .put("reset", reset)
+                .put("more", !cursor.complete())
+                .put("changes", listed);
+    }
+
+    /**
+     * Returns a page of all values. Later pages come from later trees, so the client then catches up from the zxid of
+     * the first page. Must not run on an event loop.
+     *
+     * @param from the cursor of the previous page, or {@link SubscriptionCursor#NONE}
+     */
+    JsonObject snapshot(DataTree tree, KeyIndex index, SubscriptionCursor from) {
+        long scope = scope(tree);
+        boolean first = from.afterKey().isEmpty() || from.scope() != scope || from.zxid() > tree.zxid();
+        String after = first ? "" : from.afterKey();
+        ConfigTree center = new ConfigTree(tree);
+        ZNode namespace = center.namespaceNode(who.namespace());
+        Map<String, KeyChange> gray = overlay.values(tree);
+        NavigableSet<String> keys = new TreeSet<>(gray.keySet());
+        if (namespace != null) {
+            index.page(namespace, "", Integer.MAX_VALUE).keys().stream()
+                    .filter(key -> key.compareTo(after) > 0 && who.subscribesTo(key))
+                    .forEach(keys::add);
+        }
+        List<KeyChange> page = new ArrayList<>();
+        long bytes = 0;
+        String last = "";
+        for (String key : keys.tailSet(after, false)) {
+            if (bytes >= PAGE_BYTES) {
+                last = page.get(page.size() - 1).key().key();
+                break;
+            }
+            KeyChange value = gray.containsKey(key)
+                    ? gray.get(key)
+                    : GrayOverlay.published(center, new ConfigKey(who.namespace(), key));
+            if (value.value() != null && includes(key)) {
+                page.add(value);
+                bytes += bytes(value);
+            }
+        }
+        SubscriptionCursor next =
+                new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last);
+        JsonObject response = response(next, first, page);
+        return first ? response.put("namespaceExists", namespace != null) : response;
+    }
+}
