@@ -149,7 +149,7 @@ async function releases() {
   expect(delivery.clients.length === 0, "nobody follows it");
   const followers = await done(client.GET("/api/v1/namespaces/{namespace}/clients", { params: of }));
   expect(followers.applied === 0, "nobody follows anything");
-  await done(client.POST("/api/v1/namespaces/{namespace}/subscriptions", { params: of, body: { id: "typescript", sequence: 1, instance: "a", closed: true } }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/subscriptions", { params: of, body: { id: "typescript", sequence: 1, instance: "a" } }));
   const since = await done(client.GET("/api/v1/namespaces/{namespace}/changes", { params: { ...of, query: { waitMs: 1 } } }));
   expect(since.changes.length === 0 && !since.restart, "where to begin");
   const gray = { percent: 10, changes: [{ key: "pool.max", value: "50" }] };

@@ -9,6 +9,7 @@ import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey delivery orders --zxid 4294967312   an earlier change; 'put -o json' prints the zxid",
             "  latchkey put orders/pool.max 30 --wait 10s   publish and wait for all instances",
             "",
-            "Only clients that acknowledge changes are listed. ZooKeeper clients and event streams do not."
+            "ZooKeeper clients and anonymous streams cannot acknowledge changes, so they are only counted."
         })
 public final class DeliveryCommand extends ApiCommand {
     private static final int POLL_MS = 1_000;
@@ -65,6 +66,15 @@ public final class DeliveryCommand extends ApiCommand {
     /** Requests a delivery report. The header keeps the server from counting unconfirmed clients as applied. */
     static JsonNode fetch(ApiClient client, String path) throws InterruptedException {
         return client.send("GET", path, Map.of("Latchkey-Delivery-States", "unconfirmed"), null);
+    }
+
+    /** Describes the subscribers that cannot acknowledge, if there are any. */
+    static Optional<String> anonymousNote(JsonNode report) {
+        int count = report.path("anonymous").asInt();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(count + (count == 1 ? " subscriber" : " subscribers")
+                        + " cannot acknowledge changes (ZooKeeper clients or anonymous streams)");
     }
 
     /** Returns a warning for each key that connected applications have not read. */
@@ -130,6 +140,7 @@ public final class DeliveryCommand extends ApiCommand {
                 + some(report, "overridden", " overridden")
                 + some(report, "restart", " pending restart")
                 + latency(report.path("latencyMicros")));
+        anonymousNote(report).ifPresent(lines::add);
         if (!report.path("clients").isEmpty()) {
             lines.addAll(Table.of("APPLICATION, INSTANCE, ADDRESS, SERVER, LABELS, STATE")
                     .with("LABELS", client -> labels(client, ","))

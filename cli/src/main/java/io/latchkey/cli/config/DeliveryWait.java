@@ -41,7 +41,7 @@ final class DeliveryWait {
     @Option(
             names = "--strict",
             description = "With --wait: also exit with " + ExitCode.FAILED
-                    + " if the change is still unconfirmed after TIME.")
+                    + " if the change is still unconfirmed after TIME, or if no instance has confirmed it.")
     private boolean strict;
 
     boolean isStrictWithoutWait() {
@@ -73,6 +73,7 @@ final class DeliveryWait {
             waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         }
         DeliveryCommand.unreadWarnings(report).forEach(warn);
+        DeliveryCommand.anonymousNote(report).ifPresent(note -> warn.accept("WARNING: " + note));
         int offline = report.path(OFFLINE).asInt();
         int connected = report.path("clients").size() - offline;
         int all = connected == 0 ? offline : connected;
@@ -84,6 +85,9 @@ final class DeliveryWait {
                         + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
         if (done < all) {
             throw new CliException(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
+        }
+        if (strict && done == 0) {
+            throw new CliException("the change was published, but no instance has confirmed it: " + result);
         }
         clients(report, UNCONFIRMED::equals).forEach(line -> warn.accept("WARNING: " + line));
         print.accept(

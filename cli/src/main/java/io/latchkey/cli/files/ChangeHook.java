@@ -1,21 +1,18 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.settings.IoErrorMessages;
-import io.latchkey.zab.platform.Platform;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +23,10 @@ final class ChangeHook {
     static final String DUE = ".latchkey-sync.due";
     private static final String DUE_TEXT = "the command has not succeeded since the last change\n";
 
-    private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Duration KILL_GRACE = Duration.ofSeconds(10);
-
     private final @Nullable String command;
     private final Path folder;
     private final Path mark;
-    private final Duration atMost;
+    private final ShellRunner shell;
     private final Consumer<String> say;
     /** The changes since the last run started, including those that triggered it. */
     private final AtomicInteger changes = new AtomicInteger();
@@ -45,7 +39,7 @@ final class ChangeHook {
      * @param atMost the timeout of a run
      */
     ChangeHook(@Nullable String command, Path mark, Duration atMost, Consumer<String> say) {
-        this.atMost = atMost;
+        this.shell = new ShellRunner(atMost, say);
         this.command = command;
         this.mark = mark;
         this.folder = Objects.requireNonNull(mark.getParent(), "the marker file has a parent directory");
@@ -68,43 +62,13 @@ final class ChangeHook {
     private CompletableFuture<Integer> run(String line, int seen) {
         setMarker(true);
         try {
-            ProcessBuilder shell = new ProcessBuilder(Platform.current().shellCommand(line)).inheritIO();
-            shell.environment().put("LATCHKEY_DIR", folder.toString());
-            Process process = shell.start();
-            enforceTimeout(process);
-            return process.onExit().thenCompose(over -> ended(line, seen, over.exitValue()));
+            return shell.start(line, Map.of("LATCHKEY_DIR", folder.toString()))
+                    .thenCompose(exitCode -> ended(line, seen, exitCode));
         } catch (IOException e) {
             say.accept("cannot run the command: " + e.getMessage());
             changes.set(0);
             return CompletableFuture.completedFuture(ExitCode.FAILED);
         }
-    }
-
-    /** Enforces the timeout, because no other run starts until the process exits. */
-    private void enforceTimeout(Process process) {
-        String limit = DurationConverter.format(atMost.toMillis());
-        if (LONG.compareTo(atMost) < 0) {
-            after(
-                    LONG,
-                    process,
-                    () -> say.accept("the command is still running; it will be terminated after " + limit));
-        }
-        after(atMost, process, () -> {
-            say.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
-            List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                    .toList();
-            all.forEach(ProcessHandle::destroy);
-            after(KILL_GRACE, process, () -> all.forEach(ProcessHandle::destroyForcibly));
-        });
-    }
-
-    private static void after(Duration time, Process process, Runnable then) {
-        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> {
-                    if (process.isAlive()) {
-                        then.run();
-                    }
-                });
     }
 
     private CompletableFuture<Integer> ended(String line, int seen, int exitCode) {
@@ -132,5 +96,10 @@ final class ChangeHook {
     /** Waits for all runs and returns the last exit code, or 0 if there was no run. */
     int await() {
         return last.join();
+    }
+
+    /** Like {@link #await}, but returns empty if a run is still in progress after the timeout. */
+    OptionalInt await(Duration timeout) throws InterruptedException {
+        return ShellRunner.await(last, timeout);
     }
 }

@@ -99,6 +99,13 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
     }
 
     @Override
+    public Path stage(Path directory, SortedMap<String, byte[]> values) throws IOException {
+        open(directory, source, false, ignored -> {}).update(values);
+        Files.deleteIfExists(directory.resolve(MANIFEST));
+        return directory;
+    }
+
+    @Override
     public boolean isResumed() {
         return resumed;
     }

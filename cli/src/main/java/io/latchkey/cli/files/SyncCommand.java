@@ -1,13 +1,9 @@
 package io.latchkey.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.RemoteValues;
-import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
-import io.latchkey.cli.support.ChangeStream;
-import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.DurationConverter;
@@ -17,6 +13,8 @@ import io.latchkey.server.settings.IoErrorMessages;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -31,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,17 +47,22 @@ import picocli.CommandLine.Parameters;
             "Keep local files synchronized with a namespace.",
             "All files of a release are updated together, and then the --exec command runs. Releases that arrive"
                     + " while it runs trigger one more run. Only files created by this command are deleted. Files stay"
-                    + " unchanged while no server is reachable."
+                    + " unchanged while no server is reachable.",
+            "The command registers as an instance, so it receives gray releases and appears in 'latchkey delivery'. If"
+                    + " --check or --exec fails, it reports the change as refused."
         },
         footer = {
             "  latchkey sync nginx /etc/nginx/conf.d --exec 'nginx -t && nginx -s reload'",
             "  latchkey sync orders conf --exec 'kill -HUP $(cat /run/orders.pid)'   signal a process",
             "  latchkey sync orders conf --exec 'systemctl reload orders'",
+            "  latchkey sync nginx/nginx.conf /etc/nginx --check 'nginx -t -c $$LATCHKEY_STAGED'",
             "  latchkey sync orders/app.yaml /etc/orders/app.yaml                    one key in one file",
             "  latchkey sync orders/tls/ /etc/tls --once       for example in an init container"
         })
 public final class SyncCommand extends ClientCommand {
-    private static final Duration FOREVER = Duration.ofDays(36_500);
+    /** How long to wait for a running --exec command between two polls. */
+    private static final Duration HOOK_WAIT = Duration.ofSeconds(1);
+
     private static final long PAUSE_SECONDS = 2;
     /** The retry delay after read permission is lost, which needs an operator to fix. */
     private static final long DENIED_RETRY_SECONDS = 5;
@@ -85,20 +89,42 @@ public final class SyncCommand extends ClientCommand {
     private @Nullable String exec;
 
     @Option(
+            names = "--check",
+            paramLabel = "CMD",
+            description =
+                    "Shell command that validates the new files in $$LATCHKEY_STAGED. If it fails, the live files stay unchanged.")
+    private @Nullable String check;
+
+    @Option(
+            names = "--application",
+            paramLabel = "NAME",
+            defaultValue = "sync",
+            description = "Application name in the delivery status. Default: ${DEFAULT-VALUE}.")
+    private String application = "";
+
+    @Option(names = "--instance", paramLabel = "NAME", description = "Instance name. Default: PID@HOST.")
+    private String instance = "";
+
+    @Option(
+            names = "--label",
+            paramLabel = "NAME=VALUE",
+            description = "Label by which gray releases can select this instance. Repeatable.")
+    private Map<String, String> labels = Map.of();
+
+    @Option(
             names = "--exec-timeout",
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "5m",
-            description = "Maximum run time of the --exec command. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum run time of --exec and of --check. Default: ${DEFAULT-VALUE}.")
     private Duration execTimeout = Duration.ZERO;
 
-    @Option(names = "--once", description = "Synchronize once and exit with the exit code of --exec.")
+    @Option(names = "--once", description = "Synchronize once and exit with the exit code of --check or --exec.")
     private boolean once;
 
     @Option(names = "--overwrite", description = "Overwrite existing files that this command did not create.")
     private boolean overwrite;
 
-    private final SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     private KeyName from = new KeyName("", "");
     /** The last reported reason for denied access, since the last update. */
     private String deniedReason = "";
@@ -107,8 +133,7 @@ public final class SyncCommand extends ClientCommand {
     /** The keys already reported as not representable as files. */
     private final Set<String> skippedKeys = new HashSet<>();
 
-    /** Whether an earlier process left the command pending. */
-    private boolean hookPending;
+    private boolean deletionReported;
     /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
 
@@ -117,49 +142,61 @@ public final class SyncCommand extends ClientCommand {
 
     @Override
     protected int run() throws InterruptedException {
+        KeyName source = KeyName.parsePrefix(namespace);
+        InstanceSubscription subscription = new InstanceSubscription(
+                new KeyName(source.namespace(), source.key().replaceFirst("/$", "")),
+                application,
+                instance.isEmpty() ? defaultInstance() : instance,
+                labels,
+                this::printNote);
+        context().onShutdown().accept(subscription::close);
         try {
-            return syncFiles();
+            return syncFiles(subscription);
+        } catch (RuntimeException e) {
+            subscription.abandon();
+            throw e;
         } finally {
+            subscription.close();
             if (lock != null) {
                 lock.close();
             }
         }
     }
 
-    private int syncFiles() throws InterruptedException {
+    /** Returns PID@HOST, like the client libraries. */
+    private static String defaultInstance() {
+        long pid = ProcessHandle.current().pid();
+        try {
+            return pid + "@" + InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return pid + "@unknown"; // The host name does not resolve.
+        }
+    }
+
+    private int syncFiles(InstanceSubscription subscription) throws InterruptedException {
         ApiClient client = api.client();
-        @Nullable ChangeHook hook = null;
+        @Nullable ChangeApplier applier = null;
         String error = "";
         while (true) {
             long pauseSeconds = PAUSE_SECONDS;
             try {
                 MirroredFiles mirror = open(client);
-                if (hook == null) {
-                    hook = new ChangeHook(exec, markerFile(mirror), execTimeout, this::printNote);
-                    hookPending = hook.isDue();
+                applier = applier == null ? applier(mirror) : applier;
+                if (mirror.isResumed()) {
+                    applier.scheduleHook();
                 }
-                hookPending |= mirror.isResumed();
-                RemoteValues all = once ? RemoteValues.read(client, from, "") : RemoteValues.read(client, from);
-                values.clear();
-                values.putAll(all.byKey());
-                if (once
-                        && all.byKey().isEmpty()
-                        && !KeyName.parsePrefix(namespace).key().isEmpty()) {
-                    throw new CliException(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
-                }
-                if (all.isAbsent() && !mirror.isEmpty()) {
-                    printNote("namespace '" + from.namespace()
-                            + "' was deleted; the files stay unchanged until it is restored");
-                } else {
-                    update(mirror, hook);
-                }
+                subscription.poll(client, Duration.ZERO, applier.status(from.key(), Duration.ZERO));
                 if (once) {
-                    return hook.await();
+                    return applyOnce(subscription, mirror, applier);
                 }
-                error = "";
-                printOnce();
-                applyChanges(client, all.zxid(), mirror, hook);
-                continue;
+                while (true) {
+                    apply(client, subscription, mirror, applier);
+                    error = "";
+                    deniedReason = "";
+                    printOnce(subscription.values().isEmpty());
+                    InstanceSubscription.Status status = applier.status(from.key(), HOOK_WAIT);
+                    subscription.poll(client, status.pending() ? Duration.ZERO : CHECK_INTERVAL, status);
+                }
             } catch (CliException e) {
                 boolean shut = waitReported && e instanceof AccessDeniedException;
                 if (once || (!shut && e.exitCode() != ExitCode.UNAVAILABLE)) {
@@ -176,8 +213,6 @@ public final class SyncCommand extends ClientCommand {
                 if (once) {
                     return ExitCode.FAILED;
                 }
-            } catch (UncheckedIOException e) {
-                error = printIfChanged(error, "cannot write to " + dir + ": " + e.getMessage());
             }
             TimeUnit.SECONDS.sleep(pauseSeconds);
         }
@@ -192,10 +227,10 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    private void printOnce() {
+    private void printOnce(boolean empty) {
         if (!waitReported) {
             waitReported = true;
-            String now = values.isEmpty() ? namespace + " has no keys yet" : dir + " is in sync with " + namespace;
+            String now = empty ? namespace + " has no keys yet" : dir + " is in sync with " + namespace;
             printNote(now + "; watching for changes, press Ctrl-C to stop");
         }
     }
@@ -241,74 +276,68 @@ public final class SyncCommand extends ClientCommand {
         return now;
     }
 
-    private void update(MirroredFiles mirror, ChangeHook hook) throws IOException {
-        SortedMap<String, byte[]> bytes = new TreeMap<>();
-        values.forEach((key, value) -> {
-            if (single != null || KeyPathMapper.isSyncable(key)) {
-                bytes.put(key, value.bytes());
-            } else if (skippedKeys.add(key)) {
-                printNote("skipped key '" + key + "': its file name is reserved");
-            }
-        });
-        List<String> changed = mirror.update(bytes);
-        changed.forEach(path -> out().println(path));
-        out().flush();
-        if (!changed.isEmpty() || hookPending) {
-            hookPending = false;
-            hook.changed();
+    private ChangeApplier applier(MirroredFiles mirror) {
+        return new ChangeApplier(
+                check == null ? null : new StagedCheck(check, new ShellRunner(execTimeout, this::printNote)),
+                new ChangeHook(exec, markerFile(mirror), execTimeout, this::printNote),
+                this::printNote,
+                paths -> {
+                    paths.forEach(out()::println);
+                    out().flush();
+                });
+    }
+
+    private int applyOnce(InstanceSubscription subscription, MirroredFiles mirror, ChangeApplier applier)
+            throws IOException, InterruptedException {
+        subscription.close(); // the exit code reports the outcome
+        if (subscription.isNamespaceMissing()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND, "namespace '" + from.namespace() + "' not found; the files are unchanged");
+        } else if (values(subscription).isEmpty()
+                && !KeyName.parsePrefix(namespace).key().isEmpty()) {
+            throw new CliException(ExitCode.NOT_FOUND, namespace + " not found; the files are unchanged");
         }
+        applier.apply(mirror, values(subscription), () -> {});
+        return applier.awaitExitCode();
     }
 
-    /** Applies changes until a full reload is needed. */
-    private void applyChanges(ApiClient client, String zxid, MirroredFiles mirror, ChangeHook hook)
-            throws InterruptedException {
-        ChangeStream stream = new ChangeStream(client, from.namespaceApiPath() + "/events", this::printNote);
-        stream.resumeAfter(zxid);
-        stream.retryInitialConnectFor(FOREVER);
-        stream.onIdle(CHECK_INTERVAL, () -> updateOnEvent(mirror, hook)); // A file may have been deleted.
-        stream.consume(event -> {
-            if (event.type().equals("resync")) {
-                printNote(ChangeStream.reason(event) + ": reloading all keys");
-                return false;
-            }
-            JsonNode content = ChangeStream.content(event);
-            if (event.type().equals("refused")) {
-                throw new AccessDeniedException(content.path("detail").asText());
-            }
-            deniedReason = "";
-            acquire(event, content);
-            // Only a transaction's last event has its own ID. Before it, the files would be inconsistent.
-            if (!event.id().isEmpty()
-                    && Long.parseLong(event.id()) >= content.path("zxid").asLong()) {
-                updateOnEvent(mirror, hook);
-            }
-            return true;
-        });
-    }
-
-    private void updateOnEvent(MirroredFiles mirror, ChangeHook hook) {
-        try {
-            update(mirror, hook);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private void apply(ApiClient client, InstanceSubscription subscription, MirroredFiles mirror, ChangeApplier applier)
+            throws IOException, InterruptedException {
+        boolean deleted = subscription.isNamespaceMissing() && !mirror.isEmpty();
+        if (deleted && !deletionReported) {
+            printNote(
+                    "namespace '" + from.namespace() + "' was deleted; the files stay unchanged until it is restored");
         }
-    }
-
-    private void acquire(Event event, JsonNode content) {
-        String key = content.path("key").asText();
-        if (!key.startsWith(from.key())) {
+        deletionReported = deleted;
+        if (deleted) {
             return;
         }
-        String name = key.substring(from.key().length());
-        int version = content.path("version").asInt();
-        RemoteValues.Value present = values.get(name);
-        if (present != null && version <= present.version()) {
-            return; // An earlier read already included this and later changes.
-        } else if (event.type().equals("delete")) {
-            values.remove(name);
-        } else {
-            values.put(name, new RemoteValues.Value(ValueFormatter.bytes(content), version));
+        try {
+            applier.apply(
+                    mirror,
+                    values(subscription),
+                    () -> subscription.report(client, InstanceSubscription.Status.PENDING));
+        } catch (IOException | CliException e) {
+            subscription.report(client, applier.status(from.key(), Duration.ZERO));
+            throw e;
         }
+    }
+
+    /** Returns the values that become files, by their names under the source. */
+    private SortedMap<String, byte[]> values(InstanceSubscription subscription) {
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        subscription.values().forEach((key, value) -> {
+            if (!key.startsWith(from.key())) {
+                return;
+            }
+            String name = key.substring(from.key().length());
+            if (single != null || KeyPathMapper.isSyncable(name)) {
+                values.put(name, value.bytes());
+            } else if (skippedKeys.add(name)) {
+                printNote("skipped key '" + name + "': its file name is reserved");
+            }
+        });
+        return values;
     }
 
     /**
@@ -321,6 +350,13 @@ public final class SyncCommand extends ClientCommand {
         @Override
         public boolean isEmpty() {
             return !Files.exists(file);
+        }
+
+        @Override
+        public Path stage(Path directory, SortedMap<String, byte[]> values) throws IOException {
+            Path staged = directory.resolve(file.getFileName());
+            byte[] value = values.get(key);
+            return value == null ? staged : Files.write(staged, value);
         }
 
         @Override
@@ -363,6 +399,9 @@ public final class SyncCommand extends ClientCommand {
          * @return the changed paths
          */
         List<String> update(SortedMap<String, byte[]> values) throws IOException;
+
+        /** Writes the files for these values into an empty directory. Returns the staged file or directory. */
+        Path stage(Path directory, SortedMap<String, byte[]> values) throws IOException;
     }
 
     /**

@@ -16,6 +16,8 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,6 +58,9 @@ public final class ApiClient {
     private final Function<URI, @Nullable ClientCredentials> credentials;
 
     private final Exchange exchange;
+
+    /** The index of the server that last responded. */
+    private volatile int responding;
 
     /** Sends a request and receives the response. */
     public interface Exchange {
@@ -131,36 +136,71 @@ public final class ApiClient {
      */
     public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws InterruptedException {
+        return sendAuthorized(nodes, new Call(method, path, headers, body, method.equals("GET"), Duration.ZERO));
+    }
+
+    /**
+     * Sends a long poll, which fails over like a read. It starts with the server that last responded.
+     *
+     * @param body null for a GET request; otherwise the request is a POST
+     * @param wait how long the server may delay its response
+     */
+    public JsonNode poll(String path, @Nullable JsonNode body, Duration wait) throws InterruptedException {
+        List<URI> order = new ArrayList<>(nodes);
+        Collections.rotate(order, -responding);
+        return sendAuthorized(
+                order,
+                body == null
+                        ? new Call("GET", path, Map.of(), null, true, wait)
+                        : new Call(
+                                "POST",
+                                path,
+                                Map.of("Content-Type", "application/json"),
+                                body.toString().getBytes(StandardCharsets.UTF_8),
+                                true,
+                                wait));
+    }
+
+    private record Call(
+            String method,
+            String path,
+            Map<String, String> headers,
+            byte @Nullable [] body,
+            boolean isRead,
+            Duration delay) {}
+
+    private JsonNode sendAuthorized(List<URI> order, Call call) throws InterruptedException {
         try {
-            return send(nodes, method, path, headers, body);
+            return send(order, call);
         } catch (AuthenticationRequiredException e) {
             String key = e.localAdminKey();
-            if (key == null || !method.equals("GET")) {
+            if (key == null || !call.isRead()) {
                 throw e;
             }
-            Map<String, String> all = new TreeMap<>(headers);
+            Map<String, String> all = new TreeMap<>(call.headers());
             all.put("Authorization", "Bearer " + key);
-            return send(List.of(e.node()), method, path, all, body);
+            return send(List.of(e.node()), new Call(call.method(), call.path(), all, call.body(), true, call.delay()));
         }
     }
 
-    private JsonNode send(
-            List<URI> nodes, String method, String path, Map<String, String> headers, byte @Nullable [] body)
-            throws InterruptedException {
-        boolean question = method.equals("GET");
+    private JsonNode send(List<URI> nodes, Call call) throws InterruptedException {
+        boolean question = call.isRead();
+        byte[] body = call.body();
         URI last = nodes.get(nodes.size() - 1);
         CliException error = new CliException(ExitCode.UNAVAILABLE, noServerReachable(nodes));
         for (URI node : nodes) {
-            Duration wait = question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER;
-            HttpRequest.Builder request = request(node, path)
+            Duration wait = call.delay().plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER);
+            HttpRequest.Builder request = request(node, call.path())
                     .method(
-                            method,
+                            call.method(),
                             body == null
                                     ? HttpRequest.BodyPublishers.noBody()
                                     : HttpRequest.BodyPublishers.ofByteArray(body));
-            headers.forEach(request::setHeader);
+            call.headers().forEach(request::setHeader);
             try {
-                return readResponse(node, exchange.send(http, request, wait));
+                JsonNode response = readResponse(node, exchange.send(http, request, wait));
+                responding = this.nodes.indexOf(node);
+                return response;
             } catch (SSLHandshakeException e) {
                 error = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
                 continue; // The request has not been sent yet.
@@ -260,6 +300,9 @@ public final class ApiClient {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
+            if (response.statusCode() >= 502 && response.statusCode() <= 504) {
+                return object(); // A proxy's error page, which means that the server is unavailable.
+            }
             throw new CliException(response.uri() + " returned status " + response.statusCode()
                     + " with a body that is not JSON; check that it is a Latchkey server");
         }
@@ -279,6 +322,9 @@ public final class ApiClient {
         }
         if (status == 403) {
             return new AccessDeniedException(detail);
+        }
+        if (status == 405) {
+            return new UnsupportedMethodException(detail);
         }
         if (problem.has("longestMs")) {
             return tokenOutlivesParent(problem.path("longestMs").asLong());

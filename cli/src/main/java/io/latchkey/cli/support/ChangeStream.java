@@ -41,8 +41,6 @@ public final class ChangeStream {
     private boolean everConnected;
     private final long beginNanos = System.nanoTime();
     private long initialRetryNanos;
-    private Duration pause = IDLE_TIMEOUT;
-    private Runnable onPause = () -> {};
     private Runnable onConnection = () -> {};
 
     /**
@@ -63,12 +61,6 @@ public final class ChangeStream {
     /** Sets how long to retry the first connection. By default, each server is tried once. */
     public void retryInitialConnectFor(Duration time) {
         initialRetryNanos = time.toNanos();
-    }
-
-    /** Runs a task on the reader's thread whenever the stream has been idle for this long, at most 45 s. */
-    public void onIdle(Duration every, Runnable task) {
-        pause = every;
-        onPause = task;
     }
 
     /** Runs a task as soon as no further change can be missed. */
@@ -158,17 +150,11 @@ public final class ChangeStream {
     /** Delivers events. Returns true if the consumer stopped, or false if the stream ended. */
     private boolean read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
         EventParser parser = new EventParser();
-        Duration silence = Duration.ZERO;
-        while (silence.compareTo(IDLE_TIMEOUT) < 0) {
-            LineQueue.Line next = lines.take(pause);
-            if (next == null) {
-                silence = silence.plus(pause);
-                onPause.run();
-                continue;
-            } else if (next.text() == null) {
+        while (true) {
+            LineQueue.Line next = lines.take(IDLE_TIMEOUT);
+            if (next == null || next.text() == null) {
                 return false;
             }
-            silence = Duration.ZERO;
             pauseMillis = PAUSE_MILLIS_MIN;
             Event event = parser.accept(next.text());
             lastId = parser.lastId().isEmpty() ? lastId : parser.lastId();
@@ -176,7 +162,6 @@ public final class ChangeStream {
                 return true;
             }
         }
-        return false;
     }
 
     private String unreachable(Exception e) {

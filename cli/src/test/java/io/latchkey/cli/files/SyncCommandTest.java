@@ -7,6 +7,7 @@ import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.settings.Settings;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -193,8 +194,70 @@ class SyncCommandTest {
             }
             background.shutdownNow();
             assertThat(sync.get().err())
-                    .contains("sign in", "the files are unchanged, retrying")
+                    .contains("unknown, revoked or expired", "the files are unchanged, retrying")
                     .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // the same is told once
+        } finally {
+            background.shutdownNow();
+        }
+    }
+
+    @Test
+    void it_receives_gray_values_and_reports_failed_commands_as_rejections() throws Exception {
+        Path conf = dir.resolve("conf");
+        Path file = conf.resolve("site.conf");
+        ExecutorService background = Executors.newSingleThreadExecutor();
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.done("put", "web/site.conf", "one");
+            server.done("put", "web/other.conf", "unchanged");
+            Future<CliRun> sync = background.submit(() -> CliRun.of(
+                    "sync",
+                    "web",
+                    conf.toString(),
+                    "--api",
+                    server.api(),
+                    "--instance",
+                    "web-1",
+                    "--label",
+                    "zone=a",
+                    "--check",
+                    "cd $LATCHKEY_STAGED && test -f other.conf && ! grep -q invalid site.conf",
+                    "--exec",
+                    "! grep -q fatal " + file));
+            Waiting.until(
+                    "it is an instance", () -> server.done("delivery", "web").contains("1 applied"));
+
+            CliRun invalid = server.run("put", "web/site.conf", "invalid", "--wait", "300s");
+            assertThat(invalid.err()).contains("sync (web-1): refused: site.conf the --check command exited with 1");
+            assertThat(file).hasContent("one");
+            CliRun fatal = server.run("put", "web/site.conf", "fatal", "--wait", "300s");
+            assertThat(fatal.err()).contains("refused: site.conf the --exec command exited with 1");
+            assertThat(server.done("put", "web/site.conf", "two", "--wait", "300s", "--strict"))
+                    .contains("1 of 1 instance");
+            assertThat(file).hasContent("two");
+
+            server.done("gray", "start", "web/site.conf", "canary", "--label", "zone=a");
+            Waiting.until(
+                    "it has applied the gray value",
+                    () -> server.done("delivery", "web").contains("1 with a gray value"));
+            assertThat(file).hasContent("canary");
+
+            background.shutdownNow();
+            sync.get();
+            Waiting.until(
+                    "it has deregistered", () -> !server.done("delivery", "web").contains("web-1"));
+            CliRun strict = server.run("put", "web/site.conf", "three", "--wait", "300s", "--strict");
+            assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(strict.err()).contains("no instance has confirmed");
+            assertThat(server.run(
+                                    "sync",
+                                    "web/site.conf",
+                                    file.toString(),
+                                    "--once",
+                                    "--check",
+                                    "grep -q three $LATCHKEY_STAGED && exit 9")
+                            .exitCode())
+                    .isEqualTo(9);
+            assertThat(file).hasContent("canary");
         } finally {
             background.shutdownNow();
         }

@@ -5,6 +5,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,19 +28,18 @@ public final class AnonymousSubscribers {
     private static final int NAME_CHARACTERS_MAX = 255;
 
     private final LongSupplier nowMs;
-    private final Map<String, Count> local = new HashMap<>();
-    private final Map<Integer, Map<String, Integer>> peers = new HashMap<>();
-    private long revision;
+    private final Map<String, Count> local = new ConcurrentHashMap<>();
+    private final Map<Integer, Map<String, Integer>> peers = new ConcurrentHashMap<>();
+    private final AtomicLong revision = new AtomicLong();
 
+    /** Modified only within {@link #update}. */
     private static final class Count {
         private int open;
 
-        /** When each client that is between two polls stops counting, in ascending order. */
+        /** When each client that is between two polls stops counting. */
         private final Deque<Long> gaps = new ArrayDeque<>(1);
 
-        int total() {
-            return open + gaps.size();
-        }
+        private volatile int total;
     }
 
     AnonymousSubscribers(LongSupplier nowMs) {
@@ -44,55 +47,60 @@ public final class AnonymousSubscribers {
     }
 
     /** Counts a subscriber until the returned action runs, which must happen exactly once. */
-    public synchronized Runnable add(String namespace) {
-        Count count = countOf(namespace);
-        count.open++;
-        revision++;
-        return () -> remove(count);
+    public Runnable add(String namespace) {
+        if (!isCounted(namespace)) {
+            return () -> {};
+        }
+        update(namespace, count -> count.open++);
+        return () -> update(namespace, count -> count.open--);
     }
 
     /** Like {@link #add}, for a long poll. It replaces a poll that has just been answered. */
-    public synchronized Runnable addPoll(String namespace) {
-        Count count = countOf(namespace);
-        count.open++;
-        if (count.gaps.pollLast() == null) {
-            revision++;
+    public Runnable addPoll(String namespace) {
+        if (!isCounted(namespace)) {
+            return () -> {};
         }
-        return () -> pause(count);
+        update(namespace, count -> {
+            count.open++;
+            count.gaps.pollLast();
+        });
+        return () -> update(namespace, count -> {
+            count.open--;
+            count.gaps.add(nowMs.getAsLong() + POLL_GAP_MS);
+        });
     }
 
-    private Count countOf(String namespace) {
-        return local.size() < NAMESPACES_MAX && namespace.length() <= NAME_CHARACTERS_MAX
-                ? local.computeIfAbsent(namespace, name -> new Count())
-                : local.getOrDefault(namespace, new Count());
+    private boolean isCounted(String namespace) {
+        return local.containsKey(namespace)
+                || (local.size() < NAMESPACES_MAX && namespace.length() <= NAME_CHARACTERS_MAX);
     }
 
-    private synchronized void remove(Count count) {
-        count.open--;
-        revision++;
+    private void update(String namespace, Consumer<Count> change) {
+        AtomicBoolean changed = new AtomicBoolean();
+        local.compute(namespace, (name, known) -> {
+            Count count = known == null ? new Count() : known;
+            change.accept(count);
+            int total = count.open + count.gaps.size();
+            changed.set(total != count.total);
+            count.total = total;
+            return total == 0 ? null : count;
+        });
+        if (changed.get()) {
+            revision.incrementAndGet();
+        }
     }
 
-    private synchronized void pause(Count count) {
-        count.open--;
-        count.gaps.add(nowMs.getAsLong() + POLL_GAP_MS);
-    }
-
-    synchronized void evictExpired() {
+    void evictExpired() {
         long now = nowMs.getAsLong();
-        for (Count count : local.values()) {
-            if (count.gaps.removeIf(end -> end <= now)) {
-                revision++;
-            }
-        }
-        local.values().removeIf(count -> count.total() == 0);
+        local.keySet().forEach(namespace -> update(namespace, count -> count.gaps.removeIf(end -> end <= now)));
     }
 
     /** Returns the number on all servers that report it. */
-    public synchronized int count(String namespace) {
+    public int count(String namespace) {
         int total = 0;
         for (String name : List.of(namespace, ALL_NAMESPACES)) {
             Count count = local.get(name);
-            total += count == null ? 0 : count.total();
+            total += count == null ? 0 : count.total;
             for (Map<String, Integer> counts : peers.values()) {
                 total += counts.getOrDefault(name, 0);
             }
@@ -100,22 +108,23 @@ public final class AnonymousSubscribers {
         return total;
     }
 
-    /** Changes whenever {@link #localCounts} does. */
-    synchronized long revision() {
-        return revision;
+    /** Changes after each change of {@link #localCounts}. */
+    long revision() {
+        return revision.get();
     }
 
-    synchronized Map<String, Integer> localCounts() {
+    Map<String, Integer> localCounts() {
         Map<String, Integer> counts = new HashMap<>();
-        local.forEach((namespace, count) -> counts.put(namespace, count.total()));
+        local.forEach((namespace, count) -> counts.put(namespace, count.total));
         return counts;
     }
 
-    synchronized void setPeerCount(int peer, String namespace, int count) {
-        peers.computeIfAbsent(peer, id -> new HashMap<>()).compute(namespace, (name, was) -> count == 0 ? null : count);
+    void setPeerCount(int peer, String namespace, int count) {
+        peers.computeIfAbsent(peer, id -> new ConcurrentHashMap<>())
+                .compute(namespace, (name, was) -> count == 0 ? null : count);
     }
 
-    synchronized void forgetPeer(int peer) {
+    void forgetPeer(int peer) {
         peers.remove(peer);
     }
 }

@@ -1,10 +1,11 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.common.MemoryAccount;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,12 @@ public final class HttpSubscribers {
     private final MemoryAccount account;
     private final Consumer<SubscriptionCharge> releaseCharge;
     private final LongSupplier nanoClock;
-    private final Map<Long, Instance> instances = new HashMap<>();
+    private final Map<Long, Instance> instances = new ConcurrentHashMap<>();
 
+    /** Accessed only within the map's compute methods, which are atomic for each subscription. */
     private static final class Instance {
         private final SubscriptionCharge charge;
-        private ConfigSubscriber who;
+        private final ConfigSubscriber who;
         private long sequence;
         private boolean polling;
         private boolean closed;
@@ -72,27 +74,36 @@ public final class HttpSubscribers {
      * @param sequence increases by 1 with each request of the subscription, to any server
      * @return null if the memory for the subscription is not available
      */
-    public synchronized @Nullable Request begin(ConfigSubscriber who, long sequence, List<RejectedValue> refused) {
-        Instance known = instances.get(who.client());
-        if (known != null && (known.closed || sequence <= known.sequence)) {
-            return new Request(known, -1);
-        }
-        boolean same = known != null && known.who.equals(who);
-        Instance instance = known != null && same ? known : new Instance(who, new SubscriptionCharge(account, who));
-        if (!instance.charge.tryCharge(refused)) {
-            return null;
-        }
-        if (known != null && !same) {
-            known.closed = true;
-            known.charge.release();
-        }
+    public @Nullable Request begin(ConfigSubscriber who, long sequence, List<RejectedValue> refused) {
+        AtomicReference<@Nullable Request> request = new AtomicReference<>();
+        instances.compute(who.client(), (id, known) -> {
+            if (known != null && (known.closed || sequence <= known.sequence)) {
+                request.set(new Request(known, -1));
+                return known;
+            }
+            Instance instance = known != null && known.who.equals(who)
+                    ? known
+                    : new Instance(who, new SubscriptionCharge(account, who));
+            if (!instance.charge.tryCharge(refused)) {
+                return known;
+            }
+            if (known != null && !known.who.equals(who)) { // for example, its address has changed
+                known.closed = true;
+                known.charge.release();
+            }
+            record(instance, sequence, refused);
+            request.set(new Request(instance, sequence));
+            return instance;
+        });
+        return request.get();
+    }
+
+    private void record(Instance instance, long sequence, List<RejectedValue> refused) {
         // After a gap the instance has polled another server. Joining again makes this record the newer one.
-        boolean joins = !same || sequence != instance.sequence + 1;
+        boolean joins = instance.sequence == 0 || sequence != instance.sequence + 1;
         if (joins) {
-            instance.who = who;
             instance.zxid = 0;
-            instances.put(who.client(), instance);
-            table.joined(who, 0);
+            table.joined(instance.who, 0);
         }
         if (joins || !refused.equals(instance.refused)) {
             instance.refused = List.copyOf(refused);
@@ -100,23 +111,24 @@ public final class HttpSubscribers {
         }
         instance.sequence = sequence;
         instance.polling = true;
-        return new Request(instance, sequence);
     }
 
     /** Marks the instances whose grace period has elapsed as lost. Must be called periodically. */
-    public synchronized void expire() {
+    public void expire() {
         long now = nanoClock.getAsLong();
-        instances.values().removeIf(instance -> {
-            boolean expired = !instance.polling && now - instance.expiryNanos >= 0;
-            if (expired) {
-                releaseCharge.accept(instance.charge);
-                if (!instance.closed) {
-                    table.unregister(instance.who, false);
-                }
-                instance.closed = true;
-            }
-            return expired;
-        });
+        instances
+                .keySet()
+                .forEach(client -> instances.computeIfPresent(client, (id, instance) -> {
+                    if (instance.polling || now - instance.expiryNanos < 0) {
+                        return instance;
+                    }
+                    releaseCharge.accept(instance.charge);
+                    if (!instance.closed) {
+                        table.unregister(instance.who, false);
+                    }
+                    instance.closed = true;
+                    return null;
+                }));
     }
 
     /** One request of an instance. Its methods have no effect once a later request has arrived. */
@@ -130,11 +142,17 @@ public final class HttpSubscribers {
         }
 
         private void ifCurrent(Runnable action) {
-            synchronized (HttpSubscribers.this) {
+            instances.computeIfPresent(instance.who.client(), (id, current) -> {
                 if (instance.sequence == sequence && !instance.closed) {
                     action.run();
                 }
-            }
+                return current;
+            });
+        }
+
+        private void startGrace(long nanos) {
+            instance.polling = false;
+            instance.expiryNanos = nanoClock.getAsLong() + nanos;
         }
 
         /** Records that the instance has processed all changes up to this zxid. */
@@ -177,7 +195,7 @@ public final class HttpSubscribers {
         /** Records a clean exit. The instance stays known for the grace period, so that late requests are ignored. */
         public void close() {
             ifCurrent(() -> {
-                finish(true);
+                startGrace(RESPONSE_GRACE_NANOS);
                 instance.closed = true;
                 table.unregister(instance.who, true);
             });
@@ -185,11 +203,7 @@ public final class HttpSubscribers {
 
         /** Starts the grace period. */
         public void finish(boolean responded) {
-            ifCurrent(() -> {
-                instance.polling = false;
-                instance.expiryNanos =
-                        nanoClock.getAsLong() + (responded ? RESPONSE_GRACE_NANOS : DISCONNECT_GRACE_NANOS);
-            });
+            ifCurrent(() -> startGrace(responded ? RESPONSE_GRACE_NANOS : DISCONNECT_GRACE_NANOS));
         }
     }
 }

@@ -1,0 +1,136 @@
+package io.latchkey.cli.files;
+
+import io.latchkey.cli.support.CliException;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Applies received values in three steps: check, replace the files, run the hook. Tracks the outcome. Not thread-safe. */
+final class ChangeApplier {
+    private static final int REJECTIONS_MAX = 100;
+
+    private final @Nullable StagedCheck check;
+    private final ChangeHook hook;
+    private final Consumer<String> say;
+    private final Consumer<List<String>> onWritten;
+
+    /** The keys that have changed since all three steps last succeeded, oldest first. */
+    private final Set<String> unapplied = new LinkedHashSet<>();
+
+    private @Nullable SortedMap<String, byte[]> received;
+
+    /** The last values that passed the check. */
+    private @Nullable SortedMap<String, byte[]> accepted;
+
+    private boolean unchecked;
+    private int checkExitCode;
+    private String writeFailure = "";
+    private boolean hookDue;
+
+    /** @param onWritten receives the paths that an update has changed */
+    ChangeApplier(
+            @Nullable StagedCheck check, ChangeHook hook, Consumer<String> say, Consumer<List<String>> onWritten) {
+        this.check = check;
+        this.hook = hook;
+        this.say = say;
+        this.onWritten = onWritten;
+        this.hookDue = hook.isDue();
+    }
+
+    /** Runs the hook after the next update even if no file changes. */
+    void scheduleHook() {
+        hookDue = true;
+    }
+
+    /** Applies the values. Repeating it with the same values restores files that were deleted. */
+    void apply(SyncCommand.MirroredFiles files, SortedMap<String, byte[]> values, StagedCheck.Progress progress)
+            throws IOException, InterruptedException {
+        receive(values);
+        try {
+            if (unchecked) {
+                checkExitCode = check == null ? 0 : check.run(files, values, progress);
+                unchecked = false;
+                if (checkExitCode == 0) {
+                    accepted = values;
+                } else {
+                    say.accept(checkFailure() + "; the files are unchanged");
+                }
+            }
+            if (accepted != null) {
+                write(files, accepted);
+            }
+            writeFailure = "";
+        } catch (IOException e) {
+            writeFailure = "cannot write the files: " + IoErrorMessages.describe(e);
+            throw e;
+        } catch (CliException e) {
+            writeFailure = String.valueOf(e.getMessage());
+            throw e;
+        }
+    }
+
+    private void receive(SortedMap<String, byte[]> values) {
+        Map<String, byte[]> before = received == null ? Map.of() : received;
+        unchecked |= received == null;
+        Stream.concat(before.keySet().stream(), values.keySet().stream())
+                .filter(key -> !Arrays.equals(before.get(key), values.get(key)))
+                .forEach(key -> {
+                    unchecked = true;
+                    unapplied.remove(key);
+                    unapplied.add(key);
+                    if (unapplied.size() > REJECTIONS_MAX) {
+                        unapplied.remove(unapplied.iterator().next());
+                    }
+                });
+        received = values;
+    }
+
+    private void write(SyncCommand.MirroredFiles files, SortedMap<String, byte[]> values) throws IOException {
+        List<String> changed = files.update(values);
+        onWritten.accept(changed);
+        if (!changed.isEmpty() || hookDue) {
+            hookDue = false;
+            hook.changed();
+        }
+    }
+
+    private String checkFailure() {
+        return "the --check command exited with " + checkExitCode;
+    }
+
+    /**
+     * Returns the status to report, after waiting briefly for a running hook.
+     *
+     * @param prefix turns the names of the values into full keys
+     */
+    InstanceSubscription.Status status(String prefix, Duration wait) throws InterruptedException {
+        String failure = !writeFailure.isEmpty() ? writeFailure : checkExitCode != 0 ? checkFailure() : "";
+        if (failure.isEmpty()) {
+            OptionalInt exitCode = hook.await(wait);
+            if (exitCode.isEmpty()) {
+                return InstanceSubscription.Status.PENDING;
+            } else if (exitCode.getAsInt() == 0) {
+                unapplied.clear();
+                return InstanceSubscription.Status.APPLIED;
+            }
+            failure = "the --exec command exited with " + exitCode.getAsInt();
+        }
+        return new InstanceSubscription.Status(
+                false, unapplied.stream().map(prefix::concat).toList(), failure);
+    }
+
+    /** Waits for the hook, and returns the exit code of the command that failed, or 0. */
+    int awaitExitCode() {
+        return checkExitCode != 0 ? checkExitCode : hook.await();
+    }
+}
