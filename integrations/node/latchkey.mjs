@@ -2,35 +2,37 @@
  * Latchkey client for distributed locks, leader election and dynamic configuration. Requires only Node.js 18 or later.
  *
  *     const client = new Client("http://localhost:8080");
- *     const lease = await client.lock("orders/42").acquire();
- *     try {
- *       lease.ensureValid();
- *       await store.write(order, lease.token); // the store rejects stale fencing tokens
- *     } finally {
- *       await lease.release();
- *     }
+ *     await client.withLock("orders/42", (lease) => store.write(order, lease.token));
  *
  *     const orders = await client.view("orders").ready();
- *     orders.get("pool.max", "20"); // reads memory
+ *     orders.getInt("pool.max", 20); // reads from memory
  *
- * The API mirrors the Java client and is documented in latchkey.d.mts. Times are in milliseconds.
+ * The API is documented in latchkey.d.mts. Times are in milliseconds.
+ * This module is deliberately one file, because applications vendor it by copying.
  */
 
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import net from "node:net";
 import { hostname } from "node:os";
-import { setTimeout as pause } from "node:timers/promises";
 import tls from "node:tls";
+import { inspect } from "node:util";
 
-const REQUEST = 10_000; // timeout after which the next server is tried
-const CLIENTS = "clients://"; // prefix of a client port whose HTTP port has not been discovered yet
-const WAIT = 10_000; // long-poll timeout of views, below typical proxy timeouts
+const REQUEST_TIMEOUT = 10_000; // longest wait for one server
+const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy timeouts
+const POLL_MARGIN = 3_000; // additional time for the response to a long poll
+const RESPONSE_GRACE = 2_000; // time for the server's verdict after a lock timeout has elapsed
+const CLEANUP_TIMEOUT = 1_000; // for best-effort requests that only save other clients a wait
+const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
+const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
+const REJECTIONS_MAX = 100;
+const REASON_LENGTH_MAX = 200;
+const CLIENT_PORT = "clients://"; // marks a client port whose HTTP port has not been discovered yet
 
-const now = () => performance.now();
-const random = (from, to) => from + Math.random() * (to - from);
+// Errors
 
 export class LatchkeyError extends Error {
   constructor(message, status = 0, kind = "") {
@@ -45,178 +47,429 @@ export class UnavailableError extends LatchkeyError {}
 
 export class LeaseLostError extends LatchkeyError {}
 
-/** Discovers the HTTP URL of a server from its client port. */
-async function apiOf(clients, timeout, ca) {
-  const { hostname: host, port } = new URL(clients);
-  const where = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), ca };
-  const asked = ca ? tls.connect(where) : net.connect(where);
-  asked.setTimeout(timeout, () => asked.destroy(new Error("timed out")));
-  let answer = "";
-  try {
-    asked.write("http");
-    for await (const part of asked.setEncoding("utf8")) answer += part;
-  } catch (e) {
-    throw new UnavailableError(`${clients}: ${e.message || e.code}`);
-  }
-  const [, scheme, found] = answer.match(/^(https?):(\d+)$/) ?? [];
-  if (!found) throw new UnavailableError(`${clients} does not report its HTTP port; set LATCHKEY_API`);
-  return `${scheme}://${host}:${found}`;
+export class LockTimeoutError extends LatchkeyError {}
+
+export class CancelledError extends LatchkeyError {}
+
+export class VersionConflictError extends LatchkeyError {}
+
+export class InvalidValueError extends LatchkeyError {}
+
+// Timers and cancellation
+
+const now = () => performance.now();
+/** @type {AbortSignal | undefined} */
+const NEVER = undefined;
+const random = (from, to) => from + Math.random() * (to - from);
+
+/** A signal that follows other signals until `dispose` is called. AbortSignal.any requires Node.js 20. */
+function linked(...parents) {
+  const controller = new AbortController();
+  const abort = () => controller.abort(parents.find((parent) => parent?.aborted).reason);
+  for (const parent of parents) parent?.addEventListener("abort", abort);
+  if (parents.some((parent) => parent?.aborted)) abort();
+  const dispose = () => parents.forEach((parent) => parent?.removeEventListener("abort", abort));
+  return { controller, signal: controller.signal, dispose };
 }
+
+/** Resolves after the delay, or as soon as the signal is aborted. */
+function sleep(ms, signal, keepsProcessAlive = true) {
+  return new Promise((resolve) => {
+    if (signal?.aborted) return resolve(undefined);
+    const timer = setTimeout(wake, Math.min(Math.max(0, ms), TIMER_MAX));
+    if (!keepsProcessAlive) timer.unref();
+    signal?.addEventListener("abort", wake);
+    function wake() {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", wake);
+      resolve(undefined);
+    }
+  });
+}
+
+/** Waits for a promise that never rejects, but at most for the given time. */
+async function within(ms, promise, signal) {
+  const wait = linked(signal);
+  await Promise.race([promise, sleep(ms, wait.signal)]);
+  wait.controller.abort();
+  wait.dispose();
+}
+
+/** Adds a listener and returns the function that removes it. The same function can be added repeatedly. */
+function register(listeners, listener) {
+  if (typeof listener !== "function") throw new TypeError(`the listener must be a function, but is ${typeof listener}`);
+  const entry = { listener };
+  listeners.add(entry);
+  return () => void listeners.delete(entry);
+}
+
+// Argument validation
 
 /** Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed. */
-function address(text) {
-  if (text.startsWith(CLIENTS)) return text;
-  const found = text.includes("://") ? text.trim() : "http://" + text.trim();
-  if (!/^https?:\/\/[^/?#@\s]+(\/[^?#@\s]*)?$/.test(found)) {
+function serverUrl(text) {
+  if (text.startsWith(CLIENT_PORT)) return text;
+  const url = text.includes("://") ? text.trim() : "http://" + text.trim();
+  if (!/^https?:\/\/(\[[^\]\s]+\]|[^/?#@\s:]+)(:\d{1,5})?(\/[^?#@\s]*)?$/.test(url)) {
     throw new TypeError(`'${text.replace(/.*@/, "")}' must be an HTTP API URL such as http://localhost:8080`);
   }
-  return found.replace(/(\/api\/v1)?\/*$/, "");
+  return url.replace(/(\/api\/v1)?\/*$/, "");
 }
 
-/** The servers of one cluster, with failover between them. */
-class Servers {
-  trouble = "no server has responded yet";
+function checkSegments(text, path = text) {
+  if (path.split("/").some((segment) => ["", ".", ".."].includes(segment))) {
+    throw new TypeError(`'${text}' must not be empty, have an extra slash, or contain a . or .. segment`);
+  }
+}
 
-  /** @param {import("./latchkey.d.mts").ClientOptions} options */
+/** Splits NAMESPACE/KEY like the CLI: it can start with /config/, and a prefix can end with a slash. */
+function splitName(text, isPrefix) {
+  let path = text.replace(/^\/config\//, "");
+  if (isPrefix) path = path.replace(/\/$/, "");
+  checkSegments(text, path);
+  const [namespace, ...segments] = path.split("/");
+  if (!segments.length && !isPrefix) {
+    throw new TypeError(`'${text}' must have the form NAMESPACE/KEY, such as orders/pool.max`);
+  }
+  return { namespace, path: "namespaces/" + encodeURIComponent(namespace), key: segments.join("/") };
+}
+
+function milliseconds(name, value) {
+  if (typeof value !== "number" || Number.isNaN(value)) {
+    throw new TypeError(`${name} must be a number of milliseconds, but is ${value}`);
+  }
+  return Math.max(0, value);
+}
+
+// Transport
+
+function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }) {
+  if (keyFile && !certFile) throw new TypeError("keyFile requires certFile");
+  if (!certFile) [certFile, keyFile] = [process.env.LATCHKEY_CERT, process.env.LATCHKEY_KEY];
+  if (!caFile && !certFile) return undefined;
+  const ca = caFile ? readFileSync(caFile) : undefined;
+  if (!certFile) return tls.createSecureContext({ ca });
+  try {
+    const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
+    return tls.createSecureContext({ ca, cert, key, passphrase: keyPassword });
+  } catch (e) {
+    throw new TypeError(`cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`);
+  }
+}
+
+function parseResponse(server, status, location, text) {
+  if (status >= 300 && status < 400) {
+    const target = (location ?? "another URL").split("/api/v1/")[0]; // following it could leak the access token
+    throw new LatchkeyError(`${server} redirects to ${target}; configure the client with that URL`, status);
+  }
+  let content;
+  try {
+    content = JSON.parse(text || "null");
+  } catch {
+    if (status < 400) throw new LatchkeyError(`${server} did not return JSON; check that it is a Latchkey server`);
+  }
+  if (status < 400) return content;
+  const message = `${server}: ${content?.detail ?? `HTTP ${status}`}`;
+  const kind = String(content?.type ?? "").replace(/.*:/, "");
+  if (status >= 500 || status === 429) {
+    const notApplied = status === 429 || (status === 503 && kind); // a proxy's 503 does not guarantee that
+    throw new UnavailableError(message, status, notApplied ? kind : "outcome-unknown");
+  }
+  throw new (kind === "changed-since" ? VersionConflictError : LatchkeyError)(message, status, kind);
+}
+
+/**
+ * Sends requests to the servers of one cluster, with failover. Each request uses a new connection.
+ * @typedef {{method: string, path: string, body?: object, once?: boolean}} Request `once` marks it as not idempotent
+ */
+class Cluster {
   constructor(servers, options) {
-    const { token, caFile, sessionTimeout = 10_000, patience = 10_000, owner } = options;
-    const clients = process.env.LATCHKEY_SERVER?.split("/")[0].split(",");
-    const named =
-      servers || process.env.LATCHKEY_API || clients?.map((port) => CLIENTS + port.trim()) || "http://localhost:8080";
-    this.addresses = (typeof named === "string" ? named.split(",") : [...named]).map(address);
-    const authorities = caFile ?? process.env.LATCHKEY_CA;
-    this.ca = authorities && readFileSync(authorities);
-    this.token = token ?? process.env.LATCHKEY_TOKEN;
-    this.sessionTimeout = sessionTimeout;
-    this.patience = patience;
-    this.owner = owner ?? `${process.pid}@${hostname()}`;
+    const clientPorts = (process.env.LATCHKEY_SERVER || undefined)?.split("/")[0].split(",");
+    const list =
+      servers ||
+      process.env.LATCHKEY_API ||
+      clientPorts?.map((port) => CLIENT_PORT + port.trim()) ||
+      "http://localhost:8080";
+    this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
+    if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
+    this.token = options.token ?? process.env.LATCHKEY_TOKEN;
+    this.secureContext = loadTls(options);
   }
 
   /**
-   * Tries each server in turn until one responds. Returns the response and the time at which the request was sent.
-   * @param {{body?: object, until?: number}} [options]
+   * Retries until a server responds. Returns the response and the time at which its request was sent.
+   * @param {Request} request
    */
-  async call(method, path, options = {}) {
-    const { body, until = now() + this.patience } = options;
-    for (let asked = 0, sent; (sent = now()) < until - (asked && 100); asked++) {
-      // each gets its part of the time, so that one that is frozen doesn't use up that of the others
-      const rest = this.addresses.length - (asked % this.addresses.length);
+  async call(request, until, signal = NEVER, onFailure = (_error) => {}) {
+    let last = "the timeout elapsed before a request was sent";
+    for (let attempt = 1, sent; (sent = now()) < until - (attempt === 1 ? 0 : 50); attempt++) {
+      // One unresponsive connection must leave time for more attempts, even behind a single load balancer URL.
+      const left = until - sent;
+      const share = request.once ? left : Math.max(left / Math.max(3, this.servers.length), Math.min(left, 500));
       try {
-        const answer = await this.try(method, path, { body, timeout: Math.min(REQUEST, (until - sent) / rest) });
-        return { answer, sent };
+        return { response: await this.attempt(request, Math.min(share, REQUEST_TIMEOUT), signal), sent };
       } catch (e) {
-        if (!(e instanceof UnavailableError)) throw e;
-        if (rest === 1) await pause(Math.max(0, Math.min(random(50, 500), until - now())));
+        if (!(e instanceof UnavailableError) || (request.once && e.kind === "outcome-unknown")) throw e;
+        // An attempt that the deadline cut short must not hide the cause of the earlier failures.
+        if (attempt === 1 || now() < until - 10) {
+          last = e.message;
+          onFailure(e);
+        }
       }
+      if (attempt % this.servers.length === 0) await sleep(Math.min(sent + random(50, 500), until) - now(), signal);
     }
-    throw new UnavailableError("no server responded in time; last error: " + this.trouble);
+    signal?.throwIfAborted();
+    throw new UnavailableError("no server responded in time; last error: " + last);
   }
 
-  /** Sends a request to the server that last responded. After a failure, the next request uses another server. */
-  async try(method, path, how) {
-    const server = this.addresses[0];
+  /**
+   * Sends a request to the current server. After a failure, the next request uses another server.
+   * @param {Request} request
+   */
+  async attempt(request, timeout, signal, expectTimeout = false) {
+    signal?.throwIfAborted();
+    const deadline = linked(signal);
+    const expire = () => deadline.controller.abort(new Error(`no response within ${Math.round(timeout)} ms`));
+    const timer = setTimeout(expire, Math.max(0, timeout));
+    let server = this.servers[0];
     try {
-      return await this.ask(server, method, path, how);
+      if (server.startsWith(CLIENT_PORT)) {
+        const url = await this.#discover(server, deadline.signal);
+        this.servers = this.servers.map((other) => (other === server ? url : other));
+        server = url;
+      }
+      return await this.#exchange(server, request, deadline.signal);
     } catch (e) {
-      this.trouble = e.message;
-      if (e instanceof UnavailableError && server === this.addresses[0]) this.addresses.push(this.addresses.shift());
+      signal?.throwIfAborted();
+      if (e instanceof UnavailableError && server === this.servers[0] && !(expectTimeout && deadline.signal.aborted)) {
+        this.servers.push(this.servers.shift());
+      }
       throw e;
-    }
-  }
-
-  async ask(server, method, path, { body, timeout, signal }) {
-    if (server.startsWith(CLIENTS)) {
-      const api = await apiOf(server, timeout, this.ca);
-      this.addresses = this.addresses.map((other) => (other === server ? api : other));
-      server = api;
-    }
-    const headers = { Accept: "application/json" };
-    if (body) headers["Content-Type"] = "application/json";
-    if (this.token) headers.Authorization = "Bearer " + this.token.trim();
-    const { request } = server.startsWith("https:") ? https : http;
-    const asked = request(`${server}/api/v1/${path}`, { method, headers, signal, ca: this.ca });
-    asked.on("error", () => {}); // reported by once() or by the response
-    const timer = setTimeout(() => asked.destroy(new Error(`no response within ${Math.round(timeout)} ms`)), timeout);
-    let answer;
-    let text = "";
-    try {
-      asked.end(body && JSON.stringify(body));
-      [answer] = await once(asked, "response");
-      for await (const part of answer.setEncoding("utf8")) text += part;
-    } catch (e) {
-      const untrusted = /CERT|SELF_SIGNED|ISSUER/.test(e.code);
-      const advice = untrusted ? "; set caFile to the server's CA certificate" : "";
-      throw new UnavailableError(`${server}: ${e.message || e.code}${advice}`);
     } finally {
       clearTimeout(timer);
+      deadline.dispose();
     }
-    return understood(server, answer.statusCode, answer.headers.location, text);
+  }
+
+  /** @param {Request} request */
+  async #exchange(server, request, signal) {
+    const { method, path, body } = request;
+    const headers = { Accept: "application/json", "User-Agent": "latchkey-node" };
+    if (body) headers["Content-Type"] = "application/json";
+    if (this.token) {
+      if (!/^[!-~]+$/.test(this.token.trim())) {
+        throw new LatchkeyError("the access token must consist of printable ASCII characters without spaces");
+      }
+      headers.Authorization = "Bearer " + this.token.trim();
+    }
+    const secure = server.startsWith("https:");
+    const options = { method, headers, signal, agent: false, secureContext: this.secureContext };
+    const outgoing = (secure ? https : http).request(`${server}/api/v1/${path}`, options);
+    outgoing.on("error", () => {}); // reported by once() or by the response
+    let sent = false;
+    outgoing.on("socket", (socket) => socket.once(secure ? "secureConnect" : "connect", () => (sent = true)));
+    let response;
+    let text = "";
+    try {
+      outgoing.end(body && JSON.stringify(body));
+      [response] = await once(outgoing, "response");
+      for await (const chunk of response.setEncoding("utf8")) text += chunk;
+    } catch (e) {
+      const untrusted = /CERT|SELF_SIGNED|ISSUER|LEAF/.test(e.code) && !/ALERT/.test(e.code);
+      const advice = untrusted ? "; set caFile to the server's CA certificate" : "";
+      const reason = signal.aborted ? signal.reason?.message : e.message || e.code;
+      throw new UnavailableError(`${server}: ${reason}${advice}`, 0, sent ? "outcome-unknown" : "");
+    } finally {
+      outgoing.destroy();
+    }
+    return parseResponse(server, response.statusCode, response.headers.location, text);
+  }
+
+  /** Returns the HTTP URL of a server, which its client port reports. */
+  async #discover(server, signal) {
+    const { hostname: host, port } = new URL(server);
+    const options = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), secureContext: this.secureContext };
+    const socket = this.secureContext ? tls.connect(options) : net.connect(options);
+    const abort = () => socket.destroy(new Error(signal.reason?.message));
+    signal.addEventListener("abort", abort);
+    let text = "";
+    try {
+      socket.write("http");
+      for await (const chunk of socket.setEncoding("utf8")) if ((text += chunk).length > 16) break;
+    } catch (e) {
+      throw new UnavailableError(`${server}: ${e.message || e.code}`);
+    } finally {
+      signal.removeEventListener("abort", abort);
+      socket.destroy();
+    }
+    const [, scheme, httpPort] = text.match(/^(https?):(\d+)$/) ?? [];
+    if (!httpPort) throw new UnavailableError(`${server} does not report its HTTP port; set LATCHKEY_API`);
+    return `${scheme}://${host}:${httpPort}`;
   }
 }
 
-function understood(server, status, moved, text) {
-  if (moved && status >= 300 && status < 400) {
-    const there = moved.split("/api/v1/")[0];
-    throw new LatchkeyError(`${server} redirects to ${there}; configure the client with that URL`, status);
+/** What the locks, elections and views of one client share. */
+class Context {
+  closed = false;
+  /** The functions that close each lease, view and pending call. */
+  resources = new Set();
+
+  /** @param {import("./latchkey.d.mts").ClientOptions} options */
+  constructor(servers, options) {
+    const { sessionTimeout = 10_000, patience = 10_000, labels = {}, logger = console } = options;
+    if (!(sessionTimeout > 0 && Number.isFinite(sessionTimeout))) {
+      throw new TypeError(`sessionTimeout must be a positive number of milliseconds, but is ${sessionTimeout}`);
+    }
+    if (Object.values(labels).some((value) => typeof value !== "string")) {
+      throw new TypeError(`label values must be strings, but are ${JSON.stringify(labels)}`);
+    }
+    if (typeof logger?.warn !== "function" || typeof logger.error !== "function") {
+      throw new TypeError("logger must have the methods warn and error");
+    }
+    this.cluster = new Cluster(servers, options);
+    this.sessionTimeout = Math.round(sessionTimeout);
+    this.patience = milliseconds("patience", patience);
+    this.owner = options.owner ?? `${process.pid}@${hostname()}`;
+    this.application = options.application ?? this.owner;
+    this.labels = { ...labels };
+    this.logger = logger;
   }
-  let found = null;
-  try {
-    found = JSON.parse(text || "null");
-  } catch {
-    if (status < 400) {
-      throw new LatchkeyError(`${server} did not return JSON; check that it is a Latchkey server`);
+
+  /** Logs a single string, because loggers disagree on the meaning of further arguments. */
+  log(level, message) {
+    const line = "latchkey: " + message;
+    try {
+      this.logger[level](line);
+    } catch (e) {
+      console.error(line, "(the logger failed)", e);
     }
   }
-  if (status < 400) return found;
-  const { detail = `HTTP ${status}`, type = "" } = found ?? {};
-  const Kind = status >= 500 || status === 429 ? UnavailableError : LatchkeyError;
-  throw new Kind(`${server}: ${detail}`, status, type.replace(/.*:/, ""));
+
+  requireOpen() {
+    if (this.closed) throw new CancelledError("the client was closed");
+  }
+
+  /** Runs a call with a signal that the caller's signal and `close` abort. */
+  async cancellable(signal, work) {
+    this.requireOpen();
+    const call = linked(signal);
+    const result = work(call.signal);
+    const cancel = () => {
+      call.controller.abort(new CancelledError("the client was closed"));
+      return result;
+    };
+    this.resources.add(cancel);
+    try {
+      return await result;
+    } finally {
+      this.resources.delete(cancel);
+      call.dispose();
+    }
+  }
+
+  call(request, signal) {
+    const until = now() + this.patience;
+    return this.cancellable(signal, async (stop) => (await this.cluster.call(request, until, stop)).response);
+  }
+}
+
+function describe(error) {
+  return error instanceof Error ? `${error.name}: ${error.message}` : inspect(error);
 }
 
 export class Client {
-  #servers;
+  #context;
 
   constructor(servers, options = {}) {
-    this.#servers = new Servers(servers, options);
+    this.#context = new Context(servers, options);
   }
 
   set token(token) {
-    this.#servers.token = token;
+    this.#context.cluster.token = token;
   }
 
-  lock(name) {
-    return new Lock(this.#servers, name);
+  lock(name, { shared = false } = {}) {
+    return new Lock(this.#context, name, shared);
+  }
+
+  async withLock(name, work, options = {}) {
+    return this.lock(name, options).withLock(work, options);
   }
 
   election(name) {
-    return new Election(this.#servers, name);
+    return new Election(this.#context, name);
   }
 
   view(prefix) {
-    return new View(this.#servers, prefix);
+    return new View(this.#context, prefix);
+  }
+
+  async read(name, { signal = NEVER } = {}) {
+    const { path, key } = splitName(name, false);
+    const query = new URLSearchParams({ key, consistency: "linearizable" });
+    let entry;
+    try {
+      entry = await this.#context.call({ method: "GET", path: `${path}/value?${query}` }, signal);
+    } catch (e) {
+      if (e?.kind === "not-found") return null;
+      throw e;
+    }
+    const { text, version } = decodeEntry(entry);
+    if (text === undefined) throw new InvalidValueError(`${name}: the value is not valid UTF-8; use View.getBytes`);
+    return { value: text, version };
+  }
+
+  async publish(name, value, { ifVersion = undefined, comment = "", signal = NEVER } = {}) {
+    const { path, key } = splitName(name, false);
+    if (typeof value !== "string" && !(value instanceof Uint8Array)) {
+      throw new TypeError(`the value of ${name} must be a string or a Uint8Array, but is ${typeof value}`);
+    }
+    const changes = [{ key, valueBase64: Buffer.from(value).toString("base64"), ifVersion }];
+    const body = { author: this.#context.application, comment, changes };
+    const release = await this.#context.call({ method: "POST", path: `${path}/releases`, body, once: true }, signal);
+    return release.changes?.[0]?.version ?? null;
+  }
+
+  async close() {
+    this.#context.closed = true;
+    await Promise.allSettled([...this.#context.resources].map((close) => close()));
   }
 }
 
-/** Open leases. They are released when the process exits normally, so that waiters are not delayed. */
-const open = new Set();
-process.on("beforeExit", () => open.forEach((lease) => lease.release()));
+// Locks and elections
+
+/** Open leases. They are released when the event loop becomes empty, so that waiters are not delayed. */
+const openLeases = new Set();
+const releaseAll = () => openLeases.forEach((lease) => lease.release());
+
+/** The methods of Lease that only this module calls. */
+const AWAIT_GRANT = Symbol("awaitGrant");
+const RELEASE = Symbol("release");
 
 export class Lease {
-  #servers;
+  #context;
   #session;
-  #until;
-  #over; // the reason for the loss, or "" after a release
+  #expiry;
+  #outcome; // the reason for the loss, or "" after a release
+  #renewalError;
+  #releasing;
   #ended = new AbortController();
-  #listeners = [];
+  #listeners = new Set();
+  #close = () => this[RELEASE]("the client was closed", Infinity);
 
-  constructor(servers, name, session, sent) {
+  constructor(context, name, session, sent) {
     this.name = name;
     this.token = 0n;
-    this.#servers = servers;
+    this.#context = context;
     this.#session = session;
-    this.#until = sent + servers.sessionTimeout;
-    open.add(this);
-    this.#keep();
+    this.#expiry = sent + context.sessionTimeout;
+    if (!openLeases.size) process.on("beforeExit", releaseAll);
+    openLeases.add(this);
+    void this.#keepAlive();
+  }
+
+  get signal() {
+    this.valid(); // the timer that notices an expiry may not have fired yet
+    return this.#ended.signal;
   }
 
   valid() {
@@ -224,124 +477,202 @@ export class Lease {
   }
 
   remaining() {
-    const left = this.#until - now();
-    if (left <= 0) this.#end("no server responded in time; last error: " + this.#servers.trouble);
-    return this.#over === undefined ? left : 0;
+    const left = this.#expiry - now();
+    if (left <= 0) this.#end(this.#expiryReason());
+    return this.#outcome === undefined ? left : 0;
   }
 
   ensureValid() {
-    if (!this.valid()) {
-      throw new LeaseLostError(`${this.name} is no longer held: ${this.#over || "it was released"}`);
-    }
+    if (!this.valid()) throw this.#ended.signal.reason;
   }
 
   onLost(callback) {
-    if (this.#over) queueMicrotask(() => callback(this.#over));
-    else this.#listeners.push(callback);
+    const remove = register(this.#listeners, callback);
+    if (this.#outcome) this.#notify();
+    return remove;
   }
 
-  async release() {
-    if (!this.#end("")) return;
-    try {
-      await this.#servers.call("DELETE", "leases/" + this.#session, { until: this.#until });
-    } catch (e) {
-      console.warn(`latchkey: cannot release ${this.name}; its lease will expire: ${e.message}`);
+  release() {
+    return this[RELEASE]("", Infinity);
+  }
+
+  async [RELEASE](reason, timeout) {
+    if (this.valid() && this.#end(reason)) {
+      const request = { method: "DELETE", path: "leases/" + this.#session };
+      this.#releasing = this.#context.cluster.call(request, Math.min(this.#expiry, now() + timeout)).catch((e) => {
+        if (!this.token || e.status === 410) return;
+        this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
+      });
     }
+    await this.#releasing;
   }
 
-  /** Ends it, with the reason if it is lost. False if it had ended before. */
-  #end(why) {
-    if (this.#over !== undefined) return false;
-    this.#over = why;
-    open.delete(this);
-    this.#ended.abort();
-    if (why) for (const listener of this.#listeners) queueMicrotask(() => listener(why));
+  #expiryReason() {
+    const error = this.#renewalError;
+    if (!error) {
+      const timeout = this.#context.sessionTimeout;
+      return `the process was paused or its event loop was blocked for most of the session timeout of ${timeout} ms`;
+    }
+    return error instanceof UnavailableError
+      ? "no server responded in time; last error: " + error.message
+      : "the heartbeat was rejected: " + error.message;
+  }
+
+  /** Returns false if the lease had already ended. */
+  #end(reason) {
+    if (this.#outcome !== undefined) return false;
+    this.#outcome = reason;
+    openLeases.delete(this);
+    if (!openLeases.size) process.off("beforeExit", releaseAll);
+    this.#context.resources.delete(this.#close);
+    const message = `${this.name} is no longer held: ${reason || "it was released"}`;
+    this.#ended.abort(new LeaseLostError(message, 0, reason ? "lost" : "released"));
+    if (reason) this.#notify();
     return true;
   }
 
-  /** A pause that doesn't keep the process alive, and ends with the lease. */
-  #pause(ms, ref) {
-    return pause(ms, undefined, { ref, signal: this.#ended.signal }).catch(() => {});
+  #notify() {
+    for (const { listener } of this.#listeners) {
+      Promise.resolve(this.#outcome)
+        .then(listener)
+        .catch((e) => this.#context.log("error", `${this.name}: an onLost callback failed: ${inspect(e)}`));
+    }
+    this.#listeners.clear();
   }
 
-  async #keep() {
-    const { sessionTimeout } = this.#servers;
-    for (;;) {
-      await this.#pause(sessionTimeout / 3, false);
-      if (this.#over !== undefined) return;
+  async #keepAlive() {
+    const { cluster, sessionTimeout } = this.#context;
+    const { signal } = this.#ended;
+    const request = { method: "PUT", path: `leases/${this.#session}/keep-alive` };
+    const failed = (error) => {
+      if (now() < this.#expiry - 10) this.#renewalError = error; // a later timeout was caused by the expiry or a pause
+    };
+    for (let due = this.#expiry - (sessionTimeout * 2) / 3; ; ) {
+      await sleep(Math.min(due, this.#expiry) - now(), signal, false);
+      if (!this.valid()) return;
       const { token } = this; // a response that was in flight during the grant does not list the lock
       try {
-        const path = `leases/${this.#session}/keep-alive`;
-        const { answer, sent } = await this.#servers.call("PUT", path, { until: this.#until });
-        const held = !token || answer.locks.some((lock) => BigInt(lock.token) === token);
-        if (!held) this.#end("it was force-released");
-        else if (this.valid()) this.#until = sent + sessionTimeout;
+        const { response, sent } = await cluster.call(request, this.#expiry, signal, failed);
+        if (token && !response.locks.some((lock) => BigInt(lock.token) === token)) {
+          this.#end("it was force-released");
+        } else if (this.valid()) {
+          this.#expiry = sent + sessionTimeout;
+          this.#renewalError = undefined;
+        }
+        due = sent + sessionTimeout / 3;
       } catch (e) {
-        if (e instanceof UnavailableError || e.status === 410) this.#end(e.message);
-        else console.error(`latchkey: cannot renew the lease of ${this.name}: ${e.message}`);
+        due = now() + sessionTimeout / 10;
+        if (signal.aborted || e instanceof UnavailableError) continue; // the lease has ended or is about to expire
+        if (e.status === 410) this.#end(e.message);
+        else if (e.message !== this.#renewalError?.message) {
+          this.#context.log("error", `cannot renew the lease of ${this.name}: ${e.message}`);
+        }
+        failed(e);
       }
     }
   }
 
-  /** Waits until it is granted. False if the time is over, or the session. */
-  async standInQueue(path, end) {
-    while (this.valid()) {
-      const left = Math.max(0, end - now());
-      // After a timeout, the same attempt resumes its queue position on any server. Short requests therefore
-      // leave a paused server quickly without losing the position.
-      const waitMs = Math.floor(Math.min(left, 15_000));
-      const body = { lease: this.#session, attempt: "1", owner: this.#servers.owner, waitMs };
-      try {
-        const answer = await this.#servers.try("POST", path, { body, timeout: Math.min(left + 5_000, REQUEST) });
-        this.token = BigInt(answer.token);
-        return true;
-      } catch (e) {
-        if (e instanceof UnavailableError) {
-          if (now() > end + 5_000) throw e;
-          await this.#pause(random(50, 500), true);
-        } else if (e.status === 410) {
-          this.#end(e.message);
-        } else if (e.kind !== "held") {
-          throw e;
-        } else if (now() >= end) {
-          return false;
+  /** Resolves to whether the lock was granted by `end`, or to null if the session expired first. */
+  async [AWAIT_GRANT](path, shared, end, signal) {
+    const stop = linked(signal, this.#ended.signal);
+    const { cluster, owner } = this.#context;
+    try {
+      for (let unconfirmed = false; this.valid(); ) {
+        // The request times out before the server's wait does. The next request with the same attempt resumes the
+        // queue position on any server, so a paused server delays the grant only briefly.
+        const sent = now();
+        const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
+        const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
+        const body = { lease: this.#session, attempt: "1", owner, shared, waitMs };
+        const request = { method: "POST", path: path + encodeURIComponent(this.name), body };
+        try {
+          const grant = await cluster.attempt(request, timeout, stop.signal, waitMs >= timeout);
+          signal.throwIfAborted();
+          if (unconfirmed) {
+            // The server of a failed request later removes the queue entry, unless another request has taken it
+            // over. The last request may have created the entry instead, so send one more.
+            unconfirmed = false;
+          } else if (this.valid()) {
+            this.token = BigInt(grant.token);
+            this.#context.resources.add(this.#close);
+            return true;
+          }
+        } catch (e) {
+          signal.throwIfAborted();
+          if (e instanceof UnavailableError) {
+            if (now() >= end + RESPONSE_GRACE - 200) throw e;
+            unconfirmed = true;
+            await sleep(sent + random(50, 200) - now(), stop.signal);
+          } else if (e.status === 410) {
+            this.#end(e.message);
+          } else if (e.kind === "held") {
+            if (now() >= end) return false;
+          } else if (!(e instanceof LeaseLostError)) {
+            throw e;
+          }
         }
       }
+      return null;
+    } finally {
+      stop.dispose();
     }
-    return false;
   }
 }
 
-/** A lease, or null if it was not granted in time. */
-async function take(servers, name, path, Kind, wait) {
-  const end = now() + wait;
-  for (;;) {
-    // each has a session of its own: whatever goes wrong, nothing stays in the queue when that has ended
-    const { answer, sent } = await servers.call("POST", "leases", { body: { ttlMs: servers.sessionTimeout } });
-    const lease = new Kind(servers, name, answer.lease, sent);
-    try {
-      if (await lease.standInQueue(path + encodeURIComponent(name), end)) return lease;
-      if (now() >= end) return null;
-    } finally {
-      if (!lease.token) await lease.release();
+/** Resolves to a lease, or to null if another client still holds the lock after `wait`. */
+function acquire(context, Kind, name, path, shared, wait, callerSignal) {
+  const start = now();
+  const end = start + milliseconds("the timeout", wait);
+  return context.cancellable(callerSignal, async (signal) => {
+    for (;;) {
+      // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
+      const until = Math.min(now() + context.patience, Math.max(end, start + RESPONSE_GRACE));
+      const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout } };
+      const { response, sent } = await context.cluster.call(request, until, signal);
+      const lease = new Kind(context, name, response.lease, sent);
+      let granted;
+      try {
+        granted = await lease[AWAIT_GRANT](path, shared, end, signal);
+      } finally {
+        if (!granted) await lease[RELEASE]("", CLEANUP_TIMEOUT);
+      }
+      if (granted !== null) return granted ? lease : null;
+      if (now() >= end) throw new UnavailableError("the session expired: " + lease.signal.reason.message);
     }
-  }
+  });
 }
 
 export class Lock {
-  #servers;
+  #context;
+  #shared;
 
-  constructor(servers, name) {
-    this.#servers = servers;
+  constructor(context, name, shared) {
+    checkSegments(name);
+    this.#context = context;
+    this.#shared = shared;
     this.name = name;
   }
 
-  acquire() {
-    return this.tryAcquire(Infinity);
+  async acquire({ timeout = Infinity, signal = NEVER } = {}) {
+    const lease = await this.tryAcquire(timeout, { signal });
+    if (lease) return lease;
+    throw new LockTimeoutError(`${this.name} was not acquired within ${timeout} ms; it is still held`, 0, "held");
   }
 
-  tryAcquire(wait = 0) {
-    return take(this.#servers, this.name, "locks/acquire?lock=", Lease, wait);
+  async tryAcquire(wait = 0, { signal = NEVER } = {}) {
+    return acquire(this.#context, Lease, this.name, "locks/acquire?lock=", this.#shared, wait, signal);
+  }
+
+  async withLock(work, options = {}) {
+    if (typeof work !== "function") throw new TypeError(`withLock requires a function, but got ${typeof work}`);
+    const lease = await this.acquire(options);
+    try {
+      const result = await work(lease);
+      if (lease.signal.reason?.kind === "lost") throw lease.signal.reason;
+      return result;
+    } finally {
+      await lease.release();
+    }
   }
 }
 
@@ -356,192 +687,418 @@ export class Leadership extends Lease {
 }
 
 export class Election {
-  #servers;
+  #context;
 
-  constructor(servers, name) {
-    this.#servers = servers;
+  constructor(context, name) {
+    checkSegments(name);
+    this.#context = context;
     this.name = name;
   }
 
-  campaign() {
-    return take(this.#servers, this.name, "elections/campaign?election=", Leadership, Infinity);
+  async campaign({ timeout = Infinity, signal = NEVER } = {}) {
+    const path = "elections/campaign?election=";
+    const term = await acquire(this.#context, Leadership, this.name, path, false, timeout, signal);
+    if (term) return term;
+    throw new LockTimeoutError(`not elected in ${this.name} within ${timeout} ms; another client leads`, 0, "held");
   }
 
-  async leader() {
+  async leader({ signal = NEVER } = {}) {
     const query = new URLSearchParams({ path: "/elections/" + this.name, places: "1", consistency: "linearizable" });
-    const { answer } = await this.#servers.call("GET", "locks?" + query);
-    const holder = answer.locks[0]?.holders[0];
+    const { locks } = await this.#context.call({ method: "GET", path: "locks?" + query }, signal);
+    const holder = locks[0]?.holders[0];
     return holder ? { owner: holder.owner, epoch: BigInt(holder.token) } : null;
   }
 }
 
-/** Text in UTF-8, or in UTF-16 with its mark; undefined if it is neither. */
-function decodeUtf8(bytes) {
-  const mark = bytes.subarray(0, 2).toString("hex");
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
+// Configuration
+
+/** Returns the bytes and version of an entry, and its text unless the bytes are neither UTF-8 nor UTF-16 with a BOM. */
+function decodeEntry({ value, encoding, version }) {
+  const bytes = Buffer.from(value, encoding === "utf-8" ? "utf8" : "base64");
+  const charset = { fffe: "utf-16le", feff: "utf-16be" }[bytes.subarray(0, 2).toString("hex")] ?? "utf-8";
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return { bytes, version, text: new TextDecoder(charset, { fatal: true }).decode(bytes) };
   } catch {
-    return undefined;
+    return { bytes, version, text: undefined };
+  }
+}
+
+const sameBytes = (a, b) => a === b || Boolean(a && b && a.bytes.equals(b.bytes));
+
+function match(pattern, text) {
+  const found = text.trim().match(pattern);
+  if (!found) throw new SyntaxError(`does not match ${pattern}`);
+  return found;
+}
+
+function parseNumber(pattern, isValid, text) {
+  const number = Number(match(pattern, text)[0]);
+  if (!isValid(number)) throw new RangeError("out of range");
+  return number;
+}
+
+function parseDuration(text) {
+  if (/^\s*P/i.test(text)) {
+    const parts = match(/^P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i, text);
+    return [86_400_000, 3_600_000, 60_000, 1000].reduce((sum, unit, i) => sum + Number(parts[i + 1] ?? 0) * unit, 0);
+  }
+  const [, amount, unit] = match(/^(\d{1,15})\s*(ms|s|m|h|d)$/, text);
+  return Number(amount) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit];
+}
+
+/** Fetches the values under a prefix for one run of a view's update loop, and reports their delivery status. */
+class Subscription {
+  #context;
+  #path;
+  #prefix;
+  #id = randomUUID();
+  #sequence = 0;
+  #cursor = "";
+  #leaveTimeout = 0; // 0 until a server may have registered this subscription
+  #legacyZxid = "";
+  #legacyUntil = 0;
+
+  constructor(context, path, prefix) {
+    this.#context = context;
+    this.#path = path;
+    this.#prefix = prefix;
+  }
+
+  /** Waits for a change. Resolves to the values by full key, which are the same map if nothing changed. */
+  async fetch(values, report, wait, timeout, signal) {
+    if (now() >= this.#legacyUntil) {
+      try {
+        return await this.#poll(values, report, wait, timeout, signal);
+      } catch (e) {
+        if (signal.aborted) this.#leaveTimeout ||= CLEANUP_TIMEOUT / 4; // the request may have reached the server
+        if (e.status !== 404 && e.status !== 405) throw e;
+      }
+      if (this.#cursor) this.#cursor = this.#legacyZxid = "";
+      this.#legacyUntil = now() + REPROBE_INTERVAL;
+    }
+    return this.#pollLegacy(values, wait, timeout, signal);
+  }
+
+  /** Reports a clean exit. If that fails, the delivery status lists this instance as offline for some minutes. */
+  async leave() {
+    if (!this.#leaveTimeout) return;
+    await Promise.allSettled([this.#context.cluster.call(this.#request({ closed: true }), now() + this.#leaveTimeout)]);
+  }
+
+  #request(fields) {
+    const { application, owner: instance, labels } = this.#context;
+    const identity = { id: this.#id, sequence: ++this.#sequence, prefix: this.#prefix, application, instance, labels };
+    return { method: "POST", path: this.#path + "/subscriptions", body: { ...identity, ...fields } };
+  }
+
+  async #poll(values, report, wait, timeout, signal) {
+    for (let cursor = this.#cursor, waitMs = wait; ; waitMs = 0) {
+      const request = this.#request({ cursor, waitMs, ...report });
+      const page = await this.#context.cluster.attempt(request, waitMs + timeout, signal);
+      this.#leaveTimeout = RESPONSE_GRACE;
+      values = this.#apply(page.reset ? new Map() : values, page.changes);
+      cursor = page.cursor;
+      if (!page.more) {
+        this.#cursor = cursor;
+        return values;
+      }
+    }
+  }
+
+  /** Polls a server that predates subscriptions, and therefore has no gray values or delivery status. */
+  async #pollLegacy(values, waitMs, timeout, signal) {
+    const get = (resource, query, limit) => {
+      const path = `${this.#path}/${resource}?${new URLSearchParams(query)}`;
+      return this.#context.cluster.attempt({ method: "GET", path }, limit, signal);
+    };
+    const read = (resource, query) =>
+      get(resource, { ...query, consistency: "linearizable" }, timeout).catch((e) => {
+        if (e.status === 404 || e.status === 410) return null; // the namespace, or that point in its history, is gone
+        throw e;
+      });
+    const news = await get("changes", { after: this.#legacyZxid, waitMs }, waitMs + timeout);
+    let { zxid } = news;
+    if (this.#legacyZxid && news.complete) {
+      values = this.#apply(values, news.changes);
+    } else if (news.changes.length || news.restart || !this.#legacyZxid) {
+      values = new Map();
+      let page = await read("values", { prefix: this.#prefix });
+      zxid = page?.zxid ?? zxid;
+      while (page) {
+        values = this.#apply(values, page.entries);
+        if (page.next === undefined) break;
+        page = await read("values", { prefix: this.#prefix, after: page.next, at: zxid });
+        if (!page) throw new UnavailableError("the keys changed too often while they were being read");
+      }
+    } else {
+      await read("keys", { limit: 1 }); // a partitioned server also reports no changes
+    }
+    this.#legacyZxid = zxid;
+    return values;
+  }
+
+  #apply(values, changes) {
+    const result = changes.length ? new Map(values) : values;
+    for (const change of changes) {
+      const { key, value } = change;
+      if (value == null) result.delete(key);
+      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) result.set(key, decodeEntry(change));
+    }
+    return result;
   }
 }
 
 export class View {
-  #servers;
-  #path;
+  #context;
+  #name;
   #folder;
-  #values = new Map();
+  #values = new Map(); // by full key; replaced, never modified
   #texts = Object.freeze({});
-  #listeners = [];
-  #refusal;
-  #closed = new AbortController();
-  #told;
-  #whenTold = new Promise((told) => (this.#told = told));
+  #listeners = new Set();
+  #rejected = new Map(); // the reason by full key
+  #applying = new Set(); // promises of listeners that are still running
+  #loaded = false;
+  #closed = false;
+  #liveUntil = 0;
+  #error;
+  #waiters = 0;
+  #stop; // stops the update loop; undefined while there is none
+  #running;
+  #settled; // aborted after the initial load, a permanent error, or close
+  #longPoll; // interrupts the long poll in flight
+  #close = () => this.close();
 
-  constructor(servers, prefix) {
-    const [namespace, ...folder] = prefix.split("/");
+  constructor(context, prefix) {
     this.prefix = prefix;
-    this.state = "LOADING";
-    this.#servers = servers;
-    this.#path = "namespaces/" + encodeURIComponent(namespace);
-    this.#folder = folder.map((level) => level + "/").join("");
-    this.#follow();
+    this.#context = context;
+    this.#name = splitName(prefix, true);
+    this.#folder = this.#name.key && this.#name.key + "/";
+    context.requireOpen();
+    this.#ensureRunning();
   }
 
-  async ready(atMost = 10_000) {
-    const over = new AbortController();
-    await Promise.race([this.#whenTold, pause(atMost, undefined, { signal: over.signal }).catch(() => {})]);
-    over.abort();
-    if (this.state !== "LOADING") return this;
-    const trouble = `${this.prefix} could not be read within ${atMost} ms; last error: ${this.#servers.trouble}`;
-    throw this.#refusal ?? new UnavailableError(trouble);
+  get state() {
+    this.#ensureRunning();
+    if (this.#closed || !this.#loaded) return this.#closed ? "CLOSED" : "LOADING";
+    return now() < this.#liveUntil ? "LIVE" : "STALE";
+  }
+
+  async ready(atMost = 10_000, { signal = NEVER } = {}) {
+    const timeout = milliseconds("the timeout", atMost);
+    this.#ensureRunning();
+    const wait = linked(signal, this.#settled.signal);
+    this.#waiters++;
+    await sleep(timeout, wait.signal);
+    this.#waiters--;
+    wait.dispose();
+    if (this.#loaded) return this;
+    const error = this.#error;
+    // The caller of view(...).ready() has no reference with which to close the view.
+    if (!this.#waiters && !this.#listeners.size) await this.#stopRunning();
+    signal?.throwIfAborted();
+    if (this.#closed) throw new CancelledError(`the view of ${this.prefix} was closed before it was loaded`);
+    if (error && !(error instanceof UnavailableError)) throw error;
+    const last = error?.message ?? "no server has responded yet";
+    throw new UnavailableError(`${this.prefix} could not be read within ${atMost} ms; last error: ${last}`);
   }
 
   get(key, fallback) {
-    if (Object.hasOwn(this.#texts, key)) return this.#texts[key];
-    if (this.#values.has(key)) throw new LatchkeyError(this.#noText(key));
-    return fallback;
+    return this.#convert(key, fallback, "text", String);
+  }
+
+  getInt(key, fallback) {
+    return this.#convert(key, fallback, "an integer", (text) => parseNumber(/^[+-]?\d+$/, Number.isSafeInteger, text));
+  }
+
+  getNumber(key, fallback) {
+    const pattern = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
+    return this.#convert(key, fallback, "a number", (text) => parseNumber(pattern, Number.isFinite, text));
+  }
+
+  getBoolean(key, fallback) {
+    return this.#convert(key, fallback, "true or false", (text) => Boolean(match(/^(?:(true)|false)$/i, text)[1]));
+  }
+
+  getDuration(key, fallback) {
+    return this.#convert(key, fallback, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S", parseDuration);
+  }
+
+  getJson(key, fallback) {
+    return this.#convert(key, fallback, "valid JSON", JSON.parse);
   }
 
   getBytes(key) {
-    return this.#values.get(key);
+    return this.#find(key)?.bytes;
   }
 
   snapshot() {
+    this.#ensureRunning();
     return this.#texts;
   }
 
   onChange(listener) {
-    this.#listeners.push(listener);
+    const remove = register(this.#listeners, listener);
+    this.#ensureRunning();
+    return remove;
+  }
+
+  refuse(key, reason) {
+    this.#reject([[this.#folder + key, this.#find(key)]], String(reason));
+  }
+
+  accept(key) {
+    this.#find(key);
+    if (this.#rejected.delete(this.#folder + key)) this.#report();
   }
 
   close() {
-    this.state = "CLOSED";
-    this.#closed.abort();
+    this.#closed = true;
+    return this.#stopRunning();
   }
 
-  #noText(key) {
-    return `${this.prefix}/${key}: the value is not valid UTF-8; read it with getBytes`;
+  #find(key) {
+    this.#ensureRunning();
+    const value = this.#values.get(this.#folder + key);
+    if (!value) checkSegments(key);
+    return value;
   }
 
-  async #follow() {
-    let after = ""; // all up to this transaction is known
-    while (this.state !== "CLOSED") {
+  #convert(key, fallback, expected, parse) {
+    const value = this.#find(key);
+    if (!value) return fallback;
+    let problem = "is not valid UTF-8; read it with getBytes";
+    try {
+      if (value.text !== undefined) return parse(value.text);
+    } catch {
+      problem = "must be " + expected; // omits the value, which can be a secret
+    }
+    this.#reject([[this.#folder + key, value]], "the value " + problem);
+    throw new InvalidValueError(`${this.#name.namespace}/${this.#folder}${key}: the value ${problem}`);
+  }
+
+  #reject(entries, fullReason) {
+    const reason = [...fullReason].slice(0, REASON_LENGTH_MAX).join("") || "rejected";
+    for (const [key, value] of entries) {
+      if (!sameBytes(value, this.#values.get(key)) || this.#rejected.get(key) === reason) continue;
+      this.#rejected.set(key, reason);
+      this.#report();
+    }
+  }
+
+  /** Sends the delivery status now instead of with the next long poll. */
+  #report() {
+    this.#longPoll?.abort();
+  }
+
+  /** Starts the update loop if there is none: initially, or after a failed ready() stopped it. */
+  #ensureRunning() {
+    this.#closed ||= this.#context.closed;
+    if (this.#stop || this.#closed) return;
+    this.#stop = new AbortController();
+    this.#settled = new AbortController();
+    this.#error = undefined;
+    this.#context.resources.add(this.#close);
+    this.#running = this.#run(this.#stop.signal);
+  }
+
+  #stopRunning() {
+    this.#stop?.abort();
+    this.#stop = undefined;
+    this.#settled.abort();
+    this.#context.resources.delete(this.#close);
+    return this.#running;
+  }
+
+  async #run(stop) {
+    const subscription = new Subscription(this.#context, this.#name.path, this.#name.key);
+    for (let failures = 0, wait = 0; !stop.aborted; ) {
+      const step = linked(stop);
+      this.#longPoll = wait > 0 ? step.controller : undefined;
       try {
-        after = await this.#step(after);
-        this.#become("LIVE");
+        const timeout = Math.min(POLL_MARGIN * (1 + failures), 30_000);
+        const values = await subscription.fetch(this.#values, this.#status(), wait, timeout, step.signal);
+        if (!stop.aborted) await this.#update(values, stop);
+        failures = 0;
+        wait = POLL_WAIT;
       } catch (e) {
-        if (this.state === "CLOSED") return;
-        if (this.state === "LIVE" || e.message !== this.#refusal?.message) {
-          console.warn(`latchkey: ${this.prefix}: ${e.message}`);
-        }
-        this.#refusal = e;
-        if (!(e instanceof UnavailableError)) this.#told();
-        if (this.state === "LIVE") this.#become("STALE");
-        await pause(random(500, 1000));
+        wait = 0;
+        if (!step.signal.aborted) await this.#failed(e, ++failures, stop);
+      } finally {
+        step.dispose();
       }
     }
+    await subscription.leave();
   }
 
-  #become(state) {
-    if (this.state !== "CLOSED") this.state = state;
-    this.#told();
+  #status() {
+    const rejected = [...this.#rejected]
+      .slice(-REJECTIONS_MAX)
+      .map(([key, reason]) => ({ key, version: this.#values.get(key)?.version ?? -1, reason }));
+    return { pending: this.#applying.size > 0, rejected };
   }
 
-  async #step(after) {
-    const path = `${this.#path}/changes?${new URLSearchParams({ after, waitMs: String(WAIT) })}`;
-    let news;
-    try {
-      news = await this.#servers.try("GET", path, { timeout: WAIT + 5_000, signal: this.#closed.signal });
-    } catch (e) {
-      if (this.state === "CLOSED" || !(e instanceof UnavailableError)) throw e;
+  async #failed(cause, failures, stop) {
+    const error = cause instanceof LatchkeyError ? cause : new LatchkeyError(`malformed response: ${describe(cause)}`);
+    const transient = error instanceof UnavailableError;
+    const servers = this.#context.cluster.servers.length;
+    if (!transient || failures > servers) {
+      // Failover has not helped.
+      if (this.#liveUntil || (!transient && error.message !== this.#error?.message)) {
+        this.#context.log("warn", `${this.prefix}: ${error.message}`);
+      }
+      this.#liveUntil = 0;
     }
-    if (news?.complete && after) {
-      this.#show(this.#apply(news.changes, new Map(this.#values)));
-      return news.zxid;
-    }
-    if (news && (news.changes.length || news.restart || !after)) return (await this.#read()) ?? news.zxid;
-    // a partitioned server also reports no changes, so confirm with a linearizable read
-    await this.#get("keys", { limit: 1 });
-    return news ? news.zxid : after;
+    this.#error = error;
+    if (!transient) this.#settled.abort();
+    if (!transient || failures % servers === 0) await sleep(failures > 1 || !transient ? random(500, 1000) : 100, stop);
   }
 
-  /** Performs a linearizable read. Returns null if the namespace or that point in its history is gone. */
-  async #get(what, query) {
-    const all = new URLSearchParams({ ...query, consistency: "linearizable" });
-    try {
-      return (await this.#servers.call("GET", `${this.#path}/${what}?${all}`)).answer;
-    } catch (e) {
-      if (e.status === 404 || e.status === 410) return null;
-      throw e;
+  async #update(values, stop) {
+    const { namespace, key: root } = this.#name;
+    if (!this.#loaded && values.size === 1 && values.get(root)?.bytes.length) {
+      const parent = `${namespace}/${root}`.replace(/\/[^/]*$/, "");
+      this.#error = new LatchkeyError(`'${this.prefix}' is a key, not a prefix; open a view of '${parent}'`);
+      this.#settled.abort();
+      return sleep(POLL_WAIT, stop);
     }
+    this.#liveUntil = now() + POLL_WAIT + 2 * POLL_MARGIN;
+    this.#error = undefined;
+    if (values !== this.#values) this.#install(values);
+    this.#loaded = true;
+    this.#settled.abort();
+    if (this.#applying.size) await within(100, Promise.all(this.#applying), stop); // saves a request if they are fast
   }
 
-  /** Puts keys of this view into the values, and takes out those that were deleted. */
-  #apply(entries, values) {
-    for (const { key, value, encoding } of entries) {
-      if (!key.startsWith(this.#folder)) continue;
-      const name = key.slice(this.#folder.length);
-      if (value === undefined) values.delete(name);
-      else values.set(name, Buffer.from(value, encoding === "utf-8" ? "utf8" : "base64"));
-    }
-    return values;
-  }
-
-  /** Reads all keys as they are at one moment. Returns its transaction; undefined if there is no such namespace. */
-  async #read() {
-    const values = new Map();
-    const prefix = this.#folder;
-    let page = await this.#get("values", { prefix });
-    const moment = page?.zxid;
-    while (page) {
-      this.#apply(page.entries, values);
-      if (page.next === undefined) break;
-      page = await this.#get("values", { prefix, after: page.next, at: moment });
-      if (!page) throw new UnavailableError(`${this.prefix} changed too often while it was being read`);
-    }
-    this.#show(values);
-    return moment;
-  }
-
-  #show(values) {
-    if (this.state === "CLOSED") return;
-    const texts = [...values.keys()].sort().map((key) => [key, decodeUtf8(values.get(key))]);
-    for (const [key, found] of texts) {
-      if (found === undefined && !this.#values.get(key)?.equals(values.get(key))) {
-        console.warn("latchkey: skipping " + this.#noText(key));
+  #install(values) {
+    const changed = [...new Set([...this.#values.keys(), ...values.keys()])]
+      .filter((key) => !sameBytes(this.#values.get(key), values.get(key)))
+      .map((key) => [key, values.get(key)]);
+    this.#values = values;
+    for (const [key, value] of changed) {
+      this.#rejected.delete(key);
+      if (value && value.text === undefined) {
+        const name = `${this.#name.namespace}/${key}`;
+        this.#context.log("warn", `skipping ${name}: the value is not valid UTF-8; use getBytes`);
       }
     }
     const before = this.#texts;
-    this.#values = values;
-    this.#texts = Object.freeze(Object.fromEntries(texts.filter(([, found]) => found !== undefined)));
-    if (this.state === "LOADING" || JSON.stringify(before) === JSON.stringify(this.#texts)) return;
-    for (const listener of this.#listeners) {
-      try {
-        listener(before, this.#texts);
-      } catch (e) {
-        console.error(`latchkey: ${this.prefix}: a listener failed:`, e);
-      }
+    const keys = [...values.keys()].filter((key) => key !== this.#name.key && values.get(key).text !== undefined);
+    const texts = Object.fromEntries(keys.sort().map((key) => [key.slice(this.#folder.length), values.get(key).text]));
+    if (JSON.stringify(before) === JSON.stringify(texts)) return;
+    this.#texts = Object.freeze(texts);
+    if (!this.#loaded) return;
+    for (const { listener } of [...this.#listeners]) {
+      // A listener delays the acknowledgment until its promise settles, but never further updates.
+      const applying = (async () => listener(before, texts))()
+        .catch((e) => {
+          this.#context.log("error", `${this.prefix}: a listener failed: ${inspect(e)}`);
+          this.#reject(changed, "a listener failed: " + describe(e));
+        })
+        .then(() => {
+          this.#applying.delete(applying);
+          if (!this.#applying.size) this.#report();
+        });
+      this.#applying.add(applying);
     }
   }
 }

@@ -1,21 +1,28 @@
 """Latchkey client for distributed locks, leader election and dynamic configuration. Uses only the standard library.
 
     client = latchkey.Client("http://localhost:8080")
-    with client.lock("orders/42").acquire() as lease:
-        lease.ensure_valid()
+    with client.lock("orders/42", timeout=30) as lease:
         store.write(order, lease.token)  # the store rejects stale fencing tokens
 
     orders = client.view("orders").ready()
-    orders.get("pool.max", "20")  # reads memory
+    orders.get_int("pool.max", 20)  # reads from memory
 
-The API mirrors the Java client. Times are in seconds, and all objects are thread-safe.
+Times are in seconds, and all objects are thread-safe. AsyncClient provides the same API for asyncio.
 """
+
+# This module is deliberately one file, because applications vendor it by copying.
 
 from __future__ import annotations
 
+import asyncio
 import atexit
 import base64
+import concurrent.futures
+import contextlib
+import errno
 import http.client
+import inspect
+import io
 import itertools
 import json
 import logging
@@ -23,26 +30,47 @@ import math
 import os
 import random
 import re
+import selectors
 import socket
 import ssl
 import threading
 import time
-import urllib.error
-import urllib.request
-from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union, overload
+import uuid
+from typing import Any, Callable, Dict, Iterable, List, Mapping, NamedTuple, NoReturn, Optional, Set, Tuple, Type
+from typing import TypeVar, Union, cast, overload
 from urllib.parse import quote, urlencode, urlsplit
 
-__all__ = ["Client", "Election", "LatchkeyError", "Leader", "Leadership", "Lease", "LeaseLostError", "Lock"]
-__all__ += ["UnavailableError", "View"]
+__all__ = ["Client", "Election", "Entry", "Leader", "Leadership", "Lease", "Lock", "View"]
+__all__ += ["AsyncClient", "AsyncElection", "AsyncLeadership", "AsyncLease", "AsyncLock", "AsyncView"]
+__all__ += ["CancelledError", "InvalidValueError", "LatchkeyError", "LeaseLostError", "LockTimeoutError"]
+__all__ += ["UnavailableError", "VersionConflictError"]
 
 _log = logging.getLogger("latchkey")
-_REQUEST = 10.0  # timeout after which the next server is tried
-_CLIENTS = "clients://"  # prefix of a client port whose HTTP port has not been discovered yet
-_WAIT = 10.0  # long-poll timeout of views, below typical proxy timeouts
+
+_REQUEST_TIMEOUT = 10.0  # longest wait for one server
+_POLL_WAIT = 10.0  # long-poll duration of views, below typical proxy timeouts
+_POLL_MARGIN = 3.0  # additional time for the response to a long poll
+_RESPONSE_GRACE = 2.0  # time for the server's verdict after a lock timeout has elapsed
+_CLEANUP_TIMEOUT = 1.0  # for best-effort requests that only save other clients a wait
+_CANCEL_LATENCY = 0.1  # blocking operations check for cancellation this often
+_REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
+_REJECTIONS_MAX = 100
+_REASON_LENGTH_MAX = 200
+_CLIENT_PORT = "clients://"  # marks a client port whose HTTP port has not been discovered yet
+
+_T = TypeVar("_T")
+_D = TypeVar("_D")
+_L = TypeVar("_L", bound="Lease")
+_A = TypeVar("_A", bound="AsyncLease")
+_Cancelled = Callable[[], bool]
+_Listener = Callable[[Dict[str, str], Dict[str, str]], Any]
+
+
+# Errors
 
 
 class LatchkeyError(Exception):
-    """The server rejected a request. `status` is the HTTP status, and `kind` is the problem type."""
+    """Base class of all errors. `status` is the HTTP status or 0, and `kind` is the problem type."""
 
     def __init__(self, message: str, status: int = 0, kind: str = "") -> None:
         super().__init__(message)
@@ -58,25 +86,378 @@ class LeaseLostError(LatchkeyError):
     """The lock is no longer held. Another client may hold it, so stop modifying the protected resource."""
 
 
-class _AsItComes(urllib.request.HTTPErrorProcessor):
-    """Returns error responses instead of raising, and does not follow redirects, which would leak the token."""
+class LockTimeoutError(LatchkeyError):
+    """Another client still held the lock when the timeout elapsed."""
 
-    def http_response(self, request: Any, response: Any) -> Any:
-        return response
 
-    https_response = http_response
+class CancelledError(LatchkeyError):
+    """The call was cancelled, or the client was closed."""
+
+
+class VersionConflictError(LatchkeyError):
+    """The key does not have the expected version. Nothing was published."""
+
+
+class InvalidValueError(LatchkeyError, ValueError):
+    """A value cannot be converted to the requested type."""
+
+
+# Transport
+
+
+def _never() -> bool:
+    return False
+
+
+class _Deadline:
+    """Bounds all steps of an operation by one point in time, and makes them cancellable."""
+
+    def __init__(self, timeout: float, cancelled: _Cancelled) -> None:
+        self._end = time.monotonic() + timeout
+        self._timeout = timeout
+        self._cancelled = cancelled
+
+    def slice(self) -> float:
+        """Returns how long the next step may block. Raises if the operation must stop."""
+        if self._cancelled():
+            raise CancelledError("the call was cancelled, or the client was closed")
+        left = self._end - time.monotonic()
+        if left <= 0:
+            raise TimeoutError(f"no response within {self._timeout:.1f} s")
+        return min(left, _CANCEL_LATENCY)
+
+    def wait(self, event: threading.Event) -> None:
+        while not event.is_set():
+            event.wait(self.slice())
+
+
+def _sleep(seconds: float, cancelled: _Cancelled) -> None:
+    with contextlib.suppress(TimeoutError):
+        _Deadline(seconds, cancelled).wait(threading.Event())
+
+
+def _start(name: str, target: Callable[[], Any]) -> threading.Thread:
+    thread = threading.Thread(target=target, name="latchkey " + name, daemon=True)
+    thread.start()
+    return thread
+
+
+def _submit(name: str, work: Callable[[], _T]) -> concurrent.futures.Future[_T]:
+    """Runs the work on a dedicated thread. A shared pool could be exhausted by lock waits."""
+    future: concurrent.futures.Future[_T] = concurrent.futures.Future()
+    future.set_running_or_notify_cancel()
+
+    def run() -> None:
+        try:
+            future.set_result(work())
+        except BaseException as e:
+            future.set_exception(e)
+
+    _start(name, run)
+    return future
+
+
+def _resolve(host: str, port: int, deadline: _Deadline) -> List[Any]:
+    """Resolves host names on another thread, because getaddrinfo has no timeout."""
+
+    def lookup() -> List[Any]:
+        return list(socket.getaddrinfo(host, port, type=socket.SOCK_STREAM))
+
+    if re.fullmatch(r"localhost|[\d.]+|.*:.*", host):
+        return lookup()
+    try:
+        future = _submit("resolver", lookup)
+    except RuntimeError:  # Python 3.12 cannot start threads during interpreter shutdown
+        return lookup()
+    while not future.done():
+        concurrent.futures.wait([future], deadline.slice())
+    return future.result()
+
+
+def _connect(host: str, port: int, deadline: _Deadline) -> socket.socket:
+    failure = OSError(f"{host} has no address")
+    addresses = _resolve(host, port, deadline)
+    random.shuffle(addresses)  # otherwise one unresponsive address of a DNS name would time out every attempt
+    for family, kind, protocol, _, address in addresses:
+        with contextlib.ExitStack() as cleanup:
+            try:
+                sock = cleanup.enter_context(socket.socket(family, kind, protocol))
+                sock.setblocking(False)
+                code = sock.connect_ex(address)
+                if code in (errno.EINPROGRESS, errno.EWOULDBLOCK):
+                    with selectors.DefaultSelector() as selector:
+                        selector.register(sock, selectors.EVENT_WRITE)
+                        while not selector.select(deadline.slice()):
+                            pass
+                    code = sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
+                if code:
+                    raise OSError(code, os.strerror(code))
+            except OSError as e:
+                failure = e
+                continue
+            cleanup.pop_all()
+            return sock
+    raise failure
+
+
+class _Connection(io.RawIOBase):
+    """A connection with a deadline. The timeouts of http.client apply to each read and cannot be cancelled."""
+
+    _socket: Optional[socket.socket] = None
+
+    def __init__(self, host: str, port: int, tls: Optional[ssl.SSLContext], deadline: _Deadline) -> None:
+        super().__init__()
+        self._deadline = deadline
+        self._socket = _connect(host, port, deadline)
+        try:
+            self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            if tls:
+                self._socket = tls.wrap_socket(self._socket, server_hostname=host, do_handshake_on_connect=False)
+                self._blocking(lambda sock: cast(ssl.SSLSocket, sock).do_handshake())
+        except BaseException:
+            self.close()
+            raise
+
+    def _blocking(self, operation: Callable[[socket.socket], _T]) -> _T:
+        assert self._socket
+        while True:
+            self._socket.settimeout(self._deadline.slice())
+            with contextlib.suppress(socket.timeout):
+                return operation(self._socket)
+
+    def send(self, data: bytes) -> None:
+        rest = memoryview(data)
+        while rest:
+            rest = rest[self._blocking(lambda sock: sock.send(rest)) :]
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        return self._blocking(lambda sock: sock.recv_into(buffer))
+
+    def makefile(self, _mode: str) -> Any:
+        """Lets http.client.HTTPResponse read from this connection."""
+        return io.BufferedReader(self)
+
+    def close(self) -> None:
+        if self._socket:
+            self._socket.close()
+        super().close()
+
+
+class _Request(NamedTuple):
+    method: str
+    path: str
+    body: Any = None
+    idempotent: bool = True
+
+
+class _Cluster:
+    """Sends requests to the servers of one cluster, with failover. Each request uses a new connection."""
+
+    def __init__(self, servers: List[str], token: Optional[str], tls: ssl.SSLContext, client_port_tls: bool) -> None:
+        self.servers = servers
+        self.token = token
+        self._tls = tls
+        self._client_port_tls = tls if client_port_tls else None
+
+    def call(
+        self,
+        request: _Request,
+        until: float,
+        cancelled: _Cancelled = _never,
+        on_failure: Callable[[LatchkeyError], Any] = lambda error: None,
+    ) -> Tuple[Any, float]:
+        """Retries until a server responds. Returns the response and the time at which its request was sent."""
+        last = "the timeout elapsed before a request was sent"
+        for attempt in itertools.count(1):
+            sent = time.monotonic()
+            left = until - sent
+            if left <= (0 if attempt == 1 else 0.05):
+                break
+            # One unresponsive connection must leave time for more attempts, even behind a single load balancer URL.
+            share = max(left / max(3, len(self.servers)), min(left, 0.5)) if request.idempotent else left
+            try:
+                return self.attempt(request, min(share, _REQUEST_TIMEOUT), cancelled), sent
+            except UnavailableError as e:
+                if not request.idempotent and e.kind == "outcome-unknown":
+                    raise
+                # An attempt that the deadline cut short must not hide the cause of the earlier failures.
+                if attempt == 1 or time.monotonic() < until - 0.01:
+                    last = str(e)
+                    on_failure(e)
+            if attempt % len(self.servers) == 0:
+                _sleep(min(sent + random.uniform(0.05, 0.5), until) - time.monotonic(), cancelled)
+        raise UnavailableError("no server responded in time; last error: " + last)
+
+    def attempt(self, request: _Request, timeout: float, cancelled: _Cancelled, expect_timeout: bool = False) -> Any:
+        """Sends a request to the current server. After a failure, the next request uses another server."""
+        deadline = _Deadline(timeout, cancelled)
+        server = self.servers[0]
+        try:
+            if server.startswith(_CLIENT_PORT):
+                url = self._discover(server, deadline)
+                self.servers = [url if other == server else other for other in self.servers]
+                server = url
+            return self._exchange(server, request, deadline)
+        except UnavailableError as e:
+            servers = self.servers
+            if server == servers[0] and not (expect_timeout and isinstance(e.__cause__, TimeoutError)):
+                self.servers = servers[1:] + servers[:1]
+            raise
+
+    def _exchange(self, server: str, request: _Request, deadline: _Deadline) -> Any:
+        url = urlsplit(server)
+        tls = self._tls if url.scheme == "https" else None
+        body = b"" if request.body is None else json.dumps(request.body).encode()
+        head = [f"{request.method} {url.path}/api/v1/{request.path} HTTP/1.1", "Host: " + url.netloc]
+        head += ["Accept: application/json", "Connection: close", "User-Agent: latchkey-python"]
+        if request.method != "GET":
+            head += ["Content-Type: application/json", f"Content-Length: {len(body)}"]
+        if self.token:
+            if not re.fullmatch(r"[!-~]+", self.token.strip()):
+                raise LatchkeyError("the access token must consist of printable ASCII characters without spaces")
+            head.append("Authorization: Bearer " + self.token.strip())
+        sent = False
+        try:
+            with _Connection(url.hostname or "", url.port or (443 if tls else 80), tls, deadline) as connection:
+                sent = True
+                connection.send("\r\n".join(head + ["", ""]).encode() + body)
+                with http.client.HTTPResponse(cast(socket.socket, connection)) as response:
+                    response.begin()
+                    return _parse(server, response.status, response.getheader("Location"), response.read())
+        except (OSError, http.client.HTTPException) as e:
+            message = f"{server}: {str(e) or type(e).__name__}"
+            if isinstance(e, ssl.SSLCertVerificationError):
+                message += "; set ca_file to the server's CA certificate"
+            raise UnavailableError(message, 0, "outcome-unknown" if sent else "") from e
+
+    def _discover(self, server: str, deadline: _Deadline) -> str:
+        """Returns the HTTP URL of a server, which its client port reports."""
+        try:
+            url = urlsplit(server)
+            host = url.hostname or ""
+            with _Connection(host, url.port or 2181, self._client_port_tls, deadline) as connection:
+                connection.send(b"http")
+                found = re.fullmatch(r"(https?):(\d+)", io.BufferedReader(connection).read(16).decode())
+        except (OSError, ValueError) as e:
+            raise UnavailableError(f"{server}: {e}") from None
+        if not found:
+            raise UnavailableError(f"{server} does not report its HTTP port; set LATCHKEY_API")
+        return f"{found[1]}://{f'[{host}]' if ':' in host else host}:{found[2]}"
+
+
+def _parse(server: str, status: int, location: Optional[str], body: bytes) -> Any:
+    if 300 <= status < 400:  # following a redirect could leak the access token
+        target = (location or "another URL").split("/api/v1/")[0]
+        raise LatchkeyError(f"{server} redirects to {target}; configure the client with that URL", status)
+    try:
+        content = json.loads(body or "null")
+    except ValueError:
+        if status < 400:
+            raise LatchkeyError(f"{server} did not return JSON; check that it is a Latchkey server") from None
+        content = None
+    if status < 400:
+        return content
+    problem = {"detail": f"HTTP {status}", "type": "", **(content if isinstance(content, dict) else {})}
+    message, kind = f"{server}: {problem['detail']}", str(problem["type"]).rpartition(":")[2]
+    if status >= 500 or status == 429:
+        not_applied = status == 429 or (status == 503 and kind)  # a proxy's 503 does not guarantee that
+        raise UnavailableError(message, status, kind if not_applied else "outcome-unknown")
+    raise (VersionConflictError if kind == "changed-since" else LatchkeyError)(message, status, kind)
+
+
+# Argument validation
+
+
+def _server_url(text: str) -> str:
+    """Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed."""
+    if text.startswith(_CLIENT_PORT):
+        return text
+    url = text.strip() if "://" in text else "http://" + text.strip()
+    if not re.fullmatch(r"https?://(\[[^\]\s]+\]|[^/?#@\s:]+)(:\d{1,5})?(/[^?#@\s]*)?", url):
+        raise ValueError(f"'{text.rpartition('@')[2]}' must be an HTTP API URL such as http://localhost:8080")
+    return re.sub(r"(/api/v1)?/*$", "", url)
+
+
+def _check_segments(text: str, path: str) -> None:
+    if any(segment in ("", ".", "..") for segment in path.split("/")):
+        raise ValueError(f"'{text}' must not be empty, have an extra slash, or contain a . or .. segment")
+
+
+def _split_name(text: str, is_prefix: bool) -> Tuple[str, str]:
+    """Splits NAMESPACE/KEY like the CLI: it can start with /config/, and a prefix can end with a slash."""
+    path = re.sub(r"^/config/", "", text)
+    if is_prefix and path.endswith("/"):
+        path = path[:-1]
+    _check_segments(text, path)
+    namespace, _, key = path.partition("/")
+    if not key and not is_prefix:
+        raise ValueError(f"'{text}' must have the form NAMESPACE/KEY, such as orders/pool.max")
+    return namespace, key
+
+
+def _seconds(name: str, value: Optional[float]) -> float:
+    if value is not None and math.isnan(value):
+        raise ValueError(f"{name} must be a number of seconds, but is NaN")
+    return math.inf if value is None else max(0, value)
+
+
+# Process lifecycle
+
+_open: Set[Union[Lease, _ViewBase]] = set()  # the leases and views of this process
+_restart_lock = threading.RLock()
+
+
+def _close_all(resources: List[Union[Lease, _ViewBase]], reason: str) -> None:
+    views = [each for each in resources if isinstance(each, _ViewBase)]
+    for view in views:
+        view._request_close()
+    for each in resources:
+        if isinstance(each, Lease):
+            each._release(reason)
+    for view in views:
+        view._join()
+
+
+def _after_fork() -> None:
+    """Threads do not survive a fork. Views get new ones, and leases remain the parent's."""
+    global _restart_lock
+    _restart_lock = threading.RLock()
+    for each in list(_open):
+        if isinstance(each, Lease):
+            _open.discard(each)
+        else:
+            each._ensure_running()
+
+
+atexit.register(lambda: _close_all(list(_open), ""))
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_after_fork)
+
+
+class Entry(NamedTuple):
+    """A published value and its version."""
+
+    value: str
+    version: int
 
 
 class Client:
-    """A client of one cluster. It connects on first use. Use one client per application.
+    """A client of one cluster. It connects on first use. Use one client per process.
 
     servers: HTTP URLs as a list or comma-separated string. Default: $LATCHKEY_API, then the servers whose
         client ports are in $LATCHKEY_SERVER, then http://localhost:8080
     token: access token, which can be replaced when it expires. Default: $LATCHKEY_TOKEN
     ca_file: PEM file with CA certificates. Default: $LATCHKEY_CA, then the system truststore
+    cert_file, key_file, key_password: PEM client certificate and private key for mutual TLS. The key can be in
+        cert_file. Default: $LATCHKEY_CERT and $LATCHKEY_KEY
     session_timeout: time without a heartbeat after which the servers release this client's locks
     patience: how long to retry before raising UnavailableError; math.inf retries indefinitely
-    owner: description of this client as a lock holder
+    owner: instance name, shown for locks and in the delivery status. Default: pid@host
+    application: application name in the delivery status. Default: the instance name
+    labels: labels by which gray releases can select this instance, such as {"zone": "a"}
     """
 
     def __init__(
@@ -85,33 +466,71 @@ class Client:
         *,
         token: Optional[str] = None,
         ca_file: Optional[str] = None,
+        cert_file: Optional[str] = None,
+        key_file: Optional[str] = None,
+        key_password: Optional[str] = None,
         session_timeout: float = 10,
         patience: float = 10,
         owner: Optional[str] = None,
+        application: Optional[str] = None,
+        labels: Optional[Mapping[str, str]] = None,
     ) -> None:
         servers = servers or os.environ.get("LATCHKEY_API")
         if not servers and os.environ.get("LATCHKEY_SERVER"):
-            servers = [_CLIENTS + server.strip() for server in os.environ["LATCHKEY_SERVER"].split("/")[0].split(",")]
+            servers = [_CLIENT_PORT + each.strip() for each in os.environ["LATCHKEY_SERVER"].split("/")[0].split(",")]
         servers = servers or "http://localhost:8080"
-        self.token = token or os.environ.get("LATCHKEY_TOKEN")
+        urls = [_server_url(each) for each in (servers.split(",") if isinstance(servers, str) else servers)]
+        if not 0 < session_timeout < math.inf:
+            raise ValueError(f"session_timeout must be positive and finite, but is {session_timeout}")
         self.session_timeout = session_timeout
-        self.patience = patience
-        self.owner = owner or f"{os.getpid()}@{socket.gethostname()}"
-        self._servers = [_address(server) for server in (servers.split(",") if isinstance(servers, str) else servers)]
-        self._trouble = "no server has responded yet"
+        self.patience = _seconds("patience", patience)
+        self._owner = owner
+        self._application = application
+        self._labels = dict(labels or {})
+        if not all(isinstance(text, str) for label in self._labels.items() for text in label):
+            raise ValueError(f"label names and values must be strings, but are {self._labels}")
+        self._closed = False
         ca_file = ca_file or os.environ.get("LATCHKEY_CA")
+        if not cert_file and not key_file:
+            cert_file, key_file = os.environ.get("LATCHKEY_CERT"), os.environ.get("LATCHKEY_KEY")
+        elif not cert_file:
+            raise ValueError("key_file requires cert_file")
         try:
             tls = ssl.create_default_context(cafile=ca_file)
-            self._client_tls = tls if ca_file else None
         except OSError as e:
             raise ValueError(f"{ca_file} contains no readable PEM certificate: {e}") from None
-        # the servers are near, and what the environment says of proxies is for the web
-        direct = urllib.request.ProxyHandler({})
-        self._opener = urllib.request.build_opener(direct, _AsItComes, urllib.request.HTTPSHandler(context=tls))
+        try:
+            if cert_file:  # without a password, OpenSSL would prompt for one
+                tls.load_cert_chain(cert_file, key_file or None, key_password or "")
+        except OSError as e:
+            raise ValueError(f"cannot load the PEM client certificate {cert_file} and its private key: {e}") from None
+        self._cluster = _Cluster(urls, token or os.environ.get("LATCHKEY_TOKEN"), tls, bool(ca_file or cert_file))
 
-    def lock(self, name: str) -> Lock:
-        """Returns the lock with this name. A / separates segments, as in orders/42."""
-        return Lock(self, name)
+    @property
+    def token(self) -> Optional[str]:
+        """The access token. Assign a new one when it expires."""
+        return self._cluster.token
+
+    @token.setter
+    def token(self, token: Optional[str]) -> None:
+        self._cluster.token = token
+
+    @property
+    def owner(self) -> str:
+        """The instance name. The default contains the process ID, so each forked worker has its own."""
+        return self._owner or f"{os.getpid()}@{socket.gethostname()}"
+
+    @owner.setter
+    def owner(self, owner: str) -> None:
+        self._owner = owner
+
+    def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False) -> Lock:
+        """Returns the lock with this name. A / separates segments, as in orders/42.
+
+        timeout: maximum wait of `with` and acquire(). Default: wait indefinitely
+        shared: acquire a shared (read) lock, which excludes only exclusive holders
+        """
+        return Lock(self, name, timeout, shared)
 
     def election(self, name: str) -> Election:
         """Returns the election with this name. Names follow the rules for locks, in a separate namespace."""
@@ -121,115 +540,90 @@ class Client:
         """Opens a view of a namespace, or of a prefix such as orders/db. Loading starts immediately; see View.ready."""
         return View(self, prefix)
 
-    def _call(self, method: str, path: str, body: Any = None, *, until: float) -> Tuple[Any, float]:
-        """Tries each server in turn. Returns the first response and the time at which its request was sent."""
-        for asked in itertools.count():
-            now = time.monotonic()
-            if now >= until or (asked and until - now < 0.1):  # too short for an answer
-                break
-            # each gets its part of the time, so that one that is frozen doesn't use up that of the others
-            rest = len(self._servers) - asked % len(self._servers)
-            try:
-                return self._try(method, path, body, timeout=min(_REQUEST, (until - now) / rest)), now
-            except UnavailableError:
-                if rest == 1:
-                    time.sleep(max(0, min(random.uniform(0.05, 0.5), until - time.monotonic())))
-        raise UnavailableError("no server responded in time; last error: " + self._trouble)
+    def read(self, key: str) -> Optional[Entry]:
+        """Returns the published text of NAMESPACE/KEY, or None. The read is linearizable and ignores gray releases."""
+        return self._read(key, _never)
 
-    def _try(self, method: str, path: str, body: Any = None, *, timeout: float) -> Any:
-        """Sends a request to the server that last responded. After a failure, the next request uses another server."""
-        server = self._servers[0]
+    def publish(
+        self, key: str, value: Union[str, bytes], *, if_version: Optional[int] = None, comment: str = ""
+    ) -> Optional[int]:
+        """Publishes a value for NAMESPACE/KEY. Returns its new version, or None if the key already had this value.
+
+        if_version: raise VersionConflictError unless the key has this version; 0 requires that it does not exist
+
+        An UnavailableError of the kind "outcome-unknown" means that the value may have been published.
+        """
+        return self._publish(key, value, if_version, comment, _never)
+
+    def close(self) -> None:
+        """Cancels pending calls, releases all locks and closes all views. Idempotent."""
+        self._closed = True
+        _close_all([each for each in list(_open) if each._client is self], "the client was closed")
+
+    def __enter__(self) -> Client:
+        return self
+
+    def __exit__(self, *_: Any) -> None:
+        self.close()
+
+    def _call(self, request: _Request, cancelled: _Cancelled) -> Any:
+        return self._cluster.call(request, time.monotonic() + self.patience, lambda: self._closed or cancelled())[0]
+
+    def _read(self, name: str, cancelled: _Cancelled) -> Optional[Entry]:
+        namespace, key = _split_name(name, is_prefix=False)
+        query = urlencode({"key": key, "consistency": "linearizable"})
         try:
-            return self._ask(server, method, path, body, timeout)
+            found = self._call(_Request("GET", f"namespaces/{quote(namespace, safe='')}/value?{query}"), cancelled)
         except LatchkeyError as e:
-            self._trouble = str(e)
-            if isinstance(e, UnavailableError) and server == self._servers[0]:
-                self._servers = self._servers[1:] + self._servers[:1]
+            if e.kind == "not-found":
+                return None
             raise
+        text = _Value.of(found).text
+        if text is None:
+            raise InvalidValueError(f"{name}: the value is not valid UTF-8; read it with View.get_bytes")
+        return Entry(text, found["version"])
 
-    def _ask(self, server: str, method: str, path: str, body: Any, timeout: float) -> Any:
-        if server.startswith(_CLIENTS):
-            api = _api(server, timeout, self._client_tls)
-            self._servers = [api if other == server else other for other in self._servers]
-            server = api
-        data = None if body is None else json.dumps(body).encode()
-        request = urllib.request.Request(f"{server}/api/v1/{path}", data, method=method)
-        request.add_header("Accept", "application/json")
-        if data is not None:
-            request.add_header("Content-Type", "application/json")
-        if self.token:
-            request.add_header("Authorization", "Bearer " + self.token.strip())
-        try:
-            with self._opener.open(request, timeout=timeout) as answer:
-                status, text, moved = answer.status, answer.read(), answer.headers["Location"]
-        except (OSError, http.client.HTTPException) as e:
-            why = e.reason if isinstance(e, urllib.error.URLError) else e
-            untrusted = isinstance(why, ssl.SSLCertVerificationError)
-            advice = "; set ca_file to the server's CA certificate" if untrusted else ""
-            raise UnavailableError(f"{server}: {why or type(why).__name__}{advice}") from None
-        if moved and 300 <= status < 400:
-            there = moved.split("/api/v1/")[0]
-            raise LatchkeyError(f"{server} redirects to {there}; configure the client with that URL", status)
-        try:
-            found = json.loads(text or "null")
-        except ValueError:
-            if status < 400:
-                raise LatchkeyError(f"{server} did not return JSON; check that it is a Latchkey server") from None
-            found = None
-        if status < 400:
-            return found
-        problem = {"detail": f"HTTP {status}", "type": "", **(found if isinstance(found, dict) else {})}
-        error = UnavailableError if status >= 500 or status == 429 else LatchkeyError
-        raise error(f"{server}: {problem['detail']}", status, str(problem["type"]).rpartition(":")[2])
+    def _publish(
+        self, name: str, value: Union[str, bytes], if_version: Optional[int], comment: str, cancelled: _Cancelled
+    ) -> Optional[int]:
+        namespace, key = _split_name(name, is_prefix=False)
+        if not isinstance(value, (str, bytes)):
+            raise TypeError(f"the value of {name} must be str or bytes, but is {type(value).__name__}")
+        data = value.encode() if isinstance(value, str) else value
+        change: Dict[str, Any] = {"key": key, "valueBase64": base64.b64encode(data).decode()}
+        if if_version is not None:
+            change["ifVersion"] = if_version
+        body = {"author": self._application or self.owner, "comment": comment, "changes": [change]}
+        path = f"namespaces/{quote(namespace, safe='')}/releases"
+        release = self._call(_Request("POST", path, body, idempotent=False), cancelled)
+        return int(release["changes"][0]["version"]) if release.get("changes") else None
 
 
-def _api(clients: str, timeout: float, tls: Optional[ssl.SSLContext]) -> str:
-    """Discovers the HTTP URL of a server from its client port."""
-    try:
-        named = urlsplit(clients)
-        host = named.hostname or ""
-        with socket.create_connection((host, named.port or 2181), timeout) as plain:
-            with tls.wrap_socket(plain, server_hostname=host) if tls else plain as connection:
-                connection.sendall(b"http")
-                answer = re.fullmatch(r"(https?):(\d+)", connection.makefile().read(16))
-    except (OSError, ValueError) as e:
-        raise UnavailableError(f"{clients}: {e}") from None
-    if not answer:
-        raise UnavailableError(f"{clients} does not report its HTTP port; set LATCHKEY_API")
-    return f"{answer[1]}://{f'[{host}]' if ':' in host else host}:{answer[2]}"
-
-
-def _address(text: str) -> str:
-    """Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed."""
-    if text.startswith(_CLIENTS):
-        return text
-    address = text.strip() if "://" in text else "http://" + text.strip()
-    if not re.fullmatch(r"https?://[^/?#@\s]+(/[^?#@\s]*)?", address):
-        raise ValueError(f"'{text.rpartition('@')[2]}' must be an HTTP API URL such as http://localhost:8080")
-    return re.sub(r"(/api/v1)?/*$", "", address)
+# Locks and elections
 
 
 class Lease:
-    """A held lock. Any thread can use and release the lease.
+    """A held lock. Any thread can use and release the lease, but it is not valid in a forked child process.
 
     To stay safe if this process pauses, send the fencing token with each write.
     """
 
-    def __init__(self, client: Client, name: str) -> None:
+    def __init__(self, client: Client, name: str, session: str, sent: float) -> None:
         self.name = name
-        #: The fencing token: of two holds of a lock, the later one has the greater token.
+        #: The fencing token, which increases with each grant of the lock.
         self.token = 0
         self._client = client
+        self._session = session
+        self._ttl = client.session_timeout
+        self._expiry = sent + self._ttl
         self._process = os.getpid()
-        self._over: Optional[str] = None
+        self._outcome: Optional[str] = None  # the reason for the loss, or "" after a release
+        self._renewal_error: Optional[LatchkeyError] = None
+        self._callbacks: List[Callable[[str], Any]] = []
         self._ended = threading.Event()
-        self._turn = threading.Lock()
-        wish = {"ttlMs": round(client.session_timeout * 1000)}
-        answer, sent = client._call("POST", "leases", wish, until=time.monotonic() + client.patience)
-        self._session = str(answer["lease"])
-        self._until = sent + client.session_timeout
-        atexit.register(self.release)  # else others would wait for the end of the session
-        threading.Thread(target=self._keep, name="latchkey " + name, daemon=True).start()
+        self._lock = threading.RLock()
+        self._heartbeat = _start(name, self._keep_alive)
+        _open.add(self)
 
     def valid(self) -> bool:
         """Whether the lock is known to be held. Does not contact a server. Once false, it stays false."""
@@ -237,131 +631,246 @@ class Lease:
 
     def remaining(self) -> float:
         """How long the lease stays valid without another server response, or 0 if it is invalid."""
-        left = self._until - time.monotonic()
-        if left <= 0:
-            self._end("no server responded in time; last error: " + self._client._trouble)
-        return 0 if self._over is not None else left
+        return 0 if self._reason() is not None else max(0, self._expiry - time.monotonic())
 
     def ensure_valid(self) -> None:
         """Raises LeaseLostError unless the lease is valid."""
-        if not self.valid():
-            raise LeaseLostError(f"{self.name} is no longer held: {self._over or 'it was released'}")
+        reason = self._reason()
+        if reason is not None:
+            raise LeaseLostError(f"{self.name} is no longer held: {reason or 'it was released'}")
 
-    def on_lost(self, callback: Callable[[str], Any]) -> None:
-        """Calls back once, on a separate thread, with the reason if the lock is lost. A release does not call it."""
+    def on_lost(self, callback: Callable[[str], Any]) -> Callable[[], None]:
+        """Calls back once, on a separate thread, with the reason if the lock is lost. A release does not call it.
 
-        def watch() -> None:
-            self._ended.wait()
-            if self._over:
-                callback(self._over)
-
-        threading.Thread(target=watch, name="latchkey " + self.name, daemon=True).start()
+        Returns a function that removes the callback.
+        """
+        if self._reason() is None:
+            with self._lock:
+                if self._outcome is None:
+                    self._callbacks.append(callback)
+                    return _remover(self._callbacks, callback)
+        self._notify(callback, self._reason() or "")
+        return lambda: None
 
     def release(self) -> None:
-        """Releases the lock, retrying until a server confirms or the lease expires. Never raises."""
-        if self._end("") and os.getpid() == self._process:  # a forked process ends without what is its parent's
-            try:
-                self._client._call("DELETE", "leases/" + self._session, until=self._until)
-            except LatchkeyError as e:
-                _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
+        """Releases the lock, retrying until a server confirms or the lease expires. Idempotent; never raises."""
+        self._release("")
 
-    def __enter__(self: L) -> L:
+    def __enter__(self: _L) -> _L:
         return self
 
     def __exit__(self, *_: Any) -> None:
         self.release()
 
-    def _stand_in_queue(self, address: str, end: float) -> bool:
-        """Waits for the grant. Returns False on timeout or session expiry."""
-        while self.valid():
-            left = max(0, end - time.monotonic())
-            # After a timeout, the same attempt resumes its queue position on any server.
-            # Short requests therefore leave a paused server quickly without losing the position.
-            wait = int(1000 * min(left, 15))
-            wish = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "waitMs": wait}
+    def _reason(self) -> Optional[str]:
+        """Returns None while the lease is valid, "" after a release, and otherwise the reason for the loss."""
+        if os.getpid() != self._process:
+            return f"it belongs to process {self._process}; acquire the lock after the fork"
+        if self._outcome is None and time.monotonic() >= self._expiry:
+            error = self._renewal_error
+            if error is None:
+                self._end(f"the process was paused or blocked for most of the session timeout of {self._ttl} s")
+            elif isinstance(error, UnavailableError):
+                self._end(f"no server responded in time; last error: {error}")
+            else:
+                self._end(f"the heartbeat was rejected: {error}")
+        return self._outcome
+
+    def _end(self, reason: str) -> bool:
+        """Returns False if the lease had already ended."""
+        with self._lock:
+            if self._outcome is not None:
+                return False
+            self._outcome = reason
+        self._ended.set()
+        _open.discard(self)
+        for callback in list(self._callbacks):
+            self._notify(callback, reason)
+        return True
+
+    def _notify(self, callback: Callable[[str], Any], reason: str) -> None:
+        def run() -> None:
             try:
-                answer = self._client._try("POST", address, wish, timeout=min(left + 5, _REQUEST))
-                self.token = int(answer["token"])
-                return True
+                callback(reason)
+            except Exception:
+                _log.exception("%s: an on_lost callback failed", self.name)
+
+        if reason:
+            _start(self.name, run)
+
+    def _release(self, reason: str, timeout: float = math.inf) -> None:
+        if self._reason() is None and self._end(reason):
+            try:
+                until = min(self._expiry, time.monotonic() + timeout)
+                self._client._cluster.call(_Request("DELETE", "leases/" + self._session), until)
+            except LatchkeyError as e:
+                if self.token and e.status != 410:
+                    _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
+            if self._heartbeat is not threading.current_thread():
+                self._heartbeat.join(_CLEANUP_TIMEOUT)
+
+    def _release_after_block(self, failed: bool) -> None:
+        """Reports a loss at the end of a critical section, unless another exception is propagating."""
+        lost = self._reason()
+        self.release()
+        if lost and not failed:
+            self.ensure_valid()
+
+    def _keep_alive(self) -> None:
+        request = _Request("PUT", f"leases/{self._session}/keep-alive")
+        pause = self._expiry - time.monotonic() - self._ttl * 2 / 3
+        while not self._ended.wait(max(0, min(pause, self.remaining()))) and self.valid():
+            token = self.token  # a response that was in flight during the grant does not list the lock
+            pause = self._ttl / 10
+            try:
+                response, sent = self._client._cluster.call(request, self._expiry, self._ended.is_set, self._failed)
+                if token and not any(int(lock["token"]) == token for lock in response["locks"]):
+                    self._end("it was force-released")
+                elif self.valid():
+                    self._expiry, self._renewal_error = sent + self._ttl, None
+                    pause = sent + self._ttl / 3 - time.monotonic()
+            except (UnavailableError, CancelledError):
+                continue  # the lease has expired or ended
+            except Exception as e:
+                error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
+                if error.status == 410:
+                    self._end(str(error))
+                elif str(error) != str(self._renewal_error):
+                    _log.error("cannot renew the lease of %s: %s", self.name, error)
+                self._failed(error)
+
+    def _failed(self, error: LatchkeyError) -> None:
+        if time.monotonic() < self._expiry - 0.01:  # a later timeout was caused by the expiry, or by a pause
+            self._renewal_error = error
+
+    def _await_grant(self, path: str, shared: bool, end: float, cancelled: _Cancelled) -> Optional[bool]:
+        """Returns whether the lock was granted by `end`, or None if the session expired first."""
+        unconfirmed = False
+        while self.valid():
+            sent = time.monotonic()
+            # The request times out before the server's wait does. The next request with the same attempt resumes
+            # the queue position on any server, so a paused server delays the grant only briefly.
+            wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
+            timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
+            body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "shared": shared}
+            request = _Request("POST", path + quote(self.name, safe=""), {**body, "waitMs": math.ceil(1000 * wait)})
+            try:
+                grant = self._client._cluster.attempt(
+                    request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
+                )
             except UnavailableError:
-                if time.monotonic() > end + 5:
+                if time.monotonic() >= end + _RESPONSE_GRACE - 0.2:
                     raise
-                self._ended.wait(random.uniform(0.05, 0.5))
+                unconfirmed = True
+                _sleep(sent + random.uniform(0.05, 0.2) - time.monotonic(), cancelled)
+                continue
             except LatchkeyError as e:
                 if e.status == 410:
                     self._end(str(e))
-                elif e.kind != "held":
+                elif e.kind == "held":
+                    if time.monotonic() >= end:
+                        return False
+                elif not isinstance(e, CancelledError) or cancelled():
                     raise
-                elif time.monotonic() >= end:
-                    return False
-        return False
-
-    def _end(self, why: str) -> bool:
-        """Ends it, with the reason if it is lost. False if it had ended before."""
-        with self._turn:
-            now = self._over is None
-            if now:
-                self._over = why
-                self._ended.set()
-                atexit.unregister(self.release)
-            return now
-
-    def _keep(self) -> None:
-        while not self._ended.wait(self._client.session_timeout / 3):
-            token = self.token  # a response that was in flight during the grant does not list the lock
-            try:
-                answer, sent = self._client._call("PUT", f"leases/{self._session}/keep-alive", until=self._until)
-            except LatchkeyError as e:
-                if isinstance(e, UnavailableError) or e.status == 410:
-                    self._end(str(e))
-                else:
-                    _log.error("cannot renew the lease of %s: %s", self.name, e)
                 continue
-            if token and not any(int(lock["token"]) == token for lock in answer["locks"]):
-                self._end("it was force-released")
+            if unconfirmed:
+                # The server of a failed request later removes the queue entry, unless another request has taken it
+                # over. The last request may have created the entry instead, so send one more.
+                unconfirmed = False
             elif self.valid():
-                self._until = sent + self._client.session_timeout
+                self.token = int(grant["token"])
+                return True
+        return None
 
 
-L = TypeVar("L", bound=Lease)
+def _remover(items: List[_T], item: _T) -> Callable[[], None]:
+    once = [item]
+
+    def remove() -> None:
+        with contextlib.suppress(IndexError):
+            items.remove(once.pop())
+
+    return remove
 
 
-def _take(client: Client, name: str, address: str, kind: Type[L], wait: float) -> Optional[L]:
-    """Returns a lease, or None if the lock was not granted within the timeout."""
-    end = time.monotonic() + wait
+def _acquire(
+    client: Client, kind: Type[_L], name: str, path: str, shared: bool, wait: float, cancelled: _Cancelled
+) -> Optional[_L]:
+    """Returns a lease, or None if another client still holds the lock after `wait`."""
+
+    def stopped() -> bool:
+        return client._closed or cancelled()
+
+    start = time.monotonic()
+    end = start + wait
     while True:
-        # each has a session of its own: whatever goes wrong, nothing stays in the queue when that has ended
-        lease = kind(client, name)
+        # Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
+        until = min(time.monotonic() + client.patience, max(end, start + _RESPONSE_GRACE))
+        request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)})
+        response, sent = client._cluster.call(request, until, stopped)
+        lease = kind(client, name, str(response["lease"]), sent)
         try:
-            if lease._stand_in_queue(address + quote(name, safe=""), end):
-                return lease
-            if time.monotonic() >= end:
-                return None
-        finally:
-            if not lease.token:
-                lease.release()
+            granted = lease._await_grant(path, shared, end, stopped)
+            if stopped():
+                raise CancelledError(f"the wait for {name} was cancelled, or the client was closed")
+        except BaseException:
+            lease._release("", _CLEANUP_TIMEOUT)
+            raise
+        if granted:
+            return lease
+        lease._release("", _CLEANUP_TIMEOUT)
+        if granted is False:
+            return None
+        if time.monotonic() >= end:
+            raise UnavailableError(f"the session expired while waiting for {name}: {lease._reason()}")
+
+
+def _cancelled_by(event: Optional[threading.Event]) -> _Cancelled:
+    return event.is_set if event else _never
 
 
 class Lock:
-    """A fair distributed lock that is granted in FIFO order. Not reentrant."""
+    """A fair distributed lock that is granted in FIFO order. Not reentrant.
 
-    def __init__(self, client: Client, name: str) -> None:
+    `with lock as lease` acquires and releases it, and raises LeaseLostError at the end if the lock was lost.
+    """
+
+    def __init__(self, client: Client, name: str, timeout: Optional[float] = None, shared: bool = False) -> None:
+        _check_segments(name, name)
         self.name = name
         self._client = client
+        self._timeout = _seconds("timeout", timeout)
+        self._shared = shared
+        self._entered = threading.local()
 
-    def acquire(self) -> Lease:
-        """Blocks until the lock is granted. Raises UnavailableError if no server responds within `patience`."""
-        lease = self.try_acquire(math.inf)
-        assert lease, "the wait has no timeout"
+    def acquire(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Lease:
+        """Blocks until the lock is granted.
+
+        Raises LockTimeoutError after `timeout`, CancelledError once `cancel` is set, and UnavailableError if no server
+        responds within `timeout` or the client's `patience`. An unresponsive server can add 3 s to the timeout.
+        """
+        wait = self._timeout if timeout is None else timeout
+        lease = self.try_acquire(wait, cancel=cancel)
+        if lease is None:
+            raise LockTimeoutError(f"{self.name} was not acquired within {wait} s; another client holds it", 0, "held")
         return lease
 
-    def try_acquire(self, wait: float = 0) -> Optional[Lease]:
-        """Waits at most the given number of seconds for the lock. Returns None on timeout."""
-        return _take(self._client, self.name, "locks/acquire?lock=", Lease, wait)
+    def try_acquire(self, wait: float = 0, *, cancel: Optional[threading.Event] = None) -> Optional[Lease]:
+        """Like acquire, but returns None if another client still holds the lock after `wait` seconds."""
+        path, wait = "locks/acquire?lock=", _seconds("the timeout", wait)
+        return _acquire(self._client, Lease, self.name, path, self._shared, wait, _cancelled_by(cancel))
+
+    def __enter__(self) -> Lease:
+        lease = self.acquire()
+        vars(self._entered).setdefault("leases", []).append(lease)
+        return lease
+
+    def __exit__(self, failure: Optional[Type[BaseException]], *_: Any) -> None:
+        self._entered.leases.pop()._release_after_block(failure is not None)
 
 
 class Leader(NamedTuple):
-    """The owner description and epoch of a leader."""
+    """The instance name and epoch of a leader."""
 
     owner: str
     epoch: int
@@ -381,186 +890,761 @@ class Leadership(Lease):
 
 
 class Election:
-    """The candidate that has waited longest leads."""
+    """A leader election. Candidates become the leader in FIFO order."""
 
     def __init__(self, client: Client, name: str) -> None:
+        _check_segments(name, name)
         self.name = name
         self._client = client
 
-    def campaign(self) -> Leadership:
+    def campaign(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Leadership:
         """Blocks until elected, like Lock.acquire. Call it again after the term ends."""
-        term = _take(self._client, self.name, "elections/campaign?election=", Leadership, math.inf)
-        assert term, "the wait has no timeout"
+        path, wait = "elections/campaign?election=", _seconds("timeout", timeout)
+        term = _acquire(self._client, Leadership, self.name, path, False, wait, _cancelled_by(cancel))
+        if term is None:
+            raise LockTimeoutError(f"not elected in {self.name} within {wait} s; another client leads", 0, "held")
         return term
 
     def leader(self) -> Optional[Leader]:
         """Returns the current leader, or None if there is none."""
+        return self._leader(_never)
+
+    def _leader(self, cancelled: _Cancelled) -> Optional[Leader]:
         query = urlencode({"path": "/elections/" + self.name, "places": 1, "consistency": "linearizable"})
-        answer, _ = self._client._call("GET", "locks?" + query, until=time.monotonic() + self._client.patience)
-        for holder in (holder for queue in answer["locks"] for holder in queue["holders"]):
-            return Leader(holder["owner"], int(holder["token"]))
+        for queue in self._client._call(_Request("GET", "locks?" + query), cancelled)["locks"]:
+            for holder in queue["holders"]:
+                return Leader(holder["owner"], int(holder["token"]))
         return None
 
 
-class View:
-    """An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server.
+# Configuration
 
-    Releases are applied atomically; call snapshot() once to read related values. While disconnected, the view keeps
-    the last known values and `state` is STALE instead of LIVE. It is LOADING at first, and CLOSED after close().
-    """
+
+class _Value(NamedTuple):
+    data: bytes
+    text: Optional[str]  # None for binary data
+    version: int
+
+    @staticmethod
+    def of(entry: Dict[str, Any]) -> _Value:
+        data = entry["value"].encode() if entry["encoding"] == "utf-8" else base64.b64decode(entry["value"])
+        try:
+            text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
+        except UnicodeDecodeError:
+            return _Value(data, None, entry["version"])
+        return _Value(data, text, entry["version"])
+
+
+def _data(value: Optional[_Value]) -> Optional[bytes]:
+    return None if value is None else value.data
+
+
+def _texts(values: Dict[str, _Value]) -> Dict[str, str]:
+    return {key: value.text for key, value in sorted(values.items()) if value.text is not None}
+
+
+def _match(pattern: str, text: str) -> re.Match[str]:
+    found = re.fullmatch(pattern, text.strip(), re.ASCII | re.IGNORECASE)
+    if not found:
+        raise ValueError(text)
+    return found
+
+
+def _parse_float(text: str) -> float:
+    number = float(_match(r"[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?", text)[0])
+    if math.isinf(number):
+        raise ValueError(text)
+    return number
+
+
+def _parse_duration(text: str) -> float:
+    if text.strip()[:1] in ("P", "p"):
+        iso = _match(r"P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?", text)
+        return sum(float(amount or 0) * unit for amount, unit in zip(iso.groups(), (86400, 3600, 60, 1)))
+    amount, unit = _match(r"(\d{1,15})\s*(?-i:(ms|s|m|h|d))", text).groups()
+    return int(amount) * {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}[unit] / 1000
+
+
+class _Subscription:
+    """Fetches the values under a prefix for one run of a view's thread, and reports their delivery status."""
+
+    def __init__(self, client: Client, namespace: str, prefix: str) -> None:
+        self._client = client
+        self._path = "namespaces/" + quote(namespace, safe="")
+        self._prefix = prefix
+        self._id = uuid.uuid4().hex
+        self._sequence = 0
+        self._cursor = ""
+        self._leave_timeout = 0.0  # 0 until a server may have registered this subscription
+        self._legacy_zxid = ""
+        self._legacy_until = 0.0
+
+    def fetch(
+        self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
+    ) -> Dict[str, _Value]:
+        """Waits for a change. Returns the values by full key, which are the same object if nothing changed."""
+        if time.monotonic() >= self._legacy_until:
+            try:
+                return self._poll(values, report, wait, timeout, cancelled)
+            except LatchkeyError as e:
+                if e.status not in (404, 405):
+                    raise
+            if self._cursor:
+                self._cursor = self._legacy_zxid = ""
+            self._legacy_until = time.monotonic() + _REPROBE_INTERVAL
+        return self._poll_legacy(values, wait, timeout, cancelled)
+
+    def leave(self) -> None:
+        """Reports a clean exit. Without it, the delivery status lists this instance as offline."""
+        if self._leave_timeout:
+            try:
+                self._client._cluster.call(self._request({"closed": True}), time.monotonic() + self._leave_timeout)
+            except LatchkeyError as e:
+                _log.debug("cannot close the subscription to %s: %s", self._path, e)
+
+    def _request(self, fields: Dict[str, Any]) -> _Request:
+        self._sequence += 1
+        client = self._client
+        body = {"id": self._id, "sequence": self._sequence, "prefix": self._prefix, "instance": client.owner}
+        body.update(application=client._application or client.owner, labels=client._labels, **fields)
+        return _Request("POST", self._path + "/subscriptions", body)
+
+    def _poll(
+        self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
+    ) -> Dict[str, _Value]:
+        cursor = self._cursor
+        while True:
+            request = self._request({"cursor": cursor, "waitMs": int(1000 * wait), **report})
+            try:
+                page = self._client._cluster.attempt(request, wait + timeout, cancelled)
+            except CancelledError:  # the request may have reached the server
+                self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
+                raise
+            self._leave_timeout = _RESPONSE_GRACE
+            values = self._apply({} if page["reset"] else values, page["changes"])
+            cursor, wait = page["cursor"], 0
+            if not page["more"]:
+                self._cursor = cursor
+                return values
+
+    def _poll_legacy(
+        self, values: Dict[str, _Value], wait: float, timeout: float, cancelled: _Cancelled
+    ) -> Dict[str, _Value]:
+        """Polls a server that predates subscriptions, and therefore has no gray values or delivery status."""
+
+        def get(resource: str, limit: float, **query: Any) -> Any:
+            request = _Request("GET", f"{self._path}/{resource}?{urlencode(query)}")
+            return self._client._cluster.attempt(request, limit, cancelled)
+
+        def read(resource: str, **query: Any) -> Any:
+            try:
+                return get(resource, timeout, consistency="linearizable", **query)
+            except LatchkeyError as e:
+                if e.status in (404, 410):  # the namespace, or that point in its history, is gone
+                    return None
+                raise
+
+        news = get("changes", wait + timeout, after=self._legacy_zxid, waitMs=int(1000 * wait))
+        zxid = news["zxid"]
+        if self._legacy_zxid and news.get("complete"):
+            values = self._apply(values, news["changes"])
+        elif news["changes"] or news["restart"] or not self._legacy_zxid:
+            values = {}
+            page = read("values", prefix=self._prefix)
+            zxid = page["zxid"] if page else zxid
+            while page:
+                values = self._apply(values, page["entries"])
+                if "next" not in page:
+                    break
+                page = read("values", prefix=self._prefix, after=page["next"], at=zxid)
+                if page is None:
+                    raise UnavailableError("the keys changed too often while they were being read")
+        else:
+            read("keys", limit=1)  # a partitioned server also reports no changes
+        self._legacy_zxid = str(zxid)
+        return values
+
+    def _apply(self, values: Dict[str, _Value], changes: List[Dict[str, Any]]) -> Dict[str, _Value]:
+        values = dict(values) if changes else values
+        for change in changes:
+            key = change["key"]
+            if change.get("value") is None:
+                values.pop(key, None)
+            elif not self._prefix or (key + "/").startswith(self._prefix + "/"):
+                values[key] = _Value.of(change)
+        return values
+
+
+class _ViewBase:
+    """The state, the background thread and the non-blocking methods of View and AsyncView."""
 
     def __init__(self, client: Client, prefix: str) -> None:
         self.prefix = prefix
-        self.state = "LOADING"
-        namespace, _, folder = prefix.partition("/")
         self._client = client
-        self._address = "namespaces/" + quote(namespace, safe="")
-        self._folder = folder and folder + "/"
-        self._values: Dict[str, bytes] = {}
-        self._texts: Dict[str, str] = {}
-        self._listeners: List[Callable[[Dict[str, str], Dict[str, str]], Any]] = []
-        self._refusal: Optional[LatchkeyError] = None
-        self._told = threading.Event()
-        self._closed = threading.Event()
-        threading.Thread(target=self._follow, name="latchkey " + prefix, daemon=True).start()
+        self._namespace, self._root = _split_name(prefix, is_prefix=True)
+        if client._closed:
+            raise CancelledError("the client was closed")
+        self._folder = self._root and self._root + "/"
+        self._values: Dict[str, _Value] = {}  # by full key; replaced, never modified
+        self._listeners: List[_Listener] = []
+        self._rejected: Dict[str, Tuple[Optional[bytes], str]] = {}  # the rejected data and the reason, by full key
+        self._loaded = False
+        self._closed = False
+        self._process = 0
+        self._thread: Optional[threading.Thread] = None
+        self._ensure_running()
 
-    def ready(self, at_most: float = 10) -> View:
-        """Waits for the initial load and returns this view."""
-        told = self._told.wait(at_most)
-        if self.state == "LOADING" and self._refusal:
-            raise self._refusal
-        if not told:
-            trouble = self._client._trouble
-            raise UnavailableError(f"{self.prefix} could not be read within {at_most} s; last error: {trouble}")
-        return self
+    @property
+    def state(self) -> str:
+        """LOADING at first, LIVE while a server confirms the values, STALE during an outage, or CLOSED."""
+        self._ensure_running()
+        if self._closed or not self._loaded:
+            return "CLOSED" if self._closed else "LOADING"
+        return "LIVE" if time.monotonic() < self._live_until else "STALE"
 
     @overload
     def get(self, key: str) -> Optional[str]: ...
 
     @overload
-    def get(self, key: str, fallback: str) -> str: ...
+    def get(self, key: str, fallback: _D) -> Union[str, _D]: ...
 
-    def get(self, key: str, fallback: Optional[str] = None) -> Optional[str]:
-        """Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM. Raises LatchkeyError if it is not text."""
-        text = self._texts.get(key)
-        if text is None and key in self._values:
-            raise LatchkeyError(self._no_text(key))
-        return fallback if text is None else text
+    def get(self, key: str, fallback: Any = None) -> Any:
+        """Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM. Raises InvalidValueError for binary data."""
+        return self._convert(key, fallback, str, "text")
+
+    @overload
+    def get_int(self, key: str) -> Optional[int]: ...
+
+    @overload
+    def get_int(self, key: str, fallback: _D) -> Union[int, _D]: ...
+
+    def get_int(self, key: str, fallback: Any = None) -> Any:
+        """Returns an integer. Like all typed getters, it refuses an invalid value and raises InvalidValueError."""
+        return self._convert(key, fallback, lambda text: int(_match(r"[+-]?\d+", text)[0]), "an integer")
+
+    @overload
+    def get_float(self, key: str) -> Optional[float]: ...
+
+    @overload
+    def get_float(self, key: str, fallback: _D) -> Union[float, _D]: ...
+
+    def get_float(self, key: str, fallback: Any = None) -> Any:
+        """Returns a finite number."""
+        return self._convert(key, fallback, _parse_float, "a number")
+
+    @overload
+    def get_bool(self, key: str) -> Optional[bool]: ...
+
+    @overload
+    def get_bool(self, key: str, fallback: _D) -> Union[bool, _D]: ...
+
+    def get_bool(self, key: str, fallback: Any = None) -> Any:
+        """Returns a value of true or false, ignoring case."""
+        return self._convert(key, fallback, lambda text: bool(_match("(true)|false", text)[1]), "true or false")
+
+    @overload
+    def get_duration(self, key: str) -> Optional[float]: ...
+
+    @overload
+    def get_duration(self, key: str, fallback: _D) -> Union[float, _D]: ...
+
+    def get_duration(self, key: str, fallback: Any = None) -> Any:
+        """Returns a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S in seconds."""
+        return self._convert(key, fallback, _parse_duration, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S")
+
+    def get_json(self, key: str, fallback: Any = None) -> Any:
+        """Parses a JSON value. Each call returns a new object."""
+        return self._convert(key, fallback, json.loads, "valid JSON")
 
     def get_bytes(self, key: str) -> Optional[bytes]:
         """Returns a key's raw bytes."""
-        return self._values.get(key)
+        return _data(self._find(key))
 
     def snapshot(self) -> Dict[str, str]:
         """Returns a consistent copy of all text values, sorted by key."""
-        return dict(self._texts)
+        self._ensure_running()
+        return self._relative(self._values)
 
-    def on_change(self, listener: Callable[[Dict[str, str], Dict[str, str]], Any]) -> None:
-        """Calls back after each change with the previous and current values, one call at a time."""
+    def refuse(self, key: str, reason: str) -> None:
+        """Reports in the delivery status that the application rejects the key's current value, until it changes."""
+        self._reject({self._folder + key: self._find(key)}, reason)
+
+    def accept(self, key: str) -> None:
+        """Withdraws a rejection."""
+        self._find(key)
+        with self._lock:
+            if self._rejected.pop(self._folder + key, None):
+                self._report_changed = True
+
+    def _relative(self, values: Dict[str, _Value]) -> Dict[str, str]:
+        return {key[len(self._folder) :]: text for key, text in _texts(values).items() if key != self._root}
+
+    def _find(self, key: str) -> Optional[_Value]:
+        self._ensure_running()
+        value = self._values.get(self._folder + key)
+        if value is None:
+            _check_segments(key, key)
+        return value
+
+    def _convert(self, key: str, fallback: Any, parse: Callable[[str], Any], expected: str) -> Any:
+        value = self._find(key)
+        if value is None:
+            return fallback
+        problem = "is not valid UTF-8; read it with get_bytes"
+        if value.text is not None:
+            try:
+                return parse(value.text)
+            except ValueError:
+                problem = "must be " + expected  # omits the value, which can be a secret
+        self._reject({self._folder + key: value}, "the value " + problem)
+        raise InvalidValueError(f"{self._namespace}/{self._folder}{key}: the value {problem}")
+
+    def _reject(self, values: Mapping[str, Optional[_Value]], reason: str) -> None:
+        with self._lock:
+            for key, value in values.items():
+                rejection = (_data(value), reason[:_REASON_LENGTH_MAX] or "rejected")
+                if rejection[0] == _data(self._values.get(key)) and self._rejected.get(key) != rejection:
+                    self._rejected[key] = rejection
+                    self._report_changed = True
+
+    def _add_listener(self, listener: _Listener) -> Callable[[], None]:
         self._listeners.append(listener)
+        self._ensure_running()
+        return _remover(self._listeners, listener)
+
+    def _ensure_running(self) -> None:
+        """Starts the thread if there is none: initially, after a fork, or after a failed ready() stopped it."""
+        if self._process == os.getpid() and (self._thread or self._closed):
+            return
+        with _restart_lock:
+            if self._process != os.getpid():
+                self._lock = threading.RLock()
+                self._applying: Set[concurrent.futures.Future[Any]] = set()  # listeners that are still running
+                self._waiters = 0
+                self._live_until = 0.0
+                self._thread = None
+                self._process = os.getpid()
+            if not self._thread and not self._closed:
+                self._error: Optional[LatchkeyError] = None
+                self._report_changed = False
+                self._settled = threading.Event()  # set after the initial load, a permanent error, or close
+                self._stop = stop = threading.Event()
+                if self._loaded:
+                    self._settled.set()
+                _open.add(self)
+                self._thread = _start(self.prefix, lambda: self._run(stop))
+
+    def _await_ready(self, timeout: float, cancelled: _Cancelled) -> None:
+        deadline = _Deadline(_seconds("the timeout", timeout), cancelled)
+        with _restart_lock:
+            self._ensure_running()
+            self._waiters += 1
+        try:
+            with contextlib.suppress(TimeoutError):
+                if not self._closed:
+                    deadline.wait(self._settled)
+            if not self._loaded:
+                self._raise_not_ready(timeout)
+        finally:
+            thread = None
+            with _restart_lock:
+                self._waiters -= 1
+                # The caller of view(...).ready() has no reference with which to close the view.
+                if not (self._loaded or self._waiters or self._listeners):
+                    self._stop.set()
+                    thread, self._thread = self._thread, None
+                    _open.discard(self)
+            if thread:
+                thread.join(_CLEANUP_TIMEOUT)
+
+    def _raise_not_ready(self, timeout: float) -> NoReturn:
+        if self._closed:
+            raise CancelledError(f"the view of {self.prefix} was closed before it was loaded")
+        if self._error and not isinstance(self._error, UnavailableError):
+            raise self._error
+        last = self._error or "no server has responded yet"
+        raise UnavailableError(f"{self.prefix} could not be read within {timeout} s; last error: {last}")
+
+    def _request_close(self) -> None:
+        with _restart_lock:
+            self._closed = True
+            _open.discard(self)
+            if self._process == os.getpid():
+                self._stop.set()
+                self._settled.set()
+
+    def _join(self) -> None:
+        thread = self._thread
+        if thread and self._process == os.getpid() and thread is not threading.current_thread():
+            thread.join(_RESPONSE_GRACE + _CLEANUP_TIMEOUT)
+
+    def _run(self, stop: threading.Event) -> None:
+        subscription = _Subscription(self._client, self._namespace, self._root)
+        failures = 0
+        wait = 0.0
+        try:
+            while not stop.is_set():
+                try:
+                    self._step(subscription, wait, min(_POLL_MARGIN * (1 + failures), 30), stop)
+                    failures, wait = 0, _POLL_WAIT
+                except CancelledError:
+                    wait = 0  # deliver the new report with a request that is not interrupted
+                except Exception as e:
+                    failures, wait = failures + 1, 0
+                    error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
+                    self._on_failure(error, failures, stop)
+        finally:
+            self._live_until = 0
+            subscription.leave()
+
+    def _step(self, subscription: _Subscription, wait: float, timeout: float, stop: threading.Event) -> None:
+        with self._lock:
+            self._report_changed = False
+            rejected = [
+                {"key": key, "version": self._values[key].version if key in self._values else -1, "reason": reason}
+                for key, (_, reason) in list(self._rejected.items())[-_REJECTIONS_MAX:]
+            ]
+            report = {"pending": bool(self._applying), "rejected": rejected}
+        values = subscription.fetch(
+            self._values, report, wait, timeout, lambda: stop.is_set() or (wait > 0 and self._report_changed)
+        )
+        if stop.is_set():
+            return
+        own = values.get(self._root)
+        if not self._loaded and own and own.data and len(values) == 1:
+            parent = f"{self._namespace}/{self._root}".rpartition("/")[0]
+            self._error = LatchkeyError(f"'{self.prefix}' is a key, not a prefix; open a view of '{parent}'")
+            self._settled.set()
+            stop.wait(_POLL_WAIT)
+            return
+        self._live_until = time.monotonic() + _POLL_WAIT + 2 * _POLL_MARGIN
+        self._error = None
+        if values is not self._values:
+            self._install(values)
+        self._loaded = True
+        self._settled.set()
+
+    def _on_failure(self, error: LatchkeyError, failures: int, stop: threading.Event) -> None:
+        transient = isinstance(error, UnavailableError)
+        if not transient or failures > len(self._client._cluster.servers):  # failover has not helped
+            if self._live_until or not transient and str(error) != str(self._error):
+                _log.warning("%s: %s", self.prefix, error)
+            self._live_until = 0
+        self._error = error
+        if not transient:
+            self._settled.set()
+        if not transient or failures % len(self._client._cluster.servers) == 0:
+            stop.wait(random.uniform(0.5, 1) if failures > 1 or not transient else 0.1)
+
+    def _install(self, values: Dict[str, _Value]) -> None:
+        old = self._values
+        changed = {key: values.get(key) for key in {*old, *values} if _data(old.get(key)) != _data(values.get(key))}
+        with self._lock:
+            self._values = values
+            for key in changed:
+                self._rejected.pop(key, None)
+        for key, value in changed.items():
+            if value and value.text is None:
+                _log.warning("skipping %s/%s: the value is not valid UTF-8; use get_bytes", self._namespace, key)
+        if not self._loaded or not self._listeners:
+            return
+        before, now = self._relative(old), self._relative(values)
+        for listener in list(self._listeners) if before != now else []:
+            try:
+                result = listener(dict(before), dict(now))
+            except BaseException as e:  # even SystemExit must not stop the updates
+                self._listener_failed(changed, e)
+            else:
+                if isinstance(result, concurrent.futures.Future):
+                    self._track(result, changed)
+
+    def _track(self, listener: concurrent.futures.Future[Any], changed: Mapping[str, Optional[_Value]]) -> None:
+        """Delays the acknowledgment, but not further updates, until an asynchronous listener completes."""
+
+        def done(_: Any) -> None:
+            error = None if listener.cancelled() else listener.exception()
+            if error:
+                self._listener_failed(changed, error)
+            with self._lock:
+                self._applying.discard(listener)
+                self._report_changed |= not self._applying
+
+        with self._lock:
+            self._applying.add(listener)
+        listener.add_done_callback(done)
+        concurrent.futures.wait([listener], _CANCEL_LATENCY)  # saves a request if the listener is fast
+
+    def _listener_failed(self, changed: Mapping[str, Optional[_Value]], error: BaseException) -> None:
+        _log.error("%s: a listener failed", self.prefix, exc_info=error)
+        self._reject(changed, f"a listener failed: {type(error).__name__}: {error}")
+
+
+class View(_ViewBase):
+    """An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server.
+
+    Keys are relative to the prefix. Releases are applied atomically; call snapshot() once to read related values.
+    During an outage the view keeps the last known values. In a forked child process it continues as a new instance.
+    """
+
+    def ready(self, at_most: float = 10) -> View:
+        """Waits for the initial load and returns this view.
+
+        After a failure, a view without listeners stops loading until it is used again.
+        """
+        self._await_ready(at_most, _never)
+        return self
+
+    def on_change(self, listener: _Listener) -> Callable[[], None]:
+        """Calls back after each change with the previous and current values, one call at a time.
+
+        If the listener raises, the changed keys are reported as refused. Returns a function that removes the listener.
+        """
+        if inspect.iscoroutinefunction(listener):
+            raise TypeError("a coroutine listener requires a view from latchkey.AsyncClient")
+        return self._add_listener(listener)
 
     def close(self) -> None:
-        """Stops updating the view. The last values remain readable."""
-        self.state = "CLOSED"
-        self._closed.set()
+        """Stops updating the view and deregisters the instance. The last values remain readable."""
+        self._request_close()
+        self._join()
 
-    def _no_text(self, key: str) -> str:
-        return f"{self.prefix}/{key}: the value is not valid UTF-8; read it with get_bytes"
+    def __enter__(self) -> View:
+        return self
 
-    def _follow(self) -> None:
-        after = ""  # all up to this transaction is known
-        while not self._closed.is_set():
-            try:
-                after = self._step(after)
-                self._become("LIVE")
-            except LatchkeyError as e:
-                self._fail(e)
-            except Exception as e:
-                self._fail(LatchkeyError(f"malformed response: {e!r}"))
+    def __exit__(self, *_: Any) -> None:
+        self.close()
 
-    def _fail(self, why: LatchkeyError) -> None:
-        if self.state == "LIVE" or str(why) != str(self._refusal):
-            _log.warning("%s: %s", self.prefix, why)
-        self._refusal = why
-        if not isinstance(why, UnavailableError):
-            self._told.set()
-        if self.state == "LIVE":
-            self._become("STALE")
-        self._closed.wait(random.uniform(0.5, 1))
 
-    def _become(self, state: str) -> None:
-        if not self._closed.is_set():
-            self.state = state
-            self._told.set()
+# asyncio
 
-    def _step(self, after: str) -> str:
-        query = urlencode({"after": after, "waitMs": int(1000 * _WAIT)})
-        try:
-            news = self._client._try("GET", f"{self._address}/changes?{query}", timeout=_WAIT + 5)
-        except UnavailableError:
-            news = None
-        if news and after and news.get("complete"):
-            self._show(self._apply(news["changes"], dict(self._values)))
-            return str(news["zxid"])
-        if news and (news["changes"] or news["restart"] or not after):
-            return self._read() or str(news["zxid"])
-        # a partitioned server also reports no changes, so confirm with a linearizable read
-        self._get("keys", limit=1)
-        return str(news["zxid"]) if news else after
 
-    def _get(self, what: str, **query: Any) -> Any:
-        """Performs a linearizable read. Returns None if the namespace or that point in its history is gone."""
-        path = f"{self._address}/{what}?{urlencode({**query, 'consistency': 'linearizable'})}"
-        try:
-            return self._client._call("GET", path, until=time.monotonic() + self._client.patience)[0]
-        except LatchkeyError as e:
-            if e.status in (404, 410):
-                return None
-            raise
+async def _in_thread(work: Callable[[threading.Event], _T]) -> _T:
+    """Runs blocking work on a thread. Cancelling the task stops the work and releases a lease that it has acquired."""
+    cancel = threading.Event()
+    future = _submit("call", lambda: work(cancel))
 
-    def _apply(self, entries: List[Dict[str, Any]], values: Dict[str, bytes]) -> Dict[str, bytes]:
-        """Puts keys of this view into the values, and takes out those that were deleted."""
-        for entry in entries:
-            key = entry["key"][len(self._folder) :]
-            value = entry.get("value")
-            if not entry["key"].startswith(self._folder):
-                continue
-            if value is None:
-                values.pop(key, None)
-            else:
-                values[key] = value.encode() if entry["encoding"] == "utf-8" else base64.b64decode(value)
-        return values
+    def undo() -> None:
+        result = None if future.exception() else future.result()
+        if isinstance(result, Lease):
+            result._release("", _CLEANUP_TIMEOUT)
 
-    def _read(self) -> Optional[str]:
-        """Reads all keys as they are at one moment. Returns its transaction; None if there is no such namespace."""
-        values: Dict[str, bytes] = {}
-        page = self._get("values", prefix=self._folder)
-        moment = page and str(page["zxid"])
-        while page:
-            self._apply(page["entries"], values)
-            if "next" not in page:
-                break
-            page = self._get("values", prefix=self._folder, after=page["next"], at=moment)
-            if page is None:
-                raise UnavailableError(f"{self.prefix} changed too often while it was being read")
-        self._show(values)
-        return moment
+    try:
+        return await asyncio.wrap_future(future)
+    except asyncio.CancelledError:
+        cancel.set()
+        await asyncio.wrap_future(_submit("cancellation", undo))
+        raise
 
-    def _show(self, values: Dict[str, bytes]) -> None:
-        texts = {}
-        for key, value in sorted(values.items()):
-            try:
-                texts[key] = value.decode("utf-16" if value[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
-            except UnicodeDecodeError:
-                if self._values.get(key) != value:
-                    _log.warning("skipping %s", self._no_text(key))
-        if self._closed.is_set():
-            return
-        before, self._values, self._texts = self._texts, values, texts
-        if self.state == "LOADING" or before == texts:
-            return
-        for listener in list(self._listeners):
-            try:
-                listener(before, dict(texts))
-            except Exception:
-                _log.exception("%s: a listener failed", self.prefix)
+
+class AsyncClient:
+    """The asyncio counterpart of Client, with the same arguments. Cancelling a task cancels its call.
+
+    Heartbeats and updates run on threads, so a busy event loop does not cost a lock.
+    """
+
+    def __init__(
+        self,
+        servers: Union[str, Iterable[str], None] = None,
+        *,
+        token: Optional[str] = None,
+        ca_file: Optional[str] = None,
+        cert_file: Optional[str] = None,
+        key_file: Optional[str] = None,
+        key_password: Optional[str] = None,
+        session_timeout: float = 10,
+        patience: float = 10,
+        owner: Optional[str] = None,
+        application: Optional[str] = None,
+        labels: Optional[Mapping[str, str]] = None,
+    ) -> None:
+        self._client = Client(
+            servers,
+            token=token,
+            ca_file=ca_file,
+            cert_file=cert_file,
+            key_file=key_file,
+            key_password=key_password,
+            session_timeout=session_timeout,
+            patience=patience,
+            owner=owner,
+            application=application,
+            labels=labels,
+        )
+
+    @property
+    def token(self) -> Optional[str]:
+        """The access token. Assign a new one when it expires."""
+        return self._client.token
+
+    @token.setter
+    def token(self, token: Optional[str]) -> None:
+        self._client.token = token
+
+    def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False) -> AsyncLock:
+        """See Client.lock."""
+        return AsyncLock(self._client.lock(name, timeout=timeout, shared=shared))
+
+    def election(self, name: str) -> AsyncElection:
+        """See Client.election."""
+        return AsyncElection(self._client.election(name))
+
+    def view(self, prefix: str) -> AsyncView:
+        """See Client.view."""
+        return AsyncView(self._client, prefix)
+
+    async def read(self, key: str) -> Optional[Entry]:
+        """See Client.read."""
+        return await _in_thread(lambda cancel: self._client._read(key, cancel.is_set))
+
+    async def publish(
+        self, key: str, value: Union[str, bytes], *, if_version: Optional[int] = None, comment: str = ""
+    ) -> Optional[int]:
+        """See Client.publish. A cancelled call may have published the value."""
+        return await _in_thread(lambda cancel: self._client._publish(key, value, if_version, comment, cancel.is_set))
+
+    async def close(self) -> None:
+        """See Client.close."""
+        await _in_thread(lambda _: self._client.close())
+
+    async def __aenter__(self) -> AsyncClient:
+        return self
+
+    async def __aexit__(self, *_: Any) -> None:
+        await self.close()
+
+
+class AsyncLease:
+    """The asyncio counterpart of Lease."""
+
+    def __init__(self, lease: Lease) -> None:
+        self.name = lease.name
+        #: The fencing token, which increases with each grant of the lock.
+        self.token = lease.token
+        self._lease = lease
+
+    def valid(self) -> bool:
+        """See Lease.valid."""
+        return self._lease.valid()
+
+    def remaining(self) -> float:
+        """See Lease.remaining."""
+        return self._lease.remaining()
+
+    def ensure_valid(self) -> None:
+        """See Lease.ensure_valid."""
+        self._lease.ensure_valid()
+
+    def on_lost(self, callback: Callable[[str], Any]) -> Callable[[], None]:
+        """Like Lease.on_lost, but calls back on the running event loop. The callback can be a coroutine function."""
+        schedule = _on_running_loop(callback)
+        return self._lease.on_lost(lambda reason: schedule(reason).result())
+
+    async def release(self) -> None:
+        """See Lease.release. The release completes even if the task is cancelled."""
+        await _in_thread(lambda _: self._lease.release())
+
+    async def __aenter__(self: _A) -> _A:
+        return self
+
+    async def __aexit__(self, *_: Any) -> None:
+        await self.release()
+
+
+def _on_running_loop(callback: Callable[..., Any]) -> Callable[..., concurrent.futures.Future[None]]:
+    loop = asyncio.get_running_loop()
+
+    async def call(*arguments: Any) -> None:
+        result = callback(*arguments)
+        if inspect.isawaitable(result):
+            await result
+
+    return lambda *arguments: asyncio.run_coroutine_threadsafe(call(*arguments), loop)
+
+
+class AsyncLock:
+    """The asyncio counterpart of Lock, for `async with`."""
+
+    def __init__(self, lock: Lock) -> None:
+        self.name = lock.name
+        self._lock = lock
+        self._entered: Dict[Any, List[Lease]] = {}  # by task
+
+    async def acquire(self, timeout: Optional[float] = None) -> AsyncLease:
+        """See Lock.acquire."""
+        return AsyncLease(await _in_thread(lambda cancel: self._lock.acquire(timeout, cancel=cancel)))
+
+    async def try_acquire(self, wait: float = 0) -> Optional[AsyncLease]:
+        """See Lock.try_acquire."""
+        lease = await _in_thread(lambda cancel: self._lock.try_acquire(wait, cancel=cancel))
+        return None if lease is None else AsyncLease(lease)
+
+    async def __aenter__(self) -> AsyncLease:
+        lease = await self.acquire()
+        self._entered.setdefault(asyncio.current_task(), []).append(lease._lease)
+        return lease
+
+    async def __aexit__(self, failure: Optional[Type[BaseException]], *_: Any) -> None:
+        # Test fixtures and async generators can exit in another task than the one that entered.
+        task = asyncio.current_task()
+        if task not in self._entered and len(self._entered) == 1:
+            (task,) = self._entered
+        lease = self._entered[task].pop()
+        if not self._entered[task]:
+            del self._entered[task]
+        await _in_thread(lambda _: lease._release_after_block(failure is not None))
+
+
+class AsyncLeadership(AsyncLease):
+    """The asyncio counterpart of Leadership."""
+
+    @property
+    def epoch(self) -> int:
+        """See Leadership.epoch."""
+        return self.token
+
+    async def resign(self) -> None:
+        """See Leadership.resign."""
+        await self.release()
+
+
+class AsyncElection:
+    """The asyncio counterpart of Election."""
+
+    def __init__(self, election: Election) -> None:
+        self.name = election.name
+        self._election = election
+
+    async def campaign(self, timeout: Optional[float] = None) -> AsyncLeadership:
+        """See Election.campaign."""
+        return AsyncLeadership(await _in_thread(lambda cancel: self._election.campaign(timeout, cancel=cancel)))
+
+    async def leader(self) -> Optional[Leader]:
+        """See Election.leader."""
+        return await _in_thread(lambda cancel: self._election._leader(cancel.is_set))
+
+
+class AsyncView(_ViewBase):
+    """The asyncio counterpart of View. The getters read from memory and are not coroutines."""
+
+    async def ready(self, at_most: float = 10) -> AsyncView:
+        """See View.ready."""
+        await _in_thread(lambda cancel: self._await_ready(at_most, cancel.is_set))
+        return self
+
+    def on_change(self, listener: _Listener) -> Callable[[], None]:
+        """Like View.on_change, but calls back on the running event loop.
+
+        The listener can be a coroutine function. The change is acknowledged when it completes, and calls can overlap.
+        """
+        return self._add_listener(_on_running_loop(listener))
+
+    async def close(self) -> None:
+        """See View.close."""
+        self._request_close()
+        await _in_thread(lambda _: self._join())
+
+    async def __aenter__(self) -> AsyncView:
+        return self
+
+    async def __aexit__(self, *_: Any) -> None:
+        await self.close()

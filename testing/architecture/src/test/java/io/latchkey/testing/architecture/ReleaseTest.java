@@ -31,6 +31,10 @@ class ReleaseTest {
             "admin-ui/vendor/admin-ui.cdx.json",
             "integrations/python/latchkey.py",
             "integrations/python/pyproject.toml",
+            "integrations/python/README.md",
+            "integrations/python/LICENSE",
+            "integrations/python/backend/latchkey_build.py",
+            "integrations/node/build-commonjs.mjs",
             "integrations/node/latchkey.mjs",
             "integrations/node/latchkey.d.mts",
             "integrations/node/package.json");
@@ -107,7 +111,7 @@ class ReleaseTest {
         assertThat(files)
                 .containsKeys(
                         maven + "-javadoc.jar",
-                        "latchkey-1.0.0-py3-none-any.whl",
+                        "latchkey_client-1.0.0-py3-none-any.whl",
                         "latchkey_1.0.0_all.deb",
                         "latchkey-1.0.0-image.tar");
         assertThat(files.get(maven + ".pom"))

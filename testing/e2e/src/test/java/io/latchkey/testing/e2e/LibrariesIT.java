@@ -7,9 +7,13 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +57,63 @@ class LibrariesIT {
     private void all(String command, String answer) throws IOException {
         tell(command);
         drivers.forEach((language, driver) -> driver.awaitSaid(answer + " " + language));
+    }
+
+    @Test
+    void critical_sections_never_overlap_while_servers_are_killed_and_paused() throws Exception {
+        Path log = Files.createFile(dir.resolve("sections"));
+        List<Program> workers = new ArrayList<>();
+        try {
+            for (int i = 0; i < 4; i++) {
+                Program worker = Language.values()[i % 2].driver(
+                        Files.createDirectory(dir.resolve("worker" + i)), cluster.apis(), 10);
+                workers.add(worker);
+                worker.tell("contend " + log);
+            }
+            awaitProgress(workers, log);
+            cluster.program(1).freeze(); // the server that the workers use first
+            try {
+                awaitProgress(workers, log);
+            } finally {
+                cluster.program(1).thaw();
+            }
+            cluster.awaitServing();
+            cluster.program(cluster.leader()).kill();
+            awaitProgress(workers, log);
+
+        } finally {
+            workers.forEach(Program::close);
+        }
+        List<String> events = Files.readAllLines(log);
+        List<String> sections =
+                events.stream().filter(event -> !event.startsWith("valid")).toList();
+        List<Long> tokens = new ArrayList<>();
+        for (String valid :
+                events.stream().filter(event -> event.startsWith("valid")).toList()) {
+            assertThat(sections.get(sections.indexOf(valid.replace("valid", "enter")) + 1))
+                    .as("no other worker enters while a lease is valid")
+                    .isEqualTo(valid.replace("valid", "exit"));
+        }
+        Set<String> all = Set.copyOf(events);
+        sections.stream()
+                .filter(event -> event.startsWith("enter") && all.contains(event.replace("enter", "valid")))
+                .forEach(event -> tokens.add(Long.valueOf(event.split(" ")[1])));
+        assertThat(tokens).isNotEmpty().isSorted().doesNotHaveDuplicates();
+    }
+
+    /** Waits until each worker has completed two more critical sections. */
+    private static void awaitProgress(List<Program> workers, Path log) throws IOException {
+        int start = Files.readAllLines(log).size();
+        for (Program worker : workers) {
+            Waiting.until(
+                    worker + " makes progress",
+                    worker::said,
+                    () -> Files.readAllLines(log).stream()
+                                    .skip(start)
+                                    .filter(event -> event.startsWith("valid") && event.endsWith(" " + worker.pid()))
+                                    .count()
+                            >= 2);
+        }
     }
 
     private void tell(String command) throws IOException {

@@ -2,28 +2,40 @@ package io.latchkey.testing.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Servers end and come back while configuration is published, and no application misses a change. */
 @ThreeServerTestBase
 @Tag("e2e")
 class SubscribersIT {
     private static final int FOLLOWERS = 30;
+    /** Python, Node.js and {@code latchkey sync}. */
+    private static final int HTTP_INSTANCES = 3;
+
     private static final String NAMESPACE = "followed";
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
+    @TempDir
+    Path dir;
+
+    private final List<Program> programs = new ArrayList<>();
     private Cluster cluster;
     private final List<ConfigSubscriberProcess> followers = new ArrayList<>();
 
@@ -35,6 +47,7 @@ class SubscribersIT {
     @AfterEach
     void disconnect() {
         followers.forEach(ConfigSubscriberProcess::close);
+        programs.forEach(Program::close);
     }
 
     /** Numbers that are published between one restart and the next. */
@@ -58,7 +71,7 @@ class SubscribersIT {
                     last.put(node, report);
                     return report.getInteger("applied") == applied
                             && report.getInteger("refused") == refused
-                            && report.getJsonArray("clients").size() == FOLLOWERS;
+                            && report.getJsonArray("clients").size() == FOLLOWERS + HTTP_INSTANCES;
                 }));
     }
 
@@ -95,6 +108,7 @@ class SubscribersIT {
             for (int i = 0; i < FOLLOWERS; i++) {
                 followers.add(new ConfigSubscriberProcess(cluster.servers(), NAMESPACE, i));
             }
+            startHttpInstances();
             int leader = cluster.leader();
             for (int node = 1; node <= cluster.size(); node++) {
                 restart(node, node == leader, publisher);
@@ -108,14 +122,85 @@ class SubscribersIT {
                     () -> mistakes().toString(),
                     () -> followers.stream()
                             .allMatch(follower -> follower.view().snapshot().equals(values)));
-            awaitDelivery(FOLLOWERS, 0);
+            awaitDelivery(FOLLOWERS + HTTP_INSTANCES, 0);
+            assertHttpInstancesHave(values);
             System.out.printf(
                     "%d numbers published while 3 servers restarted; %d ms after the last one all servers know that %d"
                             + " clients have it%n",
                     last, (System.nanoTime() - ended) / 1_000_000, FOLLOWERS);
             assertThat(mistakes()).isEmpty();
             followers.get(0).view().refuse(Publisher.key(last), "too small");
-            awaitDelivery(FOLLOWERS - 1, 1);
+            awaitDelivery(FOLLOWERS + HTTP_INSTANCES - 1, 1);
         }
+        sendGrayReleaseToHttpInstances();
+        distinguishCleanExitsFromACrash();
+    }
+
+    private void startHttpInstances() throws IOException {
+        for (Language language : Language.values()) {
+            Program driver = language.driver(dir, cluster.apis(), 30);
+            programs.add(driver);
+            driver.tell("view " + NAMESPACE);
+        }
+        programs.add(Program.latchkey(
+                dir.resolve("sync.out"),
+                List.of("sync", NAMESPACE, dir.resolve("files").toString(), "--api", cluster.apis())));
+        Waiting.until(
+                "they are instances",
+                () -> programs.stream().allMatch(program -> instance(1, program).isPresent()));
+    }
+
+    private Optional<JsonObject> instance(int node, Program program) {
+        return report(node).getJsonArray("clients", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .filter(client -> client.getString("instance").startsWith(program.pid() + "@"))
+                .findFirst();
+    }
+
+    private void assertHttpInstancesHave(Map<String, String> values) {
+        for (Program driver : programs.subList(0, 2)) {
+            String last =
+                    driver.said().lines().filter(line -> line.startsWith("{")).reduce("", (earlier, later) -> later);
+            assertThat(new JsonObject(last).getMap()).isEqualTo(values);
+        }
+        values.forEach(
+                (key, value) -> assertThat(dir.resolve("files").resolve(key)).hasContent(value));
+    }
+
+    private void sendGrayReleaseToHttpInstances() throws InterruptedException {
+        List<String> start =
+                new ArrayList<>(List.of("gray", "start", NAMESPACE + "/canary", "tweet", "--api", cluster.apis()));
+        for (Program program : programs) {
+            start.addAll(
+                    List.of("--instance", instance(1, program).orElseThrow().getString("instance")));
+        }
+        try (Program gray = Program.latchkey(dir.resolve("gray.out"), start)) {
+            assertThat(gray.awaitEnd()).as(gray.said()).isZero();
+        }
+        programs.subList(0, 2).forEach(driver -> driver.awaitSaid("tweet"));
+        programs.get(2).awaitSaid("canary");
+        awaitDelivery(FOLLOWERS + HTTP_INSTANCES - 1, 1);
+        assertThat(followers)
+                .allSatisfy(
+                        follower -> assertThat(follower.view().get("canary")).isEmpty());
+    }
+
+    private void distinguishCleanExitsFromACrash() throws IOException, InterruptedException {
+        Program python = programs.get(0);
+        Program node = programs.get(1);
+        Program sync = programs.get(2);
+        python.tell("exit");
+        sync.terminate();
+        node.kill();
+        Waiting.until(
+                "each server lists only the crashed instance",
+                () -> report(1).encode(),
+                () -> cluster.nodes()
+                        .allMatch(server -> instance(server, python).isEmpty()
+                                && instance(server, sync).isEmpty()
+                                && instance(server, node)
+                                        .filter(client ->
+                                                client.getString("state").equals("offline"))
+                                        .isPresent()));
     }
 }

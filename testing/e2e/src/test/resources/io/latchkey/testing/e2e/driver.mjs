@@ -1,7 +1,8 @@
 // Does with latchkey.mjs what it is told line by line, for the servers and the session's length in its arguments.
+import { appendFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
-import { Client } from "latchkey";
+import { Client, LeaseLostError, UnavailableError } from "latchkey";
 
 const client = new Client(process.argv[2], { sessionTimeout: process.argv[3] * 1000 });
 const leases = new Map();
@@ -26,6 +27,21 @@ const does = {
     const lease = leases.get(name);
     for (let left = lease.remaining(), now; (now = lease.remaining()) <= left; left = now) await pause(10);
     console.log("renewed", name);
+  },
+  // appends each entry to and exit from the critical section to the file
+  async contend(file) {
+    const work = async (lease) => {
+      const log = (event) => appendFileSync(file, `${event} ${lease.token} ${process.pid}\n`);
+      log("enter");
+      await pause(20);
+      log("exit");
+      if (lease.valid()) log("valid");
+    };
+    for (;;) {
+      await client.withLock("contended", work).catch((e) => {
+        if (!(e instanceof UnavailableError || e instanceof LeaseLostError)) throw e;
+      });
+    }
   },
   async release(name) {
     await leases.get(name).release();

@@ -1,6 +1,8 @@
 """Does with latchkey.py what it is told line by line, for the servers and the session's length in its arguments."""
 
+import contextlib
 import json
+import os
 import sys
 import time
 
@@ -31,6 +33,17 @@ for line in sys.stdin:
             left = leases[name].remaining()
             time.sleep(0.01)
         say("renewed", name)
+    elif what == "exit":
+        break
+    elif what == "contend":  # appends each entry to and exit from the critical section to the file
+        log = os.open(name, os.O_WRONLY | os.O_APPEND | os.O_CREAT)
+        while True:
+            with contextlib.suppress(latchkey.UnavailableError), client.lock("contended").acquire() as lease:
+                os.write(log, f"enter {lease.token} {os.getpid()}\n".encode())
+                time.sleep(0.02)
+                os.write(log, f"exit {lease.token} {os.getpid()}\n".encode())
+                if lease.valid():
+                    os.write(log, f"valid {lease.token} {os.getpid()}\n".encode())
     elif what == "release":
         leases.pop(name).release()
         say("released", name)

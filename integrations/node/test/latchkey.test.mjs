@@ -1,0 +1,231 @@
+// Tests against the server in LATCHKEY_API. Run with: node test/latchkey.test.mjs
+// The process exits only if no test leaves a handle open.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import net from "node:net";
+import { test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
+import * as latchkey from "../latchkey.mjs";
+
+const API = process.env.LATCHKEY_API;
+const LONG = 120_000; // no wait that is expected to succeed should time out on a loaded machine
+const SILENCE = "";
+const status = (code) => `HTTP/1.1 ${code} Error\r\nContent-Length: 0\r\n\r\n`;
+
+async function api(method, path, body) {
+  const request = { method, headers: { "Content-Type": "application/json" }, body: body && JSON.stringify(body) };
+  const response = await fetch(`${API}/api/v1/${path}`, request);
+  const text = await response.text();
+  assert.ok(response.ok, text);
+  return JSON.parse(text || "null");
+}
+
+async function until(condition) {
+  for (const end = performance.now() + LONG; !(await condition()); await pause(20)) {
+    assert.ok(performance.now() < end, `still false: ${condition}`);
+  }
+}
+
+/** Runs a test with a unique lock and namespace name, and closes its clients and proxies. */
+function scenario(title, body) {
+  test(title, async () => {
+    const name = "node-" + randomUUID();
+    const cleanups = [];
+    const logged = [];
+    const logger = { warn: (line) => logged.push(line), error: (line) => logged.push(line) };
+    const connect = (url = API, options = {}) => {
+      const client = new latchkey.Client(url, { sessionTimeout: 30_000, patience: LONG, logger, ...options });
+      cleanups.unshift(() => client.close());
+      return client;
+    };
+    /** Forwards to the server, unless `rule(request)` returns a response or SILENCE. */
+    const proxy = async (rule) => {
+      const server = net.createServer((socket) => {
+        socket.on("error", () => socket.destroy());
+        socket.once("data", (request) => {
+          const response = rule(String(request));
+          if (response !== undefined) return socket.write(response);
+          const upstream = net.connect(new URL(API).port, new URL(API).hostname);
+          upstream.on("error", () => socket.destroy()).write(request);
+          socket.on("close", () => upstream.destroy()).pipe(upstream).pipe(socket);
+        });
+      });
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      cleanups.push(() => server.close());
+      return `http://127.0.0.1:${server.address().port}`;
+    };
+    const queued = (length) =>
+      until(async () => {
+        const { locks } = await api("GET", `locks?path=/locks/${name}&consistency=linearizable`);
+        return (locks[0] ? locks[0].holders.length + locks[0].waiting : 0) === length;
+      });
+    const states = (...expected) =>
+      until(async () => {
+        const { clients } = await api("GET", `namespaces/${name}/delivery`);
+        return String(clients.map((each) => each.state)) === String(expected);
+      });
+    const client = connect();
+    const publish = (key, value) => client.publish(`${name}/${key}`, value);
+    try {
+      await body({ name, client, connect, proxy, queued, states, publish, logged });
+    } finally {
+      for (const cleanup of cleanups) await cleanup();
+    }
+  });
+}
+
+scenario("withLock returns the result, and releases the lock after a failure", async ({ name, client }) => {
+  const first = await client.withLock(name, async (lease) => lease);
+  assert.ok(first.signal.aborted);
+  await assert.rejects(client.withLock(name, () => Promise.reject(new RangeError())), RangeError);
+  assert.ok((await client.lock(name).acquire()).token > first.token);
+});
+
+scenario("shared holders exclude only an exclusive one", async ({ name, client, queued }) => {
+  const readers = await Promise.all([1, 2].map(() => client.lock(name, { shared: true }).acquire()));
+  const writer = client.lock(name).acquire();
+  await queued(3);
+  await Promise.all([...readers.map((lease) => lease.release()), writer]);
+});
+
+scenario("an aborted wait leaves the queue", async ({ name, client, queued }) => {
+  await client.lock(name).acquire();
+  const controller = new AbortController();
+  const waiter = client.lock(name).acquire({ signal: controller.signal });
+  await queued(2);
+  controller.abort();
+  await assert.rejects(waiter, { name: "AbortError" });
+  await queued(1);
+});
+
+scenario("close cancels waits and releases locks", async ({ name, client, queued }) => {
+  const lease = await client.lock(name).acquire();
+  const waiter = assert.rejects(client.lock(name).acquire(), latchkey.CancelledError);
+  await queued(2);
+  await Promise.all([client.close(), waiter]);
+  assert.equal(lease.valid(), false);
+  await queued(0);
+});
+
+scenario("timeouts hold without a server", async ({ name, connect, proxy }) => {
+  const checks = ["http://127.0.0.1:1", await proxy(() => SILENCE)].flatMap((url) => {
+    const client = new latchkey.Client(url, { patience: Infinity }); // never closed, so a leak would block the exit
+    return [client.lock(name).tryAcquire(100), client.view(name).ready(100), connect(url).election(name).campaign({ timeout: 100 })];
+  });
+  await Promise.all(checks.map((call) => assert.rejects(call, latchkey.UnavailableError)));
+});
+
+scenario("one unresponsive connection does not cost the lock", async ({ name, connect, proxy }) => {
+  let heartbeats = 0;
+  const url = await proxy((request) => (request.includes("/keep-alive") && ++heartbeats === 1 ? SILENCE : undefined));
+  const lease = await connect(url, { sessionTimeout: 10_000 }).lock(name).acquire();
+  await until(() => heartbeats > 1 || !lease.valid());
+  assert.ok(heartbeats > 1);
+});
+
+scenario("a loss states its reason, aborts the signal and fails withLock", async ({ name, connect, proxy, logged }) => {
+  const url = await proxy((request) => (request.includes("/keep-alive") ? status(401) : undefined));
+  const work = (lease) => {
+    lease.onLost(() => Promise.reject(new Error("broken callback")));
+    return once(lease.signal, "abort");
+  };
+  const lost = { name: "LeaseLostError", message: /heartbeat was rejected.*401/ };
+  await assert.rejects(connect(url, { sessionTimeout: 4000 }).withLock(name, work), lost);
+  await until(() => logged.some((line) => line.includes("broken callback")));
+});
+
+scenario("a grant after a failed request is confirmed", async ({ name, connect, proxy }) => {
+  let requests = 0;
+  const url = await proxy((request) => (request.includes("/acquire") && ++requests === 1 ? status(503) : undefined));
+  await connect(url).lock(name).acquire();
+  assert.ok(requests >= 3);
+});
+
+scenario("publishing checks the version", async ({ name, client }) => {
+  const key = name + "/pool.max";
+  assert.equal(await client.read(key), null);
+  assert.equal(await client.publish(key, "20", { ifVersion: 0 }), 1);
+  await assert.rejects(client.publish(key, "30", { ifVersion: 0 }), latchkey.VersionConflictError);
+  assert.equal(await client.publish(key, "30", { ifVersion: 1 }), 2);
+  assert.deepEqual(await client.read("/config/" + key), { value: "30", version: 2 });
+});
+
+scenario("a write with an unknown outcome is not repeated", async ({ name, connect, proxy }) => {
+  let requests = 0;
+  const url = await proxy(() => ++requests && status(503));
+  await assert.rejects(connect(url).publish(name + "/key", "1"), { kind: "outcome-unknown" });
+  assert.equal(requests, 1);
+});
+
+scenario("prefixes are spelled as in the CLI", async ({ name, client, publish }) => {
+  await publish("db/url", "x");
+  await publish("db2", "y");
+  for (const prefix of [`${name}/db`, `${name}/db/`, `/config/${name}/db`]) {
+    assert.deepEqual((await client.view(prefix).ready(Infinity)).snapshot(), { url: "x" });
+  }
+  for (const prefix of ["", "/orders", "orders//db", "orders/../db"]) assert.throws(() => client.view(prefix), TypeError);
+  await assert.rejects(client.view(name + "/db2").ready(LONG), /is a key/);
+});
+
+scenario("typed getters convert or refuse", async ({ name, client, publish, states }) => {
+  const values = { f: "1.5", b: "TRUE", d: "250ms", iso: "PT1M30S", j: "[1]", i: " 7\n" };
+  for (const [key, value] of Object.entries(values)) await publish(key, value);
+  const view = await client.view(name).ready(LONG);
+  assert.deepEqual([view.getInt("i"), view.getNumber("f"), view.getBoolean("b"), view.getJson("j")], [7, 1.5, true, [1]]);
+  assert.deepEqual([view.getDuration("d"), view.getDuration("iso"), view.getInt("no", 3)], [250, 90_000, 3]);
+  assert.throws(() => view.getBoolean("i"), latchkey.InvalidValueError);
+  await states("refused");
+  view.accept("i");
+  await states("applied");
+});
+
+scenario("an async listener delays the acknowledgment, and its failure refuses", async ({ name, client, publish, states }) => {
+  const view = await client.view(name).ready(LONG);
+  const calls = [];
+  const remove = view.onChange(() => new Promise((resolve, reject) => calls.push({ resolve, reject })));
+  await publish("key", "1");
+  await until(() => calls.length === 1);
+  await publish("key", "2");
+  await until(() => calls.length === 2);
+  await states("pending");
+  calls[0].resolve();
+  calls[1].reject(new Error("too small"));
+  await states("refused");
+  remove();
+  await publish("key", "3");
+  await states("applied");
+  await view.close();
+  await states();
+});
+
+scenario("a gray release reaches the instance with the label", async ({ name, connect, publish, states }) => {
+  await publish("key", "1");
+  const open = (zone) => connect(API, { owner: zone, labels: { zone } }).view(name).ready(LONG);
+  const views = [await open("a"), await open("b")];
+  await api("POST", `namespaces/${name}/gray`, { labels: { zone: "b" }, changes: [{ key: "key", value: "2" }] });
+  await states("applied", "gray");
+  assert.deepEqual(views.map((view) => view.get("key")), ["1", "2"]);
+  await api("DELETE", `namespaces/${name}/gray/1`);
+  await states("applied", "applied");
+  assert.equal(views[1].get("key"), "1");
+});
+
+scenario("a view is stale during an outage and recovers", async ({ name, connect, proxy, publish }) => {
+  let response;
+  const view = await connect(await proxy(() => response), { patience: Infinity }).view(name).ready(LONG);
+  response = status(503);
+  await publish("key", "1"); // ends the long poll in flight
+  await until(() => view.state === "STALE");
+  response = undefined;
+  await until(() => view.state === "LIVE" && view.get("key") === "1");
+});
+
+scenario("a view works with a server that predates subscriptions", async ({ name, connect, proxy, publish }) => {
+  await publish("db/a", "1");
+  const url = await proxy((request) => (request.includes("/subscriptions") ? status(405) : undefined));
+  const view = await connect(url).view(name + "/db").ready(LONG);
+  await publish("db2", "other");
+  await publish("db/b", "2");
+  await until(() => JSON.stringify(view.snapshot()) === '{"a":"1","b":"2"}');
+});

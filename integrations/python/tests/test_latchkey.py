@@ -1,0 +1,315 @@
+"""Tests against the server in $LATCHKEY_API. Run from integrations/python: python3 -m unittest discover tests"""
+
+import asyncio
+import contextlib
+import json
+import logging
+import math
+import os
+import queue
+import socket
+import socketserver
+import threading
+import time
+import unittest
+import urllib.request
+import uuid
+import warnings
+from urllib.parse import urlsplit
+
+import latchkey
+
+API = os.environ["LATCHKEY_API"]
+LONG = 120  # no wait that is expected to succeed should time out on a loaded machine
+NOWHERE = "http://127.0.0.1:1"
+NOT_ALLOWED = b"HTTP/1.1 405 Method Not Allowed\r\nContent-Length: 0\r\n\r\n"
+UNAUTHORIZED = b"HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n"
+UNAVAILABLE = b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"
+SILENCE = b""
+
+logging.getLogger("latchkey").addHandler(logging.NullHandler())
+
+
+def api(method, path, body=None):
+    data = body and json.dumps(body).encode()
+    request = urllib.request.Request(f"{API}/api/v1/{path}", data, {"Content-Type": "application/json"}, method=method)
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
+        return json.loads(response.read() or "null")
+
+
+def until(condition):
+    end = time.monotonic() + LONG
+    while not condition():
+        assert time.monotonic() < end, "the condition did not become true"
+        time.sleep(0.02)
+
+
+def library_threads():
+    return [thread.name for thread in threading.enumerate() if thread.name.startswith("latchkey")]
+
+
+class Proxy(socketserver.ThreadingTCPServer):
+    """Forwards to the server, unless `rule(request)` returns a response or SILENCE."""
+
+    daemon_threads = True
+
+    def __init__(self, rule):
+        super().__init__(("127.0.0.1", 0), None)
+        self.rule = rule
+        self.url = f"http://127.0.0.1:{self.server_address[1]}"
+        threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
+
+    def finish_request(self, client, _):
+        with contextlib.suppress(OSError):
+            request = client.recv(65536)
+            response = self.rule(request)
+            if response is not None:
+                client.sendall(response)
+                client.recv(1)
+                return
+            with socket.create_connection((urlsplit(API).hostname, urlsplit(API).port)) as server:
+                server.sendall(request)
+                threading.Thread(target=self.copy, args=(client, server), daemon=True).start()
+                self.copy(server, client)
+
+    @staticmethod
+    def copy(source, target):
+        with contextlib.suppress(OSError):
+            for data in iter(lambda: source.recv(65536), b""):
+                target.sendall(data)
+            target.shutdown(socket.SHUT_WR)
+
+
+class Base(unittest.TestCase):
+    def setUp(self):
+        self.name = "python-" + uuid.uuid4().hex
+        self.addCleanup(until, lambda: not library_threads())
+        self.client = self.connect()
+
+    def connect(self, url=API, **options):
+        client = latchkey.Client(url, **{"session_timeout": 30, "patience": LONG, **options})
+        self.addCleanup(client.close)
+        return client
+
+    def proxy(self, rule):
+        proxy = Proxy(rule)
+        self.addCleanup(proxy.server_close)
+        self.addCleanup(proxy.shutdown)
+        return proxy
+
+    def queue_length(self):
+        locks = api("GET", f"locks?path=/locks/{self.name}&consistency=linearizable")["locks"]
+        return sum(len(lock["holders"]) + lock["waiting"] for lock in locks)
+
+    def instances(self):
+        return api("GET", f"namespaces/{self.name}/delivery")["clients"]
+
+    def await_states(self, *states):
+        until(lambda: [each["state"] for each in self.instances()] == list(states))
+
+    def fork(self, child):
+        """Runs a function in a child process and asserts that it returns true."""
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore", DeprecationWarning)  # forking with threads is the subject
+            pid = os.fork()
+        if pid == 0:
+            try:
+                os._exit(0 if child() else 1)
+            finally:
+                os._exit(2)
+        self.assertEqual(os.waitpid(pid, 0)[1], 0)
+
+
+class LockTest(Base):
+    def test_with_releases_and_a_timeout_raises(self):
+        with self.client.lock(self.name, timeout=LONG) as lease:
+            with self.assertRaises((latchkey.LockTimeoutError, latchkey.UnavailableError)):
+                self.client.lock(self.name, timeout=0.1).__enter__()
+        self.assertFalse(lease.valid())
+        self.assertGreater(self.client.lock(self.name).acquire().token, lease.token)
+
+    def test_shared_holders_exclude_only_an_exclusive_one(self):
+        with self.client.lock(self.name, shared=True), self.client.lock(self.name, shared=True):
+            writer = threading.Thread(target=lambda: self.client.lock(self.name).acquire().release())
+            writer.start()
+            until(lambda: self.queue_length() == 3)
+        writer.join()
+
+    def test_a_lease_is_not_valid_in_a_forked_child(self):
+        lease = self.client.lock(self.name).acquire()
+        self.fork(lambda: not lease.valid() and lease.release() is None)
+        self.assertTrue(lease.valid())
+        self.assertEqual(self.queue_length(), 1)
+
+    def test_timeouts_hold_without_a_server(self):
+        for url in NOWHERE, self.proxy(lambda request: SILENCE).url:
+            client = self.connect(url, patience=math.inf)
+            self.assertRaises(latchkey.UnavailableError, client.lock(self.name).try_acquire, 0.1)
+            self.assertRaises(latchkey.UnavailableError, client.view(self.name).ready, 0.1)
+            until(lambda: not library_threads())
+
+    def test_one_unresponsive_connection_does_not_cost_the_lock(self):
+        heartbeats = []
+
+        def drop_the_first_heartbeat(request):
+            if b"/keep-alive" in request:
+                heartbeats.append(request)
+                return SILENCE if len(heartbeats) == 1 else None
+
+        lease = self.connect(self.proxy(drop_the_first_heartbeat).url, session_timeout=10).lock(self.name).acquire()
+        until(lambda: len(heartbeats) > 1 or not lease.valid())
+        self.assertGreater(len(heartbeats), 1)
+
+    def test_a_loss_states_its_reason_and_fails_the_block(self):
+        proxy = self.proxy(lambda request: UNAUTHORIZED if b"/keep-alive" in request else None)
+        reasons = queue.Queue()
+        with self.assertRaisesRegex(latchkey.LeaseLostError, "heartbeat was rejected.*401"):
+            with self.connect(proxy.url, session_timeout=4).lock(self.name) as lease:
+                lease.on_lost(reasons.put)
+                self.assertIn("401", reasons.get(timeout=LONG))
+
+    def test_a_grant_after_a_failed_request_is_confirmed(self):
+        requests = []
+
+        def fail_the_first(request):
+            if b"/acquire" in request:
+                requests.append(request)
+                return UNAVAILABLE if len(requests) == 1 else None
+
+        self.connect(self.proxy(fail_the_first).url).lock(self.name).acquire()
+        self.assertGreaterEqual(len(requests), 3)
+
+    def test_close_cancels_waits_and_releases_locks(self):
+        lease = self.client.lock(self.name).acquire()
+        other = self.connect()
+        closer = threading.Thread(target=lambda: (until(lambda: self.queue_length() == 2), other.close()))
+        closer.start()
+        self.assertRaises(latchkey.CancelledError, other.lock(self.name).acquire)
+        closer.join()
+        self.client.close()
+        self.assertFalse(lease.valid())
+        until(lambda: self.queue_length() == 0)
+
+    def test_a_cancelled_task_leaves_the_queue(self):
+        async def main():
+            async with latchkey.AsyncClient(API, session_timeout=30, patience=LONG) as client:
+                async with client.lock(self.name):
+                    waiter = asyncio.ensure_future(client.lock(self.name).acquire())
+                    await asyncio.get_running_loop().run_in_executor(None, until, lambda: self.queue_length() == 2)
+                    waiter.cancel()
+                    await asyncio.wait([waiter])
+                    until(lambda: self.queue_length() == 1)
+                self.assertTrue((await client.lock(self.name).acquire()).valid())
+
+        asyncio.run(main())
+
+
+class ConfigTest(Base):
+    def publish(self, key, value):
+        return self.client.publish(f"{self.name}/{key}", value)
+
+    def test_publishing_checks_the_version(self):
+        key = self.name + "/pool.max"
+        self.assertIsNone(self.client.read(key))
+        self.assertEqual(self.client.publish(key, "20", if_version=0), 1)
+        self.assertRaises(latchkey.VersionConflictError, self.client.publish, key, "30", if_version=0)
+        self.assertEqual(self.client.publish(key, "30", if_version=1), 2)
+        self.assertEqual(self.client.read("/config/" + key), ("30", 2))
+
+    def test_a_write_with_an_unknown_outcome_is_not_repeated(self):
+        requests = []
+        client = self.connect(self.proxy(lambda request: requests.append(request) or UNAVAILABLE).url)
+        with self.assertRaises(latchkey.UnavailableError) as caught:
+            client.publish(self.name + "/key", "1")
+        self.assertEqual((caught.exception.kind, len(requests)), ("outcome-unknown", 1))
+
+    def test_prefixes_are_spelled_as_in_the_cli(self):
+        self.publish("db/url", "x")
+        self.publish("db2", "y")
+        for prefix in "{}/db", "{}/db/", "/config/{}/db":
+            self.assertEqual(self.client.view(prefix.format(self.name)).ready(LONG).snapshot(), {"url": "x"})
+        for prefix in "", "/orders", "orders//db", "orders/../db":
+            self.assertRaises(ValueError, self.client.view, prefix)
+        self.assertRaisesRegex(latchkey.LatchkeyError, "is a key", self.client.view(self.name + "/db2").ready, LONG)
+
+    def test_typed_getters_convert_or_refuse(self):
+        for key, value in {"f": "1.5", "b": "TRUE", "d": "250ms", "iso": "PT1M30S", "j": "[1]", "i": " 7\n"}.items():
+            self.publish(key, value)
+        view = self.client.view(self.name).ready(LONG)
+        self.assertEqual(
+            [view.get_int("i"), view.get_float("f"), view.get_bool("b"), view.get_json("j"), view.get_int("no", 3)],
+            [7, 1.5, True, [1], 3],
+        )
+        self.assertEqual([view.get_duration("d"), view.get_duration("iso")], [0.25, 90])
+        self.assertRaises(latchkey.InvalidValueError, view.get_bool, "i")
+        self.await_states("refused")
+        view.accept("i")
+        self.await_states("applied")
+
+    def test_a_failing_listener_refuses_the_change_and_updates_continue(self):
+        view = self.client.view(self.name).ready(LONG)
+        remove = view.on_change(lambda before, now: exit(1))
+        self.publish("key", "1")
+        self.await_states("refused")
+        remove()
+        self.publish("key", "2")
+        self.await_states("applied")
+        self.assertEqual(view.get("key"), "2")
+        view.close()
+        self.await_states()
+
+    def test_a_gray_release_reaches_the_instance_with_the_label(self):
+        self.publish("key", "1")
+        views = [self.connect(owner=zone, labels={"zone": zone}).view(self.name).ready(LONG) for zone in "ab"]
+        gray = {"labels": {"zone": "b"}, "changes": [{"key": "key", "value": "2"}]}
+        api("POST", f"namespaces/{self.name}/gray", gray)
+        self.await_states("applied", "gray")
+        self.assertEqual([view.get("key") for view in views], ["1", "2"])
+        api("DELETE", f"namespaces/{self.name}/gray/1")
+        self.await_states("applied", "applied")
+        self.assertEqual(views[1].get("key"), "1")
+
+    def test_a_view_continues_in_a_forked_child_as_another_instance(self):
+        view = self.client.view(self.name).ready(LONG)
+
+        def child():
+            self.publish("key", "1")
+            self.await_states("applied", "applied")
+            return view.get("key") == "1" and len({each["instance"] for each in self.instances()}) == 2
+
+        self.fork(child)
+
+    def test_a_view_is_stale_during_an_outage_and_recovers(self):
+        proxy = self.proxy(lambda request: None)
+        view = self.connect(proxy.url, patience=math.inf).view(self.name).ready(LONG)
+        proxy.rule = lambda request: UNAVAILABLE
+        self.publish("key", "1")  # ends the long poll in flight
+        until(lambda: view.state == "STALE")
+        proxy.rule = lambda request: None
+        until(lambda: view.state == "LIVE" and view.get("key") == "1")
+
+    def test_a_view_works_with_a_server_that_predates_subscriptions(self):
+        self.publish("db/a", "1")
+        proxy = self.proxy(lambda request: NOT_ALLOWED if b"/subscriptions" in request else None)
+        view = self.connect(proxy.url).view(self.name + "/db").ready(LONG)
+        self.publish("db2", "other")
+        self.publish("db/b", "2")
+        until(lambda: view.snapshot() == {"a": "1", "b": "2"})
+
+    def test_an_async_listener_delays_the_acknowledgment(self):
+        async def main():
+            called, proceed = asyncio.Event(), asyncio.Event()
+
+            async def listener(before, now):
+                called.set()
+                await proceed.wait()
+
+            async with latchkey.AsyncClient(API, patience=LONG) as client:
+                (await client.view(self.name).ready(LONG)).on_change(listener)
+                await client.publish(self.name + "/key", "1")
+                await called.wait()
+                self.await_states("pending")
+                proceed.set()
+                await asyncio.get_running_loop().run_in_executor(None, self.await_states, "applied")
+
+        asyncio.run(main())

@@ -1,0 +1,85 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the test suites of the Python and Node.js libraries, and uses their packages outside the checkout. */
+@Tag("e2e")
+class LibraryPackagesIT {
+    private static final Path PYTHON = Repository.ROOT.resolve("integrations/python");
+    private static final Path NODE = Repository.ROOT.resolve("integrations/node");
+
+    @TempDir
+    Path dir;
+
+    private Program start(String name, String script, String api) {
+        Stream.of("python3", "node", "npm").forEach(Tools::require);
+        Map<String, String> environment = Map.of(
+                "LATCHKEY_API",
+                api,
+                "PYTHONDONTWRITEBYTECODE",
+                "1",
+                "PYTHON",
+                PYTHON.toString(),
+                "NODE",
+                NODE.toString(),
+                "WORK",
+                dir.toString());
+        return Program.start(dir.resolve(name + ".out"), List.of("bash", "-euc", script), environment);
+    }
+
+    private static void assertSucceeds(Program program) throws InterruptedException {
+        assertThat(program.awaitEnd()).as(program.said()).isZero();
+    }
+
+    @Test
+    void the_test_suites_pass() throws Exception {
+        try (Cluster cluster = Cluster.started(dir, 1);
+                Program python = start("python", "cd \"$PYTHON\"; python3 -m unittest discover tests", cluster.api(1));
+                Program node = start("node", "node \"$NODE/test/latchkey.test.mjs\"", cluster.api(1))) {
+            assertSucceeds(python);
+            assertSucceeds(node);
+        }
+    }
+
+    @Test
+    void the_wheel_of_a_pre_release_is_a_typed_package() throws Exception {
+        try (Program program = start("wheel", """
+                cd "$WORK"
+                PYTHONPATH=$PYTHON/backend python3 -c 'import latchkey_build; latchkey_build.write_wheel(".", "1.0.0-rc.1")'
+                python3 -m zipfile -e latchkey_client-1.0.0rc1-py3-none-any.whl .
+                test -f latchkey/py.typed
+                python3 -c 'import latchkey; latchkey.AsyncClient()'
+                """, "")) {
+            assertSucceeds(program);
+        }
+    }
+
+    @Test
+    void the_npm_package_has_the_same_exports_in_commonjs() throws Exception {
+        try (Program program = start("npm", """
+                cd "$WORK"
+                cp -r "$NODE" source
+                mkdir -p node_modules/latchkey
+                npm pack --silent --cache cache ./source
+                tar -xzf latchkey-*.tgz -C node_modules/latchkey --strip-components=1
+                (cd node_modules/latchkey && ls README.md LICENSE latchkey.d.cts)
+                node -e 'import("latchkey").then((esm) => {
+                  assert.match(require.resolve("latchkey"), /cjs$/);
+                  assert.deepEqual(Object.keys(require("latchkey")).sort(), Object.keys(esm));
+                  new (require("latchkey").Client)().lock("report");
+                })'
+                """, "")) {
+            assertSucceeds(program);
+        }
+    }
+}
