@@ -141,7 +141,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
             requests.add(new Request.Delete(key.historyPath(), Request.ANY_VERSION));
         }
 
-        private static void require(WriteCondition condition, ConfigKey key, ConfigKeyEntry present) {
+        private static void require(WriteCondition condition, ConfigKey key, @Nullable ConfigKeyEntry present) {
             if (condition.holds(present)) {
                 return;
             }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A namespace at a point in time, reconstructed from its revisions, including those that predate releases. It never
@@ -68,7 +69,7 @@ public final class PointInTimeView {
      * @return null if it did not exist
      * @throws ConfigWriteException if its state is no longer known
      */
-    public ConfigKeyEntry get(ConfigKey key) {
+    public @Nullable ConfigKeyEntry get(ConfigKey key) {
         int version = versionOf(key);
         if (version == NOW) {
             return center.get(key);

@@ -2,6 +2,7 @@ package io.latchkey.server.config;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A precondition for changing a key.
@@ -57,7 +58,7 @@ public record WriteCondition(ConditionType kind, Set<Integer> versions) {
     }
 
     /** @param present the current entry, or null if the key does not exist */
-    public boolean holds(ConfigKeyEntry present) {
+    public boolean holds(@Nullable ConfigKeyEntry present) {
         return switch (kind) {
             case NONE -> true;
             case ABSENT -> present == null;

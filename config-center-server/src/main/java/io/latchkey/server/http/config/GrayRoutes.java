@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for gray releases, which deliver changes to selected instances first. */
 public record GrayRoutes(HttpLoopContext loop) {
@@ -114,7 +115,7 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the published value and its author. */
-    private static JsonObject published(ConfigKeyEntry live) {
+    private static JsonObject published(@Nullable ConfigKeyEntry live) {
         return live == null
                 ? ApiJson.value(null).put("version", 0)
                 : ApiJson.value(live.value())
