@@ -191,7 +191,7 @@ final class ApiRouter {
             try {
                 endpoint.action().perform(new ApiRequest(context, endpoint));
             } catch (RuntimeException e) {
-                Responses.fail(context, ProblemException.of(e, endpoint.writes()));
+                Responses.fail(context, ProblemException.of(e, endpoint.changesData()));
             }
         });
     }

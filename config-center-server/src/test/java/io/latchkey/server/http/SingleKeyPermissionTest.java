@@ -54,6 +54,30 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void a_subscription_receives_only_readable_keys_and_reloads_when_that_changes() {
+        String namespace = "/api/v1/namespaces/scoped";
+        for (String key : List.of("open", "vault")) {
+            call(HttpMethod.PUT, namespace + "/keys/" + key, key.equals("open") ? "1" : WORD, "Authorization", admin);
+        }
+        post(
+                namespace + "/gray",
+                new JsonObject("{\"instances\": [\"a\"], \"changes\": [{\"key\": \"new\", \"value\": \"zebra\"}]}"),
+                admin);
+        String reader = somebody("subscriber", "read scoped/open");
+        JsonObject poll =
+                new JsonObject().put("id", "subscriber").put("sequence", 1).put("instance", "a");
+        String first = post(namespace + "/subscriptions", poll, reader).body();
+        assertThat(first).contains("\"open\"").doesNotContain(WORD, "vault");
+        assertThat(post(namespace + "/subscriptions", poll.copy().put("prefix", "vault"), reader)
+                        .statusCode())
+                .isEqualTo(403);
+
+        put("/api/v1/access/roles/of-subscriber", new JsonObject("{\"rules\": [\"read scoped/\"]}"), admin);
+        poll.put("sequence", 2).put("cursor", new JsonObject(first).getString("cursor"));
+        assertThat(post(namespace + "/subscriptions", poll, reader).body()).contains("\"vault\"", "\"new\"");
+    }
+
+    @Test
     void he_is_told_nothing_by_the_way() throws Exception {
         fill();
         String reader = somebody("reads-one", "read orders/pool.max");

@@ -114,7 +114,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
 
     private void fail(Throwable failure) {
         stop();
-        request.respond(Future.failedFuture(ProblemException.of(failure, false)));
+        request.respond(Future.failedFuture(failure));
     }
 
     private void respond(boolean complete) {

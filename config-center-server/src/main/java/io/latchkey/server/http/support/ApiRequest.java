@@ -364,13 +364,13 @@ public final class ApiRequest {
             if (!response.headers().contains("Content-Type")) {
                 response.putHeader("Content-Type", RequestBodyType.JSON_TYPE);
             }
-            Responses.end(context, body, endpoint.writes() || endpoint.essential());
+            Responses.end(context, body, endpoint.changesData() || endpoint.essential());
         }
     }
 
     void fail(Throwable failure) {
         RequestTrace.of(context)
-                .runWith(() -> Responses.fail(context, ProblemException.of(failure, endpoint.writes())));
+                .runWith(() -> Responses.fail(context, ProblemException.of(failure, endpoint.changesData())));
     }
 
     /** Validates lock and election names. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.security.authz.Action;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,11 @@ public record Endpoint(
                         .replaceAll("\\{(key|lock|election|operation)}", ".+")
                         .replaceAll("\\{\\w+}", "[^/]+"),
                 path);
+    }
+
+    /** Returns false for a GET, and for a query that uses POST only to send a body. */
+    public boolean changesData() {
+        return writes() && !(permission.kind() == RequiredPermission.Coverage.SOME && permission.verb() == Action.READ);
     }
 
     public boolean writes() {

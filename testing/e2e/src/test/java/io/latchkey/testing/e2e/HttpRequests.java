@@ -156,7 +156,7 @@ final class HttpRequests {
     }
 
     private static String parameter(String operation, String method, String name, Sample s) {
-        boolean reads = method.equals("get");
+        boolean reads = method.equals("get") || operation.equals("pollSubscription");
         return switch (name) {
             case "namespace" ->
                 operation.endsWith("Namespace") && !reads && !method.equals("post")
