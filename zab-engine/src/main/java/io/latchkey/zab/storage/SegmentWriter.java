@@ -298,7 +298,7 @@ final class SegmentWriter implements AutoCloseable {
         /** The path for an event loop to open, or null if that is not possible. */
         private @Nullable Path path;
 
-        private AsyncFile onLoop;
+        private @Nullable AsyncFile onLoop;
         /** Starts with the first incomplete block. */
         private final ByteBuffer buffer =
                 ByteBuffer.allocateDirect(BUFFER_BYTES + BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
