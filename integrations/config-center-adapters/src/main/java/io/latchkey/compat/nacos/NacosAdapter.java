@@ -22,6 +22,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -32,7 +33,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,6 +218,7 @@ public final class NacosAdapter implements CompatAdapter {
     private Future<Boolean> publish(ApiRequest request) {
         return change(
                 request,
+                UnsupportedWriteParameters::reject,
                 (tree, caller) -> configs.publish(
                         tree,
                         caller,
@@ -222,21 +227,34 @@ public final class NacosAdapter implements CompatAdapter {
                                 parameter(request, "content"),
                                 Objects.requireNonNullElse(
                                         request.header(MD5_CONDITION), parameter(request, MD5_CONDITION)),
-                                Objects.requireNonNullElse(request.header("betaIps"), "") + parameter(request, "tag"),
-                                parameter(request, "encryptedDataKey"),
                                 parameter(request, "type"))));
     }
 
     private Future<Boolean> remove(ApiRequest request) {
         return change(
                 request,
-                (tree, caller) -> configs.remove(tree, caller, key(request).toConfigKey(), parameter(request, "tag")));
+                UnsupportedWriteParameters::rejectForDeletion,
+                (tree, caller) -> configs.remove(tree, caller, key(request).toConfigKey()));
     }
 
     private Future<Boolean> change(
-            ApiRequest request, BiFunction<DataTree, AuthenticatedCaller, Future<Boolean>> change) {
+            ApiRequest request,
+            Consumer<UnaryOperator<String>> parameterCheck,
+            BiFunction<DataTree, AuthenticatedCaller, Future<Boolean>> change) {
         return contents.syncedTree()
-                .compose(tree -> signIn.authenticate(request, tree).compose(caller -> change.apply(tree, caller)));
+                .compose(tree -> signIn.authenticate(request, tree).compose(caller -> {
+                    parameterCheck.accept(name -> anyValue(request, name));
+                    return change.apply(tree, caller);
+                }));
+    }
+
+    /** Joins the values in the query, the form and the headers, so that an empty one cannot hide another. */
+    private static String anyValue(ApiRequest request, String name) {
+        HttpServerRequest http = request.context().request();
+        return Stream.of(http.params(), http.formAttributes(), http.headers())
+                .flatMap(values -> values.getAll(name).stream())
+                .distinct()
+                .collect(Collectors.joining());
     }
 
     // Change notifications.

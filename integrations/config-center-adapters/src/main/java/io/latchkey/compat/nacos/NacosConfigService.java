@@ -46,18 +46,9 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
      * A value that a client publishes.
      *
      * @param casMd5 the MD5 of the value to replace, or empty for any
-     * @param grayTarget the addresses or tag of a gray release, or empty for all clients
-     * @param dataKey the key with which the client encrypted it, or empty
      * @param type the format as named by Nacos, or empty
      */
-    record Publication(ConfigKey key, String content, String casMd5, String grayTarget, String dataKey, String type) {}
-
-    /** Rejects a gray publication rather than applying it to all clients. */
-    private static ProblemException grayNotSupported() {
-        return ProblemException.badRequest(
-                "betaIps and tags are not supported; nothing was changed. For a gray release, use 'latchkey gray"
-                        + " start'");
-    }
+    record Publication(ConfigKey key, String content, String casMd5, String type) {}
 
     private static void require(AuthenticatedCaller caller, Action verb, ConfigKey key) {
         if (!caller.isAllowed(verb, Resource.key(key.namespace(), key.key()))) {
@@ -113,13 +104,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     Future<Boolean> publish(DataTree tree, AuthenticatedCaller caller, Publication wanted) {
         byte[] value = wanted.content().getBytes(StandardCharsets.UTF_8);
         int bytesMax = loop.config().limits().valueBytesMax();
-        if (!wanted.grayTarget().isBlank()) {
-            throw grayNotSupported();
-        } else if (!wanted.dataKey().isBlank()) {
-            throw ProblemException.badRequest(
-                    "encryptedDataKey is not supported, so the value could not be decrypted later; nothing was changed."
-                            + " Publish it without the Nacos encryption plugin");
-        } else if (value.length == 0) {
+        if (value.length == 0) {
             throw ProblemException.badRequest("content is required");
         } else if (value.length > bytesMax) {
             throw ProblemException.tooLarge(
@@ -131,10 +116,13 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         WriteCondition condition = WriteCondition.NONE;
         if (!known.isEmpty()) {
             ConfigKeyEntry live = new ConfigTree(tree).get(key);
-            if (live == null || !contents.md5(live.value()).equals(known)) {
+            if (live != null && !contents.md5(live.value()).equals(known)) {
                 return Future.succeededFuture(false);
             }
-            condition = WriteCondition.version(live.newest().version());
+            // Nacos creates a missing key whatever the MD5 is. Dubbo relies on this for its first mapping.
+            condition = live == null
+                    ? WriteCondition.ABSENT
+                    : WriteCondition.version(live.newest().version());
         }
         ValueFormat type = ValueFormat.fromName(wanted.type());
         return write(
@@ -145,15 +133,8 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
                         type == null || type == ValueFormat.TEXT ? ValueFormat.ANY : type));
     }
 
-    /**
-     * Deletes a key, doing nothing if it is missing.
-     *
-     * @param grayTarget the tag of a gray release, or empty for all clients
-     */
-    Future<Boolean> remove(DataTree tree, AuthenticatedCaller caller, ConfigKey key, String grayTarget) {
-        if (!grayTarget.isBlank()) {
-            throw grayNotSupported();
-        }
+    /** Deletes a key, doing nothing if it is missing. */
+    Future<Boolean> remove(DataTree tree, AuthenticatedCaller caller, ConfigKey key) {
         require(caller, Action.WRITE, key);
         return new ConfigTree(tree).has(key)
                 ? write(caller, new KeyWrite(key, null, WriteCondition.NONE))

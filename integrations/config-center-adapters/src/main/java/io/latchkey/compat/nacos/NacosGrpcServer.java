@@ -458,6 +458,7 @@ final class NacosGrpcServer {
         private Future<JsonObject> publish(GrpcCall requested, RequestContext now) {
             JsonObject body = requested.body();
             JsonObject more = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
+            UnsupportedWriteParameters.reject(name -> GrpcPayload.text(body, name) + GrpcPayload.text(more, name));
             return configs.publish(
                             now.tree(),
                             now.identifyClient().caller(),
@@ -465,8 +466,6 @@ final class NacosGrpcServer {
                                     NacosKey.of(body).toPublishableKey(),
                                     GrpcPayload.text(body, "content"),
                                     GrpcPayload.text(body, "casMd5"),
-                                    GrpcPayload.text(more, "betaIps") + GrpcPayload.text(more, "tag"),
-                                    GrpcPayload.text(more, "encryptedDataKey"),
                                     GrpcPayload.text(more, "type")))
                     .map(done -> done
                             ? new JsonObject().put(RESULT, DONE)
@@ -474,11 +473,11 @@ final class NacosGrpcServer {
         }
 
         private Future<JsonObject> remove(GrpcCall requested, RequestContext now) {
+            UnsupportedWriteParameters.rejectForDeletion(name -> GrpcPayload.text(requested.body(), name));
             return configs.remove(
                             now.tree(),
                             now.identifyClient().caller(),
-                            NacosKey.of(requested.body()).toConfigKey(),
-                            GrpcPayload.text(requested.body(), "tag"))
+                            NacosKey.of(requested.body()).toConfigKey())
                     .map(done -> new JsonObject().put(RESULT, DONE));
         }
 

@@ -112,6 +112,46 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void a_conditional_publish_creates_a_missing_key() {
+        String mapping = "dataId=shop.Orders&group=mapping&tenant=orders";
+        assertThat(form(CONFIGS, mapping + "&content=a", admin, "casMd5", "0").body())
+                .isEqualTo("true");
+        assertThat(form(CONFIGS, mapping + "&content=b", admin, "casMd5", "0").body())
+                .isEqualTo("false");
+        assertThat(get(CONFIGS + "?" + mapping, admin).body()).isEqualTo("a");
+    }
+
+    @Test
+    void a_write_with_an_unsupported_parameter_changes_nothing() {
+        String key = "dataId=live&group=DEFAULT_GROUP&tenant=orders";
+        assertThat(form(CONFIGS, key + "&content=100&beta=false&tag=&desc=x", admin)
+                        .body())
+                .isEqualTo("true");
+        for (String path : List.of(CONFIGS, "/nacos/v2/cs/config")) {
+            for (String parameter : List.of(
+                    "beta=true",
+                    "betaIps=10.0.0.1",
+                    "grayName=a",
+                    "delType=ids",
+                    "import=true",
+                    "clone=true",
+                    "tag=&tag=a")) {
+                HttpResponse<String> deletion =
+                        server.delete(path + "?" + key + "&" + parameter, "Authorization", admin);
+                assertThat(deletion.statusCode()).as(parameter).isEqualTo(400);
+                assertThat(deletion.body()).contains("is not supported; nothing was changed");
+                assertThat(form(path, key + "&content=1&" + parameter, admin).statusCode())
+                        .as(parameter)
+                        .isEqualTo(400);
+            }
+            assertThat(server.delete(path + "?" + key + "&casMd5=0", "Authorization", admin)
+                            .statusCode())
+                    .isEqualTo(400);
+        }
+        assertThat(get(CONFIGS + "?" + key, admin).body()).isEqualTo("100");
+    }
+
+    @Test
     void types_are_those_of_nacos() throws Exception {
         form(CONFIGS, "dataId=a.yml&group=DEFAULT_GROUP&tenant=orders&content=a", admin);
         assertThat(get(CONFIGS + "?dataId=a.yml&group=DEFAULT_GROUP&tenant=orders", admin)
