@@ -187,16 +187,13 @@ public final class ImportCommand extends ApiCommand {
     private List<ImportBatch> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to)
             throws InterruptedException {
         ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
-        List<ApolloNamespace> chosen = new ArrayList<>(
-                choice.select(ApolloExport.read(files, path -> printNote("skipped: " + path)), this::printNote));
+        List<ApolloNamespace> chosen =
+                choice.select(ApolloExport.read(files, path -> printNote("skipped: " + path)), this::printNote);
         if (released == null) {
             printNote("an Apollo export includes unreleased edits; to import only released values, add --released"
                     + " http://CONFIG-SERVICE:8080");
         } else {
-            ApolloReleases releases = new ApolloReleases(released);
-            for (int i = 0; i < chosen.size(); i++) {
-                chosen.set(i, releases.released(chosen.get(i), this::printNote));
-            }
+            chosen = new ApolloReleases(released).released(chosen, this::printNote);
         }
         return choice.toImportBatches(chosen);
     }

@@ -11,6 +11,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,8 +30,32 @@ public final class ApolloReleases {
             .build();
     private final String service;
 
+    /** Whether the service has returned any release. */
+    private boolean foundRelease;
+
     public ApolloReleases(URI service) {
         this.service = service.toString().replaceAll("/+$", "");
+    }
+
+    /**
+     * Replaces the items of each namespace with its released items.
+     *
+     * @throws CliException if the service has no release of any namespace. A wrong URL also returns 404 for everything
+     */
+    public List<ApolloNamespace> released(List<ApolloNamespace> exported, Consumer<String> say)
+            throws InterruptedException {
+        List<String> notes = new ArrayList<>();
+        List<ApolloNamespace> released = new ArrayList<>();
+        for (ApolloNamespace namespace : exported) {
+            released.add(released(namespace, notes::add));
+        }
+        if (!exported.isEmpty() && !foundRelease) {
+            throw failure(
+                    URI.create(service),
+                    "HTTP 404 for every namespace, so either the URL is wrong or none of them has been released");
+        }
+        notes.forEach(say);
+        return released;
     }
 
     /** @param say receives a message for each namespace that differs from the export */
@@ -79,6 +105,7 @@ public final class ApolloReleases {
                                                 + " in Apollo's portal during the import"
                                         : ""));
             }
+            foundRelease = true;
             return new TreeMap<>(
                     ApiClient.JSON.readValue(response.body(), new TypeReference<Map<String, String>>() {}));
         } catch (IOException e) {

@@ -257,6 +257,13 @@ class NacosApolloExportTest {
             assertThat(said).singleElement().asString().contains("2 unreleased edits");
             ApolloNamespace never = new ApolloNamespace("bill", "PRO", "default", "new", "", Map.of("a", "1"));
             assertThat(releases.released(never, said::add).items()).isEmpty();
+
+            URI service = URI.create("http://127.0.0.1:" + apollo.getAddress().getPort());
+            assertThat(new ApolloReleases(service).released(List.of(never, own), said::add))
+                    .hasSize(2);
+            assertThatThrownBy(() ->
+                            new ApolloReleases(service.resolve("/portal")).released(List.of(never, own), said::add))
+                    .hasMessageContaining("HTTP 404 for every namespace");
         } finally {
             apollo.stop(0);
         }
