@@ -24,7 +24,7 @@ client:
   #port: 2181
   # Maximum number of connections per IP address; 0 means unlimited.
   #maxPerAddress: 60
-  # Maximum request size, in bytes.
+  # Maximum request size, in bytes (jute.maxbuffer in ZooKeeper), up to 16777216. Use the same value on all servers.
   #frameBytesMax: 1048575
   # Session timeouts are clamped to a range, by default 2 to 20 times tickTimeMs.
   #tickTimeMs: 2000
@@ -32,8 +32,14 @@ client:
   #maxSessionTimeoutMs: 40000
   # Enabled ZooKeeper four-letter commands; "*" enables all.
   #fourLetterWords: [srvr]
-  # Super user that bypasses ACLs, as user:base64(sha1(user:password)). Prefer LATCHKEY_CLIENT_SUPER_DIGEST.
+  # Super user that bypasses ACLs, as user:base64(hash(user:password)). Prefer LATCHKEY_CLIENT_SUPER_DIGEST.
   #superDigest: root:<28 characters>
+  # Hash algorithm of digest ACLs and superDigest, such as SHA-256 or SHA3-256.
+  #digestAlgorithm: SHA-1
+  # Allow the digest scheme, for authentication and in new ACLs.
+  #digestEnabled: true
+  # Cluster names that ZooKeeper's ensemble authentication scheme accepts, separated by commas.
+  #ensembleNames: production
   # Allow clients to create TTL znodes.
   #timesToLive: true
   # Reject writes that exceed a hard quota. Exceeding a soft quota is only logged.

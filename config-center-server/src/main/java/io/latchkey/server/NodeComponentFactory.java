@@ -22,6 +22,8 @@ import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.replica.QuotaRule;
 import io.latchkey.server.replica.SessionIds;
+import io.latchkey.server.replica.ZnodeLimit;
+import io.latchkey.server.replica.ZnodeLimitRule;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.oidc.OidcConfig;
@@ -30,6 +32,7 @@ import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.zk.ClientAuthPolicy;
+import io.latchkey.server.zk.DigestAclRule;
 import io.latchkey.server.zk.TlsPort;
 import io.latchkey.server.zk.ZkConfig;
 import io.latchkey.zab.core.Member;
@@ -38,6 +41,7 @@ import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineConfig.SnapshotRates;
+import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.tree.WriteRule;
 import java.io.File;
@@ -68,6 +72,9 @@ final class NodeComponentFactory {
 
     private static final int SEGMENTS_ON_SMALL_DISK = 32;
     private static final long SEGMENT_BYTES_MIN = 1 << 20;
+
+    /** Allows for what the leader adds to a request, such as resolved ACLs and history records. */
+    private static final int TXN_OVERHEAD_BYTES = 2 << 20;
 
     private final ServerConfig config;
     private final ResolvedSettings settings;
@@ -138,7 +145,31 @@ final class NodeComponentFactory {
     @Nullable
     PeerConfig peers() {
         PeerConfig peers = config.peers();
-        return peers == null ? null : peers.withUnsentBytesMax(Math.min(peers.unsentBytesMax(), memory.unsent()));
+        // The leader's client.frameBytesMax determines the size of proposals, and may differ from this server's.
+        return peers == null
+                ? null
+                : peers.withFramesOfAtLeast(PeerTransport.RAISED_FRAME_BYTES_MAX)
+                        .withUnsentBytesMax(Math.min(peers.unsentBytesMax(), memory.unsent()));
+    }
+
+    /** Returns the transaction size that a raised {@code client.frameBytesMax} allows for these members, or 0. */
+    int raisedTxnBytes(ClusterCapacity capacity, FeatureLevels features, QuorumConfig members) {
+        long requestBytes =
+                Math.min(config.clients().frameBytesMax(), MemoryBudget.requestBytesMax(capacity.bytesMax(members)));
+        boolean raised =
+                requestBytes > ZnodeLimit.DEFAULT_DATA_BYTES_MAX && features.supports(Feature.LARGE_ZNODES, members);
+        return raised ? (int) requestBytes + TXN_OVERHEAD_BYTES : 0;
+    }
+
+    /** Returns a warning if the heap is too small for {@code client.frameBytesMax}, otherwise null. */
+    @Nullable
+    String requestLimitWarning() {
+        int configured = settings.get(Settings.CLIENT_FRAME_BYTES_MAX);
+        int effective = config.clients().frameBytesMax();
+        return effective >= configured
+                ? null
+                : "client.frameBytesMax is " + configured + ", but this heap limits requests to " + effective
+                        + " bytes; increase the heap (-Xmx in jvm.options) to 32 times the largest request";
     }
 
     /** The rules that the leader applies to each write. */
@@ -149,6 +180,8 @@ final class NodeComponentFactory {
                 tree -> room.bytesMax(members.of(tree)));
         return List.of(
                 new ClientPortAuthorizer(),
+                new ZnodeLimitRule(tree -> features.unsupportedReason(Feature.LARGE_ZNODES, members.of(tree))),
+                new DigestAclRule(settings.get(Settings.CLIENT_DIGEST_ENABLED)),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
                 new NamespacePolicyRule(tree -> room.bytesMax(members.of(tree))),
                 new UncheckedValueRule(),

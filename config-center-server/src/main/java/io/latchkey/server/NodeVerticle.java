@@ -245,7 +245,8 @@ public final class NodeVerticle extends VerticleBase {
                 machine.engineEnvironment(engineConfig, storage, peers)
                         .withDiskIo(run.past())
                         .withDiskIo(disk)
-                        .withDataBytesMax(capacity::bytesMax),
+                        .withDataBytesMax(capacity::bytesMax)
+                        .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),
                 components.writeRules(capacity, features),
                 onFatal);
         close = made;
@@ -279,6 +280,10 @@ public final class NodeVerticle extends VerticleBase {
 
     private Future<ZabServer> startClients(ZabServer engine) {
         PasswordChecker passwords = passwords();
+        String smallHeap = components.requestLimitWarning();
+        if (smallHeap != null) {
+            warn(smallHeap);
+        }
         return vertx.executeBlocking(components::clientTls)
                 .compose(tls -> {
                     if (tls != null) {

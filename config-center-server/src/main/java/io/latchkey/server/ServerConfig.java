@@ -24,6 +24,7 @@ import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.zk.AuthSchemes;
 import io.latchkey.server.zk.ZkConfig;
 import io.latchkey.server.zk.ZkFeatureFlags;
 import io.latchkey.server.zk.ZkLimits;
@@ -39,6 +40,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,7 +178,8 @@ public record ServerConfig(
                     settings.get(Settings.CLIENT_SKIP_ACL),
                     settings.get(Settings.CLIENT_RECONFIG),
                     settings.get(Settings.CLIENT_READ_ONLY_MODE),
-                    settings.get(Settings.CLIENT_NEW_PER_SECOND_MAX));
+                    settings.get(Settings.CLIENT_NEW_PER_SECOND_MAX),
+                    authSchemes());
             return new ZkConfig(
                     settings.get(Settings.CLIENT_ADDRESS),
                     settings.find(Settings.CLIENT_PORT),
@@ -184,13 +188,25 @@ public record ServerConfig(
                     minSessionTimeoutMs(),
                     maxSessionTimeoutMs(),
                     settings.get(Settings.CLIENT_MAX_PER_ADDRESS),
-                    settings.get(Settings.CLIENT_FRAME_BYTES_MAX),
+                    (int) Math.min(
+                            settings.get(Settings.CLIENT_FRAME_BYTES_MAX), MemoryBudget.requestBytesMax(memory.data())),
                     settings.find(Settings.CLIENT_SUPER_DIGEST),
                     settings.get(Settings.CLIENT_FOUR_LETTER_WORDS),
                     eventLoops(),
                     ZkLimits.DEFAULT.withClientsMax(memory.clients()),
                     rules,
                     extraConfEntries());
+        }
+
+        private AuthSchemes authSchemes() {
+            String names = Objects.requireNonNullElse(settings.find(Settings.CLIENT_ENSEMBLE_NAMES), "");
+            return new AuthSchemes(
+                    settings.get(Settings.CLIENT_DIGEST_ENABLED),
+                    settings.get(Settings.CLIENT_DIGEST_ALGORITHM),
+                    Stream.of(names.split(",", -1))
+                            .map(String::strip)
+                            .filter(name -> !name.isEmpty())
+                            .collect(Collectors.toSet()));
         }
 
         /** Returns the settings of other components that the client port reports. */

@@ -4,18 +4,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates and splits paths; no other class does. A path is absolute, has no empty, {@code .} or {@code ..} segments
- * and no control or private-use characters, and is at most {@link #LENGTH_MAX} characters long.
+ * and no control or private-use characters. Latchkey's own names, such as keys and locks, map to paths of at most {@link
+ * #LENGTH_MAX} characters. Other znodes are limited only in {@linkplain #DEPTH_MAX depth}.
  */
 public final class ZPath {
     public static final String ROOT = "/";
 
-    /** The maximum path length. A write copies one node per level, so depth is costly. */
+    /** The maximum path length of a key, a lock or any other name in Latchkey's own APIs. */
     public static final int LENGTH_MAX = 4096;
 
-    /**
-     * The maximum stored length. Write rules store metadata for a path under another path, so it exceeds the limit for
-     * requests.
-     */
+    /** The maximum number of segments. A write copies one znode per level, so depth is costly. */
+    public static final int DEPTH_MAX = LENGTH_MAX / 2;
+
+    /** Write rules store metadata for a path under another path, so the tree accepts deeper paths than requests may. */
+    public static final int STORED_DEPTH_MAX = 2 * DEPTH_MAX;
+
+    /** @deprecated the length of stored paths is no longer limited */
+    @Deprecated
     public static final int STORED_LENGTH_MAX = 2 * LENGTH_MAX;
 
     private ZPath() {}
@@ -56,9 +61,19 @@ public final class ZPath {
         require(root + ROOT + name);
     }
 
-    /** Like {@link #isValid}, but allows the longer paths that the tree can store. */
+    /** Returns whether a request may name this znode. Unlike {@link #isValid}, it limits the depth and not the length. */
+    public static boolean isZnodePath(String path) {
+        return problem(path, Integer.MAX_VALUE) == null && !isDeeperThan(path, DEPTH_MAX);
+    }
+
+    /** Like {@link #isZnodePath}, but allows the deeper paths that the tree can store. */
     public static boolean isStorable(String path) {
-        return problem(path, STORED_LENGTH_MAX) == null;
+        return problem(path, Integer.MAX_VALUE) == null && !isDeeperThan(path, STORED_DEPTH_MAX);
+    }
+
+    /** Returns whether a well-formed path has more than {@code levels} segments, without scanning a short path. */
+    public static boolean isDeeperThan(String path, int levels) {
+        return path.length() > 2 * levels && depth(path) > levels;
     }
 
     private static @Nullable String problem(String path, int lengthMax) {
@@ -75,9 +90,7 @@ public final class ZPath {
     public static @Nullable String nameProblem(String name) {
         return name.isEmpty() || name.indexOf('/') >= 0
                 ? "a name must not be empty or contain /"
-                : name.length() >= STORED_LENGTH_MAX
-                        ? "a name must not exceed " + (STORED_LENGTH_MAX - 1) + " characters"
-                        : partsProblem(name, 0);
+                : partsProblem(name, 0);
     }
 
     /** @param first the index of the first segment */

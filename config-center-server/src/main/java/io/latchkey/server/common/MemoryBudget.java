@@ -38,6 +38,14 @@ public record MemoryBudget(long heapBytes) {
         return heapBytes / 2 - Math.min(heapBytes / 10, 50 * MIB);
     }
 
+    /**
+     * The largest request on the client port, for a server or cluster with this {@linkplain #data data limit}. A request
+     * exists in about six copies while it is replicated.
+     */
+    public static long requestBytesMax(long dataBytesMax) {
+        return Math.max(MIB, dataBytesMax / 12);
+    }
+
     /** Recent transactions, retained for followers that reconnect. */
     public long history() {
         return heapBytes / 16;

@@ -14,7 +14,9 @@ public enum Feature {
     /** Older servers do not serve such a gray release, and would publish such a draft to all instances. */
     INSTANCE_TARGETING(4, "selecting instances by name"),
     /** Older servers neither restrict access to the records by namespace nor account for their memory. */
-    GRAY_HISTORY(4, "recording the history of gray releases");
+    GRAY_HISTORY(4, "recording the history of gray releases"),
+    /** Older servers cannot load such paths, and cannot journal or receive such transactions. */
+    LARGE_ZNODES(4, "storing a path above 4096 characters or a znode above 1 MiB");
 
     /** The level that this release supports. */
     public static final int SUPPORTED_LEVEL = GRAY_HISTORY.level;

@@ -30,6 +30,18 @@ public record PeerConfig(
         }
     }
 
+    /** Returns a copy that accepts frames of at least this size. */
+    public PeerConfig withFramesOfAtLeast(int bytes) {
+        return new PeerConfig(
+                self,
+                ensemble,
+                bindAddress,
+                credentials,
+                Math.max(bytes, frameBytesMax),
+                Math.max(bytes, unsentBytesMax),
+                timing);
+    }
+
     /** Returns a copy with this limit, raised to fit at least one frame. */
     public PeerConfig withUnsentBytesMax(long bytes) {
         return new PeerConfig(

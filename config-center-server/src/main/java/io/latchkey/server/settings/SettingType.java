@@ -162,9 +162,10 @@ record SettingType<T>(
     /** An ID in the format of ZooKeeper's digest ACL scheme. */
     static SettingType<String> digest() {
         return text(
-                "user:digest, where the digest is 28 characters of Base64",
+                "user:digest, where the digest is 28 to 88 characters of Base64",
                 Form.QUOTED,
-                text -> text.matches("[^:\\s]+:[A-Za-z0-9+/]{27}="));
+                text -> text.matches(
+                        "[^:\\s]+:(?=.{28,88}$)([A-Za-z0-9+/]{4})+([A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{2}==)?"));
     }
 
     static SettingType<String> oneOf(String... words) {

@@ -26,6 +26,9 @@ public final class Settings {
     private static final int DAY_MS = 86_400_000;
     private static final int MIB = 1 << 20;
 
+    static final List<String> DIGEST_ALGORITHMS = List.of(
+            "SHA-1", "SHA-224", "SHA-256", "SHA-384", "SHA-512", "SHA3-224", "SHA3-256", "SHA3-384", "SHA3-512");
+
     /** Collects the settings as they are declared below. */
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
 
@@ -63,9 +66,9 @@ public final class Settings {
             "maximum connections per IP address; 0 for unlimited");
     public static final Setting<Integer> CLIENT_FRAME_BYTES_MAX = setting(
             "client.frameBytesMax",
-            SettingType.intRange(4_096, MIB),
+            SettingType.intRange(4_096, 16 * MIB),
             "1048575",
-            "maximum size of a client request, in bytes");
+            "maximum size of a client request, in bytes; must be the same on all servers. 16 MiB requires a heap of 512 MB");
     public static final Setting<Integer> CLIENT_TICK_TIME_MS = setting(
             "client.tickTimeMs",
             SettingType.intRange(10, DAY_MS),
@@ -84,7 +87,18 @@ public final class Settings {
     public static final Setting<String> CLIENT_SUPER_DIGEST = secret(
             "client.superDigest",
             SettingType.digest(),
-            "user:base64(sha1(user:password)) of the super user, who bypasses ACLs");
+            "user:base64(hash(user:password)) of the super user, who bypasses ACLs; see client.digestAlgorithm");
+    public static final Setting<String> CLIENT_DIGEST_ALGORITHM = setting(
+            "client.digestAlgorithm",
+            SettingType.oneOf(DIGEST_ALGORITHMS.toArray(String[]::new)),
+            "SHA-1",
+            "hash algorithm of digest ACLs and client.superDigest; must be the same on all servers");
+    public static final Setting<Boolean> CLIENT_DIGEST_ENABLED =
+            flag("client.digestEnabled", true, "allow the digest scheme, for authentication and in new ACLs");
+    public static final Setting<String> CLIENT_ENSEMBLE_NAMES = setting(
+            "client.ensembleNames",
+            SettingType.text(1, 1_024),
+            "comma-separated cluster names that the ensemble authentication scheme accepts; any name if unset");
     public static final Setting<Boolean> CLIENT_TIMES_TO_LIVE =
             flag("client.timesToLive", true, "allow clients to create TTL znodes");
     public static final Setting<Boolean> CLIENT_ENFORCE_QUOTA =
@@ -323,7 +337,7 @@ public final class Settings {
             "peers.frameBytesMax",
             SettingType.intRange(PeerTransport.FRAME_BYTES_MAX, 256 * MIB),
             "16777216",
-            "maximum size of a peer frame, in bytes");
+            "maximum size of a peer frame, in bytes; raised if necessary to fit the largest possible transaction");
     public static final Setting<Long> PEERS_UNSENT_BYTES_MAX = setting(
             "peers.unsentBytesMax",
             SettingType.longRange(MIB, 64L << 30),

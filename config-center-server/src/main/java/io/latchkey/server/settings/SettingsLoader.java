@@ -85,8 +85,14 @@ public final class SettingsLoader {
         boolean zooKeeper = file != null && isZooKeeper(file, text);
         if (file != null && zooKeeper) {
             values.putAll(zooKeeper(file, text, overrides));
-        } else if (file != null) {
-            values.putAll(YamlFile.parse(file.getFileName().toString(), text, problems));
+        } else {
+            SourcedValue maxBuffer = ZooKeeperFlags.ofJavaOptions(environment).maxBuffer(notices);
+            if (maxBuffer != null) {
+                values.put(Settings.CLIENT_FRAME_BYTES_MAX, maxBuffer);
+            }
+            if (file != null) {
+                values.putAll(YamlFile.parse(file.getFileName().toString(), text, problems));
+            }
         }
         values.putAll(overrides);
         values.forEach(this::check);

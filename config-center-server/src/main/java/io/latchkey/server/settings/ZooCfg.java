@@ -112,6 +112,7 @@ final class ZooCfg {
         }
         cfg.applyDefaultBindAddress(properties);
         new ZooCfgAccess(properties, cfg).read(flags);
+        cfg.readMaxBuffer(properties, flags);
         cfg.clampToRanges();
         cfg.gatherServers();
         return cfg;
@@ -152,6 +153,18 @@ final class ZooCfg {
         }
     }
 
+    /** ZooKeeper reads {@code jute.maxbuffer} from a JVM flag, so the flag takes precedence over the file. */
+    private void readMaxBuffer(Properties properties, ZooKeeperFlags flags) {
+        SourcedValue value = flags.maxBuffer(notices);
+        String inFile = properties.getProperty(ZooKeeperFlags.MAX_BUFFER);
+        if (value == null && inFile != null) {
+            value = ZooKeeperFlags.maxBuffer(inFile.strip(), location(ZooKeeperFlags.MAX_BUFFER), notices);
+        }
+        if (value != null) {
+            found.put(Settings.CLIENT_FRAME_BYTES_MAX, value);
+        }
+    }
+
     /** Converts ZooKeeper's token bucket, in which each new connection takes one token, to a rate. */
     private void readConnectionRate(Properties properties) {
         if (number(properties, THROTTLE + "tokens", 0) > 0) {
@@ -173,6 +186,7 @@ final class ZooCfg {
         } else if (key.equals("quorumListenOnAllIPs") && Boolean.parseBoolean(value)) {
             put(Settings.PEERS_ADDRESS, "0.0.0.0", key);
         } else if (!key.startsWith(THROTTLE)
+                && !key.equals(ZooKeeperFlags.MAX_BUFFER)
                 && !key.equals("dynamicConfigFile")
                 && !key.equals("peerType")
                 && !key.equals("version")) {

@@ -20,11 +20,14 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private static final String SIGN_IN_BY_SASL = "sessionRequireClientSASLAuth";
     private static final String SCHEMES = "enforce.auth.schemes";
     private static final String CLIENT_AUTH = "ssl.clientAuth";
+    private static final String DIGEST_ENABLED = "DigestAuthenticationProvider.enabled";
+    private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
+    private static final String ENSEMBLE_NAMES = "ensembleAuthName";
     private static final String PROVIDER = "authProvider.";
 
     /** The provider classes whose schemes are built in. */
     private static final String BUILT_IN =
-            "org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)\\w*Provider";
+            "org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP|Ensemble)\\w*Provider";
 
     /** Unsupported keys that restrict access when {@code true}, each with the clients that gain access here. */
     private static final Map<String, String> UNSUPPORTED_RESTRICTIONS = Map.of(
@@ -50,8 +53,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
                                 SIGN_IN_BY_SASL,
                                 SCHEMES,
                                 CLIENT_AUTH,
-                                "DigestAuthenticationProvider.enabled",
-                                "DigestAuthenticationProvider.digestAlg",
+                                DIGEST_ENABLED,
+                                DIGEST_ALGORITHM,
+                                ENSEMBLE_NAMES,
                                 "client.portUnification",
                                 "sasl.serverconfig",
                                 ZooKeeperFlags.JAAS)
@@ -130,18 +134,16 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     }
 
     private void readSchemes() {
-        if (properties.containsKey("DigestAuthenticationProvider.enabled")
-                && !isTrue("DigestAuthenticationProvider.enabled")) {
-            cfg.found.remove(
-                    Settings.CLIENT_SUPER_DIGEST); // Without the digest scheme, no client can authenticate as the super
-            // user.
-            cfg.notices.add(cfg.location("DigestAuthenticationProvider.enabled")
-                    + " is not supported: the digest ACL scheme stays enabled");
+        if (properties.containsKey(DIGEST_ENABLED)) {
+            cfg.put(Settings.CLIENT_DIGEST_ENABLED, Boolean.toString(isTrue(DIGEST_ENABLED)), DIGEST_ENABLED);
+            if (!isTrue(DIGEST_ENABLED)) {
+                // Without the digest scheme, no client can authenticate as the super user.
+                cfg.found.remove(Settings.CLIENT_SUPER_DIGEST);
+            }
         }
-        String algorithm = value("DigestAuthenticationProvider.digestAlg");
-        if (!algorithm.matches("(?i)|SHA-?1")) {
-            cfg.notices.add(cfg.location("DigestAuthenticationProvider.digestAlg")
-                    + ": only SHA-1 digests are supported; ACLs with other digests match no client");
+        readDigestAlgorithm();
+        if (!value(ENSEMBLE_NAMES).isEmpty()) {
+            cfg.put(Settings.CLIENT_ENSEMBLE_NAMES, value(ENSEMBLE_NAMES), ENSEMBLE_NAMES);
         }
         for (String key : new TreeSet<>(properties.stringPropertyNames())) {
             if (key.startsWith(PROVIDER) && !value(key).matches(BUILT_IN)) {
@@ -149,6 +151,19 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
                         cfg.location(key) + ": " + value(key)
                                 + " is not supported; clients that it would reject are accepted, and ACLs of its scheme match no client");
             }
+        }
+    }
+
+    /** Accepts the JDK's aliases, such as {@code SHA1} and {@code sha256}. */
+    private void readDigestAlgorithm() {
+        String given = value(DIGEST_ALGORITHM).toUpperCase(Locale.ROOT);
+        String algorithm = given.equals("SHA") ? "SHA-1" : given.replaceFirst("^SHA(1|224|256|384|512)$", "SHA-$1");
+        if (Settings.DIGEST_ALGORITHMS.contains(algorithm)) {
+            cfg.put(Settings.CLIENT_DIGEST_ALGORITHM, algorithm, DIGEST_ALGORITHM);
+        } else if (!given.isEmpty()) {
+            cfg.notices.add(cfg.location(DIGEST_ALGORITHM) + ": " + given
+                    + " is not supported, so ACLs with such digests match no client; supported algorithms are "
+                    + String.join(", ", Settings.DIGEST_ALGORITHMS));
         }
     }
 

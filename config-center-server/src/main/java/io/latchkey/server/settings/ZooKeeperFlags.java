@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZooKeeperFlags {
     static final String JAAS = "java.security.auth.login.config";
+    static final String MAX_BUFFER = "jute.maxbuffer";
     static final String PREFIX = "zookeeper.";
 
+    private static final String JAVA_OPTIONS = "LATCHKEY_JAVA_OPTS";
     private static final List<String> SCRIPTS = List.of("java.env", "zookeeper-env.sh", "environment");
-    private static final List<String> VARIABLES = List.of("SERVER_JVMFLAGS", "JVMFLAGS", "LATCHKEY_JAVA_OPTS");
+    private static final List<String> VARIABLES = List.of("SERVER_JVMFLAGS", "JVMFLAGS", JAVA_OPTIONS);
     private static final long BYTES_MAX = 1 << 16;
-    private static final Pattern FLAG =
-            Pattern.compile("-D(zookeeper\\.[A-Za-z0-9._]+|java\\.security\\.auth\\.login\\.config)=([^\\s\"']*)");
+    private static final Pattern FLAG = Pattern.compile(
+            "-D(zookeeper\\.[A-Za-z0-9._]+|java\\.security\\.auth\\.login\\.config|jute\\.maxbuffer)=([^\\s\"']*)");
 
     private final SortedMap<String, Flag> flags = new TreeMap<>();
 
@@ -44,6 +47,41 @@ final class ZooKeeperFlags {
             found.read(environment.getOrDefault(name, ""), "the environment variable " + name);
         }
         return found;
+    }
+
+    /** Returns the flags in the JVM options of a server that has no {@code zoo.cfg}. */
+    static ZooKeeperFlags ofJavaOptions(Map<String, String> environment) {
+        ZooKeeperFlags found = new ZooKeeperFlags();
+        found.read(environment.getOrDefault(JAVA_OPTIONS, ""), "the environment variable " + JAVA_OPTIONS);
+        return found;
+    }
+
+    /**
+     * Returns {@code jute.maxbuffer} as a value of {@code client.frameBytesMax}, or null if it is not set. As in
+     * ZooKeeper, it may be hexadecimal, and a malformed value is ignored. A value out of range is clamped.
+     */
+    @Nullable
+    SourcedValue maxBuffer(List<String> notices) {
+        Flag flag = flags.get(MAX_BUFFER);
+        return flag == null ? null : maxBuffer(flag.value(), MAX_BUFFER + " in " + flag.location(), notices);
+    }
+
+    static @Nullable SourcedValue maxBuffer(String text, String location, List<String> notices) {
+        String bytes;
+        try {
+            bytes = Long.decode(text).toString();
+        } catch (NumberFormatException e) {
+            notices.add(location + ": ignoring \"" + text + "\", which is not a whole number");
+            return null;
+        }
+        String nearest = Objects.requireNonNull(
+                        Settings.CLIENT_FRAME_BYTES_MAX.kind().range())
+                .nearest(bytes);
+        if (nearest != null) {
+            notices.add(location + ": " + bytes + " is outside the range of " + Settings.CLIENT_FRAME_BYTES_MAX
+                    + "; using " + nearest);
+        }
+        return new SourcedValue(nearest == null ? bytes : nearest, SourcedValue.Source.FILE, location);
     }
 
     /** Returns an empty string if the script is missing or unreadable, because the server was not asked to read it. */

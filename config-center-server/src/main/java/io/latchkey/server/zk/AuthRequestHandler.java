@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuthRequestHandler {
     private static final String WHAT = "the credentials";
+    private static final String ENSEMBLE = "ensemble";
     private static final int ID_BYTES = 100;
     private static final int FREE_ID_BYTES = 1 << 10;
 
@@ -106,6 +107,40 @@ final class AuthRequestHandler {
     // Auth requests.
 
     void handle(int xid, ClientRequest.Auth auth) {
+        AuthSchemes schemes = loop.server.config.rules().schemes();
+        if (auth.scheme().equals(ENSEMBLE)) {
+            checkEnsemble(xid, auth, schemes);
+        } else if (auth.scheme().equals(SchemeAuthenticator.DIGEST) && !schemes.digestEnabled()) {
+            logRejection("the digest scheme is disabled (client.digestEnabled)");
+            respond(xid, auth, null);
+        } else if (auth.credentials().length > SchemeAuthenticator.CREDENTIAL_BYTES_MAX
+                && auth.scheme().equals(SchemeAuthenticator.DIGEST)) {
+            logRejection("the credentials exceed the credential size limit of "
+                    + SchemeAuthenticator.CREDENTIAL_BYTES_MAX + " bytes");
+            respond(xid, auth, null);
+        } else {
+            authenticate(xid, auth);
+        }
+    }
+
+    /**
+     * Checks that the client has reached the cluster that it expects. As in ZooKeeper, a mismatch closes the connection
+     * without a response, so that the client tries its other addresses.
+     */
+    private void checkEnsemble(int xid, ClientRequest.Auth auth, AuthSchemes schemes) {
+        if (schemes.acceptsEnsemble(new String(auth.credentials(), StandardCharsets.UTF_8))) {
+            replies.respond(xid, 0, ErrorCode.OK);
+        } else {
+            logRejection("it expects a cluster name that is not in client.ensembleNames");
+            connection.close("the client expects another cluster");
+        }
+    }
+
+    private void logRejection(String reason) {
+        loop.logRejection("auth", "Closing the connection of " + connection.address + ": " + reason);
+    }
+
+    private void authenticate(int xid, ClientRequest.Auth auth) {
         ClientAuthenticator signingIn = authenticator();
         boolean counts = signingIn.handles(auth);
         String superUser = counts || loop.server.signIn.required()
@@ -125,7 +160,12 @@ final class AuthRequestHandler {
     }
 
     private @Nullable Caller proved(ClientRequest.Auth auth) {
-        return SchemeAuthenticator.authenticate(caller, auth, connection.address, loop.server.config);
+        Caller proved = SchemeAuthenticator.authenticate(caller, auth, connection.address, loop.server.config);
+        int idsMax = loop.server.config.limits().authIdsMax();
+        if (proved == null && caller.ids().size() >= idsMax) {
+            logRejection("it exceeds the identity limit of " + idsMax + " per connection");
+        }
+        return proved;
     }
 
     /**
@@ -148,6 +188,7 @@ final class AuthRequestHandler {
                 .sum();
         long more = bytes - FREE_ID_BYTES - chargedBytes;
         if (more > 0 && !loop.memory.ledger.watches.tryCharge(more)) {
+            logRejection("its identities exceed the memory limit for watches; see 'latchkey memory'");
             return false;
         }
         chargedBytes += Math.max(0, more);
@@ -245,7 +286,7 @@ final class AuthRequestHandler {
         static @Nullable Caller authenticate(Caller caller, ClientRequest.Auth auth, String address, ZkConfig config) {
             Id id = switch (auth.scheme()) {
                 case IP -> new Id(IP, address);
-                case DIGEST -> digest(auth.credentials());
+                case DIGEST -> digest(auth.credentials(), config);
                 default -> null;
             };
             if (id == null) {
@@ -268,7 +309,7 @@ final class AuthRequestHandler {
 
         /** Returns the super user's name if these are its credentials, otherwise null. */
         static @Nullable String superUser(ClientRequest.Auth auth, ZkConfig config) {
-            Id id = auth.scheme().equals(DIGEST) ? digest(auth.credentials()) : null;
+            Id id = auth.scheme().equals(DIGEST) ? digest(auth.credentials(), config) : null;
             return id != null && isSuper(id, config.superDigest())
                     ? id.id().substring(0, id.id().indexOf(':'))
                     : null;
@@ -282,23 +323,21 @@ final class AuthRequestHandler {
                             id.id().getBytes(StandardCharsets.UTF_8), superDigest.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** Returns the ID {@code user:base64(sha1(user:password))}, as used by ACLs of this scheme. */
-        private static @Nullable Id digest(byte[] credentials) {
-            if (credentials.length > CREDENTIAL_BYTES_MAX) {
-                return null;
-            }
+        /** Returns the ID {@code user:base64(hash(user:password))}, as used by ACLs of this scheme. */
+        private static Id digest(byte[] credentials, ZkConfig config) {
             String text = new String(credentials, StandardCharsets.UTF_8);
             int colon = text.indexOf(':');
             String user = colon < 0 ? text : text.substring(0, colon);
-            byte[] hash = sha1().digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] hash = hashFunction(config.rules().schemes().digestAlgorithm())
+                    .digest(text.getBytes(StandardCharsets.UTF_8));
             return new Id(DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash));
         }
 
-        private static MessageDigest sha1() {
+        private static MessageDigest hashFunction(String algorithm) {
             try {
-                return MessageDigest.getInstance("SHA-1");
+                return MessageDigest.getInstance(algorithm);
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("SHA-1 is not available", e);
+                throw new IllegalStateException(algorithm + " is not available", e);
             }
         }
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * instance per connection, confined to its event loop.
  */
 final class ReadRequestHandler {
-    /** Clients accept responses of about 1 MB by default. This allows for clients configured to accept more. */
+    /** Clients accept about 1 MB by default. A higher {@code client.frameBytesMax} raises this limit. */
     private static final int MULTI_READ_BYTES_MAX = 8 << 20;
 
     private final RequestProcessor processor;
@@ -275,11 +275,16 @@ final class ReadRequestHandler {
      * Writes the results of a multi. Once the response is too large, each remaining operation fails, because a small
      * request can ask for a very large response.
      */
-    private static void writeMulti(
+    private void writeMulti(
             ReplyCodec out, int xid, List<ClientRequest.Local> ops, DataTree tree, ClientReadFilter seen) {
+        int bytesMax = Math.max(MULTI_READ_BYTES_MAX, loop.server.config.frameBytesMax());
         int start = out.beginMulti(xid, tree.zxid());
         for (ClientRequest.Local op : ops) {
-            if (out.multiBytes(start) > MULTI_READ_BYTES_MAX) {
+            if (out.multiBytes(start) > bytesMax) {
+                loop.warn(
+                        "multiRead",
+                        "Rejecting reads of " + processor.connection.address
+                                + ": the response exceeds the multiRead limit of " + bytesMax + " bytes");
                 out.multiError(ErrorCode.THROTTLED);
             } else if (op instanceof ClientRequest.GetData get) {
                 String path = get.path();
@@ -314,10 +319,7 @@ final class ReadRequestHandler {
     private @Nullable ErrorCode watchProblem(String path, boolean watch) {
         ErrorCode problem = watch ? loop.watches.admissionError(path, processor) : null;
         if (problem == ErrorCode.THROTTLED) {
-            loop.logRejection(
-                    "watches",
-                    "Rejecting a watch of " + processor.connection.address
-                            + ": the watch limit of the connection or the server is reached; see 'latchkey memory'");
+            processor.logWatchLimit();
         }
         return problem;
     }

@@ -108,6 +108,13 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         return ReadScopeCache.visibilityFromWriteAccess(loop.policy(), caller(), path);
     }
 
+    void logWatchLimit() {
+        loop.logRejection(
+                "watches",
+                "Rejecting a watch of " + connection.address
+                        + ": the watch limit of the connection or the server is reached; see 'latchkey memory'");
+    }
+
     void closeAfterReplies(String reason) {
         connection.closeAfterReplies(reason);
     }
@@ -241,6 +248,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         } else if (result instanceof Result.Failed f
                 && (f.why() == ErrorCode.SESSION_MOVED || f.why() == ErrorCode.SESSION_EXPIRED)) {
             closeAfterReplies("the session has moved or expired");
+        } else if (result instanceof Result.Failed f && f.why() == ErrorCode.QUOTA_EXCEEDED) {
+            loop.warn(
+                    "quota",
+                    "Rejecting a write of " + connection.address
+                            + ": the data limit, a namespace limit or a hard quota is reached; see 'latchkey memory'");
         }
     }
 
@@ -271,6 +283,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     private boolean mayNotify() {
         if (connection.isOpen() && replies.isTooFarBehind(limits.unsentBytesMax())) {
+            loop.logRejection(
+                    "events",
+                    "Closing the connection of " + connection.address + ": its unread watch events exceed the limit of "
+                            + limits.unsentBytesMax() + " bytes per connection, or the memory for responses");
             connection.close("the client is not reading its watch events, and too many are queued");
         }
         return connection.isOpen();

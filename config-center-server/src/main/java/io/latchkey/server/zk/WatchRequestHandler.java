@@ -28,6 +28,7 @@ final class WatchRequestHandler {
     void addWatch(int xid, ClientRequest.AddWatch r) {
         ErrorCode problem = watches.admissionError(r.path(), processor);
         if (problem != null) {
+            processor.logWatchLimit();
             answer(xid, problem);
             return;
         }
@@ -56,6 +57,7 @@ final class WatchRequestHandler {
                 .sum();
         if (!watches.hasCapacity(
                 processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
+            processor.logWatchLimit();
             answer(xid, ErrorCode.THROTTLED);
             processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
             return;
@@ -90,7 +92,7 @@ final class WatchRequestHandler {
         ZNode node = view.tree().node(path);
         if (node != null) {
             fireMissed(node, path, EventType.CREATED);
-        } else if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
+        } else {
             watches.addNodeWatch(path, processor);
         }
     }
@@ -106,9 +108,7 @@ final class WatchRequestHandler {
 
     private void setPersistent(List<String> paths, WatchMode mode) {
         for (String path : paths) {
-            if (path.length() <= WatchTable.PATH_LENGTH_MAX) {
-                watches.addPersistent(path, processor, mode);
-            }
+            watches.addPersistent(path, processor, mode);
         }
     }
 

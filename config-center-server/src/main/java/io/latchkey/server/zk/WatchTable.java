@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to its event loop, except for the statistics, which any thread may read.
  */
 final class WatchTable {
-    /** No znode has a longer path, so such a watch could only waste memory. */
-    static final int PATH_LENGTH_MAX = 2 * ZPath.LENGTH_MAX;
-
     /** The map entries of one watch, without its path. Measured: 230 bytes. */
     private static final int WATCH_BYTES = 240;
 
@@ -98,9 +95,6 @@ final class WatchTable {
     /** Returns the error for setting a watch at {@code path}, or null if it is allowed. */
     @Nullable
     ErrorCode admissionError(String path, WatchingConnection watcher) {
-        if (path.length() > PATH_LENGTH_MAX) {
-            return ErrorCode.BAD_ARGUMENTS;
-        }
         return hasCapacity(watcher, 2, 2L * path.length()) ? null : ErrorCode.THROTTLED;
     }
 

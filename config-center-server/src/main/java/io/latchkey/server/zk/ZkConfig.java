@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxSessionTimeoutMs the upper bound for requested timeouts
  * @param maxClientCnxns the maximum number of connections per address, or 0 for no limit
  * @param frameBytesMax the maximum request size; a larger request closes its connection
- * @param superDigest {@code user:base64(sha1(user:password))} of the super user, who bypasses ACLs, or null
+ * @param superDigest {@code user:base64(hash(user:password))} of the super user, who bypasses ACLs, or null
  * @param fourLetterWords the allowed words, or {@code *} for all
  * @param loops the number of event loops that share the port, at least 1
  * @param rules the operator-configurable rules

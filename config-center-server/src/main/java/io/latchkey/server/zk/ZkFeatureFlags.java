@@ -8,9 +8,15 @@ package io.latchkey.server.zk;
  * @param reconfig whether clients may change the cluster membership ({@code reconfigEnabled})
  * @param readOnly whether consenting clients may read while the server has no leader ({@code readonlymode.enabled})
  * @param newPerSecondMax the average number of new connections allowed per second, or 0 for no limit
+ * @param schemes the authentication schemes
  */
 public record ZkFeatureFlags(
-        boolean ttlEnabled, boolean skipAcl, boolean reconfig, boolean readOnly, int newPerSecondMax) {
+        boolean ttlEnabled,
+        boolean skipAcl,
+        boolean reconfig,
+        boolean readOnly,
+        int newPerSecondMax,
+        AuthSchemes schemes) {
     public static final ZkFeatureFlags DEFAULT = new ZkFeatureFlags(true, false, true, false, 0);
 
     public ZkFeatureFlags {
@@ -18,5 +24,11 @@ public record ZkFeatureFlags(
             throw new IllegalArgumentException(
                     "the limit on new connections per second must be 0 (unlimited) or greater");
         }
+    }
+
+    /** Uses the default authentication schemes. */
+    public ZkFeatureFlags(
+            boolean ttlEnabled, boolean skipAcl, boolean reconfig, boolean readOnly, int newPerSecondMax) {
+        this(ttlEnabled, skipAcl, reconfig, readOnly, newPerSecondMax, AuthSchemes.DEFAULT);
     }
 }

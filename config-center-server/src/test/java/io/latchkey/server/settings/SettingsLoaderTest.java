@@ -183,7 +183,7 @@ class SettingsLoaderTest {
                 "peers: {servers: '1=a:1,1=b:1'} | ; duplicate server ID 1",
                 "peers: {servers: {1: 'a:1 observer'}} | ; all servers are observers",
                 "peers: {servers: {1: 'a:1 weight=x'}} | must be a comma-separated list of servers",
-                "client: {superDigest: 'super:secret'} | the value must be user:digest, where the digest is 28 characters",
+                "client: {superDigest: 'super:secret'} | the value must be user:digest, where the digest is 28 to 88 characters",
                 "peers: {servers: '1=::1:2888'} | must be a comma-separated list of servers",
                 "peers: {secret: short} | the value must be a string of 16 to 1024 characters",
                 "{id: 4, peers: {servers: {1: 'a:1', 2: 'b:1'}}} | server ID 4 is not listed in peers.servers in latchkey.yaml, line 1, which contains [1, 2]",

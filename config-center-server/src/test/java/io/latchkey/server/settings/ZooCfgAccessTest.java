@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.server.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,33 @@ class ZooCfgAccessTest {
     }
 
     @Test
+    void authentication_schemes_are_configured_as_in_zookeeper() throws Exception {
+        ResolvedSettings settings = read("""
+                DigestAuthenticationProvider.digestAlg=sha256
+                DigestAuthenticationProvider.superDigest=super:wjySwxg860UATFtciuZ1lpzrCHrPeov6SPu/ZD56uig=
+                authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider
+                ensembleAuthName=east, west
+                """);
+        assertThat(settings.get(Settings.CLIENT_DIGEST_ALGORITHM)).isEqualTo("SHA-256");
+        assertThat(settings.find(Settings.CLIENT_ENSEMBLE_NAMES)).isEqualTo("east, west");
+        assertThat(settings.notices()).isEmpty();
+        assertThat(read("DigestAuthenticationProvider.enabled=false").get(Settings.CLIENT_DIGEST_ENABLED))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10485760, 10485760", "0x9fffff, 10485759", "50000000, 16777216", "10m, 1048575"})
+    void jute_maxbuffer_sets_the_request_size_limit(String given, int bytes) throws Exception {
+        String flag = "-Xmx1g -Djute.maxbuffer=" + given;
+        for (ResolvedSettings settings : List.of(
+                read("jute.maxbuffer=" + given),
+                read("", Map.of("SERVER_JVMFLAGS", flag)),
+                SettingsLoader.load(null, Map.of("LATCHKEY_JAVA_OPTS", flag), Map.of()))) {
+            assertThat(settings.get(Settings.CLIENT_FRAME_BYTES_MAX)).isEqualTo(bytes);
+        }
+    }
+
+    @Test
     void with_a_port_for_tls_alone_there_is_no_other() throws Exception {
         ResolvedSettings settings = read("secureClientPort=2281");
         assertThat(settings.find(Settings.CLIENT_PORT)).isNull();
@@ -122,8 +150,7 @@ class ZooCfgAccessTest {
                 "admin.needClientAuth=true # any local user can access the HTTP API",
                 "admin.forceHttps=true # plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE",
                 "ssl.clientHostnameVerification=true # host names are not verified",
-                "DigestAuthenticationProvider.enabled=false # the digest ACL scheme stays enabled",
-                "DigestAuthenticationProvider.digestAlg=SHA-256 # only SHA-1 digests",
+                "DigestAuthenticationProvider.digestAlg=MD5 # MD5 is not supported",
                 "authProvider.1=com.example.OurProvider # com.example.OurProvider is not supported",
                 "enforce.auth.enabled=true\\nenforce.auth.schemes=digest # an unknown digest",
                 "client.portUnification=true # TLS clients must connect to secureClientPort",

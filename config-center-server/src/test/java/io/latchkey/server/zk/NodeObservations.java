@@ -51,8 +51,7 @@ final class NodeObservations {
             see("a space in a name", "err 0", create("/a b")),
             see("Chinese in a name", "err 0, zxid step 1: /配置", create("/配置")),
             see("a name of 4,000 characters", "err 0", create("/" + "n".repeat(4_000))),
-            see("a path beyond 4,096 characters", "err 0", create("/p"), create("/p/" + "n".repeat(4_097)))
-                    .butOurs("err -8", "Paths are limited to 4,096 characters"),
+            see("a path beyond 4,096 characters", "err 0", create("/p"), create("/p/" + "n".repeat(20_000))),
             // kinds of nodes
             see("a new node's Stat", "versions 0 0 0, owner 0, 0 bytes, 0 children", create("/a")),
             see("an ephemeral node's owner", "owner session of client 0", create("/a", EPHEMERAL)),

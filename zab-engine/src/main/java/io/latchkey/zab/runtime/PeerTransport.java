@@ -14,6 +14,9 @@ public interface PeerTransport extends TurnRunner, AutoCloseable {
     /** The largest frame that a transport must support, in bytes. */
     int FRAME_BYTES_MAX = 4 << 20;
 
+    /** The largest frame that a transport must be able to carry if the transaction size limit can be raised. */
+    int RAISED_FRAME_BYTES_MAX = 19 << 20;
+
     /** The first peer protocol version in which a leader supports forwarded requests for lock queue entries. */
     int ACQUIRE_VERSION = 3;
 

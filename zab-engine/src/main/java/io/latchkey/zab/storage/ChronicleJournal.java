@@ -24,6 +24,9 @@ final class ChronicleJournal implements Journal {
     /** Larger records are rare and get their own buffer. */
     private static final int ENCODED_BYTES = 64 << 10;
 
+    /** Far above what any leader proposes, so that a follower's settings never prevent it from storing a proposal. */
+    static final int TXN_BYTES_MAX = 64 << 20;
+
     private final SegmentFiles files;
     private final SegmentGeometry geometry;
     private final int recordBytesMax;
@@ -102,13 +105,13 @@ final class ChronicleJournal implements Journal {
     public void append(JournalRecord record) throws IOException {
         checkUsable();
         int bytes = JournalCodec.bytes(record);
-        if (bytes > JournalCodec.HEADER_BYTES + recordBytesMax) {
+        if (bytes > JournalCodec.HEADER_BYTES + TXN_BYTES_MAX) {
             throw new IOException("a transaction of " + (bytes - JournalCodec.HEADER_BYTES)
-                    + " bytes exceeds the journal's record limit of " + recordBytesMax + " bytes");
+                    + " bytes exceeds the journal's record limit of " + TXN_BYTES_MAX + " bytes");
         }
         try {
             if (!writer.hasCapacityFor(bytes)) {
-                roll();
+                roll(bytes);
             }
             writer.write(encoded(record, bytes));
             records++;
@@ -183,8 +186,9 @@ final class ChronicleJournal implements Journal {
      * Rolls to the next segment. The old segment is durable before the new header declares it so, and that header is
      * durable before any record is appended.
      */
-    private void roll() throws IOException {
+    private void roll(int recordBytes) throws IOException {
         next.finish();
+        next.enlargeTo(geometry.fileBytesFor(recordBytes));
         writer.force();
         keep(new Segment(number, head.base(), writer.position()));
         writer.close();

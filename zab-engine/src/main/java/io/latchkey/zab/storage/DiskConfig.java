@@ -8,7 +8,8 @@ import java.nio.file.Path;
  * @param dataDir contains the snapshots and the lock that excludes a second server
  * @param logDir contains the journal; may be {@code dataDir} or a directory on a faster disk
  * @param segmentBytes the size of a journal segment, rounded up to whole blocks; at most 1 GiB
- * @param recordBytesMax the maximum transaction size, from 1 KiB to 64 MiB
+ * @param recordBytesMax the transaction size that every segment has space for, from 1 KiB to 64 MiB. The journal
+ *     enlarges a segment for a larger transaction
  * @param replicated whether other servers replicate the history. If so, corrupt data is quarantined and the server
  *     starts empty; otherwise startup fails
  * @param freeBytesMin the free disk space below which client writes are rejected, or 0 for no limit

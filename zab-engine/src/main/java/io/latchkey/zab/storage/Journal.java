@@ -56,7 +56,7 @@ public interface Journal extends AutoCloseable {
 
     long sizeBytes();
 
-    /** Returns the maximum transaction size that {@link #append} accepts, in bytes. Constant and thread-safe. */
+    /** Returns the transaction size that the journals of all releases accept, in bytes. */
     int txnBytesMax();
 
     @Override

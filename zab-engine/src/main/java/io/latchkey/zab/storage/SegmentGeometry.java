@@ -30,6 +30,12 @@ record SegmentGeometry(int blockBytes, int blocks) {
         return fileBytes(1);
     }
 
+    /** Returns the size of the smallest file that holds this record after the segment's header. */
+    long fileBytesFor(int recordBytes) {
+        long needed = (long) recordBytes + BLOCK_BYTES_MIN / 2;
+        return fileBytes((int) ((needed + blockBytes - 1) / blockBytes));
+    }
+
     private long fileBytes(int ofBlocks) {
         return (long) ofBlocks * blockBytes + blockBytes / 4;
     }

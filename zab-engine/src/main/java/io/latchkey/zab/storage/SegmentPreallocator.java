@@ -115,6 +115,20 @@ final class SegmentPreallocator implements AutoCloseable {
         }
     }
 
+    /**
+     * Extends the finished file to at least this size. A crash cannot leave a partly extended file in use, because
+     * startup deletes all preallocated files.
+     */
+    void enlargeTo(long bytes) throws IOException {
+        if (bytes <= fileBytes) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(files.precreated(number), StandardOpenOption.WRITE)) {
+            zeros.fill(channel, channel.size(), bytes);
+            channel.force(true);
+        }
+    }
+
     private void fillTo(long bytes) throws IOException {
         if (bytes > filled) {
             FileChannel channel = channel();

@@ -36,6 +36,8 @@ final class LockAcquirePlan {
         Set<String> queues = new HashSet<>();
         for (Request.NewEntry entry : request.entries()) {
             boolean sound = EntryName.isPrefix(entry.prefix())
+                    // Each container and permit repeats the path in the transaction.
+                    && entry.queue().length() + entry.prefix().length() < ZPath.LENGTH_MAX
                     && entry.containers() >= 0
                     && entry.containers() <= CONTAINERS_MAX
                     && queues.add(entry.queue());

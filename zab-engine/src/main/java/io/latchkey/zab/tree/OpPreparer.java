@@ -74,7 +74,7 @@ final class OpPreparer {
             return failed(ErrorCode.NO_AUTH);
         }
         String finalPath = r.mode().sequential() ? path + sequence(parent.createCount()) : path;
-        if (!ZPath.isValid(finalPath)) {
+        if (!ZPath.isZnodePath(finalPath)) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         ZNode there = tree.node(finalPath);
@@ -130,7 +130,7 @@ final class OpPreparer {
     }
 
     private Txn setAcl(Request.SetAcl r) {
-        if (!ZPath.isValid(r.path())) {
+        if (!ZPath.isZnodePath(r.path())) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         List<Acl> acl = AccessRules.resolve(r.acl(), caller);
@@ -150,7 +150,7 @@ final class OpPreparer {
     }
 
     private Txn check(Request.Check r) {
-        if (!ZPath.isValid(r.path())) {
+        if (!ZPath.isZnodePath(r.path())) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         ZNode node = tree.node(r.path());
@@ -168,7 +168,7 @@ final class OpPreparer {
             return failed(ErrorCode.NO_AUTH);
         }
         ZNode node = tree.node(r.path());
-        if (node == null || !ZPath.isValid(r.path())) {
+        if (node == null || !ZPath.isZnodePath(r.path())) {
             return failed(ErrorCode.NO_NODE);
         }
         boolean mortal = TimeToLive.of(node.acl()) > 0;
@@ -179,7 +179,7 @@ final class OpPreparer {
     }
 
     private @Nullable ErrorCode problem(String path, @Nullable ZNode node, int perm) {
-        if (!ZPath.isValid(path)) {
+        if (!ZPath.isZnodePath(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         if (node == null) {

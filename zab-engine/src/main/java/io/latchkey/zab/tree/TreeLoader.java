@@ -206,8 +206,8 @@ public final class TreeLoader {
         /** Verifies that a child with this name may come next. */
         void checkNext(String child) {
             String problem = ZPath.nameProblem(child);
-            if (problem != null || pathLength + 1 + child.length() > ZPath.STORED_LENGTH_MAX) {
-                throw new IllegalArgumentException("invalid or overlong path under " + path());
+            if (problem != null || open.size() > ZPath.STORED_DEPTH_MAX) {
+                throw new IllegalArgumentException("invalid or too deeply nested path under " + path());
             }
             if (child.compareTo(children.last()) <= 0) {
                 throw new IllegalArgumentException(

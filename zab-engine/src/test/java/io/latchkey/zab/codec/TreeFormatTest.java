@@ -320,8 +320,13 @@ class TreeFormatTest {
         assertRefused("no parent", node("", NodeKind.PERSISTENT, 0, 1), a, b);
         assertRefused("no parent", a);
         assertRefused(
-                "invalid or overlong", node("", NodeKind.PERSISTENT, 0, 1), node("..", NodeKind.PERSISTENT, 0, 0));
-        assertRefused("invalid or overlong", node("", NodeKind.PERSISTENT, 0, 1), node("", NodeKind.PERSISTENT, 0, 0));
+                "invalid or too deeply nested",
+                node("", NodeKind.PERSISTENT, 0, 1),
+                node("..", NodeKind.PERSISTENT, 0, 0));
+        assertRefused(
+                "invalid or too deeply nested",
+                node("", NodeKind.PERSISTENT, 0, 1),
+                node("", NodeKind.PERSISTENT, 0, 0));
         assertRefused("session", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.EPHEMERAL, 7, 0));
         assertRefused("owner", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.PERSISTENT, 7, 0));
         assertRefused("negative", node("", NodeKind.PERSISTENT, 0, -1));

@@ -211,16 +211,19 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void a_transaction_that_is_too_long_is_refused_and_the_longest_is_not() throws IOException {
+    void a_segment_is_enlarged_for_a_transaction_that_does_not_fit() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             append(storage.journal(), 1, 100, Disk.RECORD_BYTES_MAX);
+            for (int i = 101; i <= 110; i++) { // Sizes on both sides of the block boundaries.
+                append(storage.journal(), i, i, (i - 100) * (128 << 10) - i % 2 * 100);
+            }
+            append(storage.journal(), 111, 200, Disk.RECORD_BYTES_MAX);
             assertThatIOException()
-                    .isThrownBy(() -> append(storage.journal(), 101, 101, Disk.RECORD_BYTES_MAX + 1))
-                    .withMessageContaining("8193")
-                    .withMessageContaining("8192");
+                    .isThrownBy(() -> append(storage.journal(), 201, 201, ChronicleJournal.TXN_BYTES_MAX + 1))
+                    .withMessageContaining("record limit of 67108864 bytes");
         }
-        assertHolds(Disk.stateOf(dir), 1, 100);
+        assertHolds(Disk.stateOf(dir), 1, 200);
     }
 
     @Test

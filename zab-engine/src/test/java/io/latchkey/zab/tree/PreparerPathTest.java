@@ -91,12 +91,14 @@ class PreparerPathTest {
     }
 
     @Test
-    void the_longest_path_is_accepted_and_a_longer_one_is_not() {
-        String longest = "/" + "n".repeat(ZPath.LENGTH_MAX - 1);
-        assertThat(leader.create(longest)).isInstanceOf(Result.Created.class);
-        assertThat(leader.create(longest + "n")).isEqualTo(new Result.Failed(ErrorCode.BAD_ARGUMENTS));
-        assertThat(leader.submit(
-                        new Request.Create(longest.substring(5), null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL)))
+    void paths_are_limited_in_depth_but_not_in_length() {
+        String wide = "/" + "n".repeat(100_000);
+        assertThat(leader.create(wide)).isInstanceOf(Result.Created.class);
+        assertThat(leader.setData(wide, "x")).isInstanceOf(Result.Updated.class);
+        for (int depth = 1; depth <= ZPath.DEPTH_MAX; depth++) {
+            assertThat(leader.create("/a".repeat(depth))).isInstanceOf(Result.Created.class);
+        }
+        assertThat(leader.create("/a".repeat(ZPath.DEPTH_MAX + 1)))
                 .isEqualTo(new Result.Failed(ErrorCode.BAD_ARGUMENTS));
     }
 

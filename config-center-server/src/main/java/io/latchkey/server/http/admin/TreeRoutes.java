@@ -87,8 +87,8 @@ public record TreeRoutes(HttpLoopContext loop) {
     /** Validates a requested path and returns it. */
     static String validatePath(String path) {
         String problem = ZPath.problem(path);
-        // The server's own paths may be longer than a client's.
-        if (problem != null && path.length() <= ZPath.LENGTH_MAX) {
+        // Znode paths may be longer than the names of keys and locks.
+        if (problem != null && !ZPath.isStorable(path)) {
             throw ProblemException.badName("invalid path '" + path + "': " + problem);
         }
         if (AccessStore.isSecret(path)) {

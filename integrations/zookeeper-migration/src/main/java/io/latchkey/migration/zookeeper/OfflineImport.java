@@ -2,6 +2,7 @@ package io.latchkey.migration.zookeeper;
 
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.ProgressListener;
+import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates a Latchkey server's data directory from a ZooKeeper server's files. */
 public final class OfflineImport {
+    private static final long MB = 1_000_000;
+
+    /** The smallest documented heap. Data that fits it needs no notice. */
+    private static final MemoryBudget SMALL_HEAP = new MemoryBudget(128L << 20);
+
     private final ProgressListener progress;
     private final List<String> notices = new ArrayList<>();
 
@@ -70,6 +76,12 @@ public final class OfflineImport {
         TreeConverter transfer = new TreeConverter(found, progress);
         // A tree without any transaction has no position in a history, so give it the first zxid.
         DataTree tree = transfer.run(Math.max(found.zxid(), Zxid.of(0, 1)));
+        notices.addAll(transfer.check.notices());
+        if (tree.memoryBytes() > SMALL_HEAP.data()) {
+            notices.add("the data counts as " + tree.memoryBytes() / MB
+                    + " MB toward the data limit; give every server a heap of at least " + 3 * tree.memoryBytes() / MB
+                    + " MB (-Xmx in jvm.options)");
+        }
         if (transfer.nodesWithMissingAcl() > 0) {
             notices.add("the ACLs of " + transfer.nodesWithMissingAcl()
                     + " znodes are missing from the files; only the superuser can access these znodes");

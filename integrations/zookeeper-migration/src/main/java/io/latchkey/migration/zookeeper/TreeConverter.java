@@ -1,5 +1,6 @@
 package io.latchkey.migration.zookeeper;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
@@ -35,6 +36,7 @@ final class TreeConverter {
 
     private final ZooKeeperTree from;
     private final ProgressListener progress;
+    final CompatibilityCheck check = new CompatibilityCheck();
     private long done;
     private int closed;
 
@@ -65,6 +67,10 @@ final class TreeConverter {
         from.sessions.forEach((id, timeoutMs) -> loader.session(new Session(id, password(id), timeoutMs, zxid)));
         try {
             load(loader, root);
+            if (!check.violations().isEmpty()) {
+                throw new IOException(String.join("; ", check.violations())
+                        + ". Delete or move such znodes in ZooKeeper, then retry");
+            }
             return loader.finish();
         } catch (IllegalArgumentException e) {
             throw new IOException(
@@ -86,17 +92,17 @@ final class TreeConverter {
     }
 
     /** @param names the children that remain to be loaded */
-    private record Siblings(ZooKeeperNode parent, Iterator<String> names) {
-        static Siblings of(ZooKeeperNode parent) {
+    private record Siblings(String path, ZooKeeperNode parent, Iterator<String> names) {
+        static Siblings of(String path, ZooKeeperNode parent) {
             List<String> names = parent.childNames().stream().sorted().toList();
-            return new Siblings(parent, names.iterator());
+            return new Siblings(path, parent, names.iterator());
         }
     }
 
     private void load(TreeLoader loader, ZooKeeperNode root) {
         Deque<Siblings> above = new ArrayDeque<>();
         loader.node("", view(root));
-        above.push(Siblings.of(root));
+        above.push(Siblings.of(ZPath.ROOT, root));
         while (!above.isEmpty()) {
             Siblings siblings = above.element();
             if (!siblings.names.hasNext()) {
@@ -106,10 +112,18 @@ final class TreeConverter {
             String name = siblings.names.next();
             // Remove it immediately, so that both trees together need little more memory than one.
             ZooKeeperNode node = Objects.requireNonNull(siblings.parent.remove(name));
+            String path = ZPath.child(siblings.path, name);
+            check.checkZnode(path, node.data == null ? 0 : node.data.length);
+            if (ZPath.isDeeperThan(path, ZPath.DEPTH_MAX)) {
+                return; // The import fails, and the loader may not accept what follows.
+            }
+            for (Acl entry : Objects.requireNonNullElse(node.acl, List.<Acl>of())) {
+                check.checkAcl(path, entry.id().scheme(), entry.id().id());
+            }
             loader.node(name, view(node));
             progress.reportCount("made", ++done);
             if (!node.childNames().isEmpty()) {
-                above.push(Siblings.of(node));
+                above.push(Siblings.of(path, node));
             }
         }
     }

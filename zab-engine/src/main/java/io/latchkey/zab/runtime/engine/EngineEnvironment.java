@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param wallClockMs epoch milliseconds, used only for znode timestamps; may jump
  * @param dataBytesMax the tree's memory limit for the given members, as far as this server knows; a leader rejects data
  *     beyond it
+ * @param raisedTxnBytes the transaction size that the given members accept if it exceeds the journal's default, or 0.
+ *     It must stay below {@link PeerTransport#RAISED_FRAME_BYTES_MAX}
  */
 public record EngineEnvironment(
         Storage storage,
@@ -31,9 +34,18 @@ public record EngineEnvironment(
         LongSupplier wallClockMs,
         PastDivergences past,
         AsyncDiskIo loop,
-        ToLongFunction<QuorumConfig> dataBytesMax) {
+        ToLongFunction<QuorumConfig> dataBytesMax,
+        ToIntFunction<QuorumConfig> raisedTxnBytes) {
     public EngineEnvironment(Storage storage, PeerTransport peers, Ticker ticker, LongSupplier wallClockMs) {
-        this(storage, peers, ticker, wallClockMs, PastDivergences.NONE, AsyncDiskIo.NONE, members -> Long.MAX_VALUE);
+        this(
+                storage,
+                peers,
+                ticker,
+                wallClockMs,
+                PastDivergences.NONE,
+                AsyncDiskIo.NONE,
+                members -> Long.MAX_VALUE,
+                members -> 0);
     }
 
     /** Creates an environment with the system clocks. */
@@ -43,16 +55,20 @@ public record EngineEnvironment(
     }
 
     public EngineEnvironment withDiskIo(PastDivergences earlier) {
-        return new EngineEnvironment(storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax);
+        return new EngineEnvironment(storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax, raisedTxnBytes);
     }
 
     /** Returns a copy that delegates small journal writes to the given loop. */
     public EngineEnvironment withDiskIo(AsyncDiskIo writing) {
-        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, writing, dataBytesMax);
+        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, writing, dataBytesMax, raisedTxnBytes);
     }
 
     public EngineEnvironment withDataBytesMax(ToLongFunction<QuorumConfig> bytes) {
-        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, loop, bytes);
+        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, loop, bytes, raisedTxnBytes);
+    }
+
+    public EngineEnvironment withRaisedTxnBytes(ToIntFunction<QuorumConfig> bytes) {
+        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, loop, dataBytesMax, bytes);
     }
 
     /**

@@ -2,9 +2,11 @@ package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.zab.codec.SubmissionFormat;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
+import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
@@ -19,6 +21,7 @@ import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.leader.Primary;
+import io.latchkey.zab.runtime.leader.TxnSizeLimit;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
@@ -44,6 +47,8 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +65,9 @@ public final class ReplicatedServer implements ZabServer {
     /** Losses smaller than this are always repaired. */
     private static final long REPAIR_BYTES_MIN = 8 << 20;
 
+    private static final long OVERSIZED_LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final AtomicLong nextOversizedLogNanos = new AtomicLong(System.nanoTime());
     private final EngineConfig config;
     private final EngineEnvironment environment;
     private final List<WriteRule> rules;
@@ -205,9 +213,10 @@ public final class ReplicatedServer implements ZabServer {
         logWriter = writer;
         snapshotWriter = snapshots;
         Zab zab = new Zab(config.zab(), disk);
-        int txnBytesMax = Math.min(FORWARDED_BYTES_MAX, storage.journal().txnBytesMax());
+        TxnSizeLimit txnSizeLimit = new TxnSizeLimit(
+                Math.min(FORWARDED_BYTES_MAX, storage.journal().txnBytesMax()), environment.raisedTxnBytes());
         Primary primary = new Primary(
-                config, zab, new Preparer(rules), environment.wallClockMs(), txnBytesMax, environment.dataBytesMax());
+                config, zab, new Preparer(rules), environment.wallClockMs(), txnSizeLimit, environment.dataBytesMax());
         if (!disk.log().isEmpty()) {
             byte[] last = disk.log().get(disk.log().size() - 1).txn();
             primary.onTimeSeen(TxnFormat.decode(last).timeMs());
@@ -280,9 +289,29 @@ public final class ReplicatedServer implements ZabServer {
     public boolean submit(Submission submission, ReplyTo replyTo) {
         long bytes = SubmissionSize.of(submission);
         if (bytes > FORWARDED_BYTES_MAX) {
-            return inbox.offer(tooLarge(submission), replyTo, 0);
+            bytes = SubmissionFormat.encode(submission).length; // The estimate can be three times too high.
+            if (!canForward(bytes)) {
+                return inbox.offer(tooLarge(submission), replyTo, 0);
+            }
         }
         return inbox.offer(submission, replyTo, (int) bytes);
+    }
+
+    /** Checked before forwarding, because a leader of an earlier release would close the link on a large frame. */
+    private boolean canForward(long bytes) {
+        EngineLoop engine = loop;
+        QuorumConfig stored = engine == null ? null : QuorumNode.of(engine.publisher.tree());
+        QuorumConfig members = stored == null ? config.zab().quorum() : stored;
+        TxnSizeLimit limit = new TxnSizeLimit(FORWARDED_BYTES_MAX, environment.raisedTxnBytes());
+        if (limit.admits(bytes, members)) {
+            return true;
+        }
+        long now = System.nanoTime();
+        long due = nextOversizedLogNanos.get();
+        if (now - due >= 0 && nextOversizedLogNanos.compareAndSet(due, now + OVERSIZED_LOG_NANOS)) {
+            log.warn("{}", limit.describeRejection(bytes, members));
+        }
+        return false;
     }
 
     @Override

@@ -145,7 +145,7 @@ final class DataLimit {
         String path = create.path();
         if (isUnder(DELETION_RECORDS, path)) {
             return Priority.DELETION;
-        } else if (!isSmall(create.data()) || path.startsWith(CONFIG)) {
+        } else if (!isSmall(create.data()) || path.length() > ZPath.LENGTH_MAX || path.startsWith(CONFIG)) {
             return Priority.DATA;
         } else if (create.mode() == CreateMode.EPHEMERAL_SEQUENTIAL) {
             return isLockEntry(path + "0000000000") ? Priority.LOCK : Priority.RECIPE_ENTRY;

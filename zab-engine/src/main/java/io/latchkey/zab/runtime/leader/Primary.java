@@ -51,6 +51,9 @@ public final class Primary {
     /** A few minutes. */
     private static final long REJECTION_LOG_TICKS = 10_000;
 
+    /** Ten seconds with the default tick. */
+    private static final long OVERSIZED_LOG_TICKS = 500;
+
     private record Proposed(long zxid, Preparer.Prepared prepared) {}
 
     private record DeferredSubmission(int originServer, long originNumber, Submission submission) {}
@@ -63,7 +66,7 @@ public final class Primary {
     private final LongSupplier wallClockMs;
     private final LockDelays delays;
     private final ContainerSweep containers;
-    private final int txnBytesMax;
+    private final TxnSizeLimit txnSizeLimit;
     private final DataLimit dataLimit;
     private final long lastCounter;
     private final Encoder encoder = new Encoder();
@@ -79,11 +82,12 @@ public final class Primary {
     private long epoch;
     private long ticks;
     private long nextRejectionLogTicks;
+    private long nextOversizedLogTicks;
     private long lastTimeMs;
     private Measurements proposalBytes = Measurements.NONE;
 
     /**
-     * @param txnBytesMax the size limit of journal records and frames; larger transactions are rejected
+     * @param txnSizeLimit the size limit of journal records and frames; larger transactions are rejected
      * @param dataBytesMax the tree's memory limit for the given members; see {@link DataLimit}
      */
     public Primary(
@@ -91,7 +95,7 @@ public final class Primary {
             Zab zab,
             Preparer preparer,
             LongSupplier wallClockMs,
-            int txnBytesMax,
+            TxnSizeLimit txnSizeLimit,
             ToLongFunction<QuorumConfig> dataBytesMax) {
         this.zab = zab;
         this.self = config.zab().self();
@@ -102,7 +106,7 @@ public final class Primary {
         sessions = new SessionDeadlines(config.tickMs(), config.sessionBucketTicks());
         delays = new LockDelays(config.tickMs());
         containers = new ContainerSweep(config.containerCheckTicks());
-        this.txnBytesMax = txnBytesMax;
+        this.txnSizeLimit = txnSizeLimit;
         dataLimit = new DataLimit(() -> dataBytesMax.applyAsLong(zab.quorum()));
     }
 
@@ -199,7 +203,7 @@ public final class Primary {
             logRejections();
         }
         byte[] frame = encoder.encode(HEADER_SPACE, prepared.txn());
-        if (frame.length - HEADER_SPACE > txnBytesMax) {
+        if (!txnSizeLimit.admits(frame.length - HEADER_SPACE, zab.quorum())) {
             prepared = prepareOversized(zxid, originServer, originNumber, submission, frame.length - HEADER_SPACE);
             frame = encoder.encode(HEADER_SPACE, prepared.txn());
         }
@@ -273,7 +277,10 @@ public final class Primary {
             return new Preparer(List.of())
                     .prepare(speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);
         }
-        log.warn("rejected a transaction of {} bytes; the limit is {}", bytes, txnBytesMax);
+        if (ticks >= nextOversizedLogTicks) {
+            nextOversizedLogTicks = ticks + OVERSIZED_LOG_TICKS;
+            log.warn("{}", txnSizeLimit.describeRejection(bytes, zab.quorum()));
+        }
         return prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.BAD_ARGUMENTS));
     }
 

@@ -1,6 +1,8 @@
 package io.latchkey.migration.zookeeper.live;
 
 import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.migration.zookeeper.CompatibilityCheck;
+import io.latchkey.server.replica.ZnodeLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -9,17 +11,22 @@ final class CopyProblems {
     private static final int SHOWN_MAX = 10;
 
     private final Map<String, Rejection> rejections = new LinkedHashMap<>();
+    final CompatibilityCheck compatibility = new CompatibilityCheck();
     private boolean reported;
 
     /** A rejection and the cluster that returned it. */
     record Rejection(EnsembleConnection where, ResultCode code) {
         private String describe(String path) {
-            return where.name + " rejected " + path + " (" + code + ")";
+            return where.name + " rejected " + ZnodeLimit.abbreviate(path) + " (" + code + ")";
         }
 
         private String advice() {
             if (code == ResultCode.NO_NODE) {
                 return ": the chroot path of the connect string does not exist; create it first";
+            } else if (code == ResultCode.CONNECTION_LOST) {
+                return ": the znode may exceed the request size limit; raise client.frameBytesMax on all servers";
+            } else if (code == ResultCode.BAD_ARGUMENTS) {
+                return ": the znode exceeds a limit, which the leader's log names";
             }
             return code != ResultCode.NO_AUTH
                     ? ""

@@ -22,6 +22,11 @@ import java.util.function.Consumer;
  */
 final class EnsembleConnection implements AutoCloseable {
     private static final int QUEUED_MAX = 100_000;
+
+    /** The default request size limit, less an allowance for the header and the ACL. */
+    private static final int LARGE_WRITE_BYTES = (1 << 20) - (4 << 10);
+
+    private static final int LARGE_WRITE_ATTEMPTS = 3;
     private static final long RETRY_MILLIS = 50;
     private static final long LOOP_STOP_MILLIS = 2_000;
     private static final Duration FOREVER = Duration.ofDays(10_000);
@@ -98,19 +103,37 @@ final class EnsembleConnection implements AutoCloseable {
 
     /** Sends a request, retrying across connections until there is a response. */
     <R> void send(ZkRequest<R> request, Consumer<RequestResult<R>> then) {
+        send(request, Integer.MAX_VALUE, then);
+    }
+
+    /**
+     * Like {@link #send}, but a large write fails with {@code CONNECTION_LOST} after a few attempts, because a server
+     * closes the connection on a request above its size limit.
+     */
+    <R> void sendWrite(ZkRequest<R> request, int bytes, Consumer<RequestResult<R>> then) {
+        send(request, bytes > LARGE_WRITE_BYTES ? LARGE_WRITE_ATTEMPTS : Integer.MAX_VALUE, then);
+    }
+
+    private <R> void send(ZkRequest<R> request, int attempts, Consumer<RequestResult<R>> then) {
         outstanding++;
         Consumer<RequestResult<R>> answered = outcome -> tasks.add(() -> {
             outstanding--;
             then.accept(outcome);
         });
-        loop.execute(() -> submit(request, answered));
+        loop.execute(() -> submit(request, attempts, answered));
     }
 
-    private <R> void submit(ZkRequest<R> request, Consumer<RequestResult<R>> then) {
+    private <R> void submit(ZkRequest<R> request, int attempts, Consumer<RequestResult<R>> then) {
         session.submit(request, null, outcome -> {
             switch (outcome.code()) {
-                case CONNECTION_LOST -> submit(request, then);
-                case THROTTLED, UNAVAILABLE -> loop.after(RETRY_MILLIS, () -> submit(request, then));
+                case CONNECTION_LOST -> {
+                    if (attempts > 1) {
+                        submit(request, attempts - 1, then);
+                    } else {
+                        then.accept(outcome);
+                    }
+                }
+                case THROTTLED, UNAVAILABLE -> loop.after(RETRY_MILLIS, () -> submit(request, attempts, then));
                 default -> then.accept(outcome);
             }
         });

@@ -12,12 +12,14 @@ import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class LiveImport implements AutoCloseable {
     private final BooleanSupplier switchWanted;
     private final TaskQueue tasks = new TaskQueue();
     private final CopyProblems problems = new CopyProblems();
+    private final Set<String> notices = new HashSet<>();
     private final EnsembleConnection source;
     private final EnsembleConnection target;
     private final TreeReplicator mirror;
@@ -187,6 +190,9 @@ public final class LiveImport implements AutoCloseable {
     }
 
     private void checkAllCopied() throws ImportRejectedException {
+        Stream.concat(problems.compatibility.violations().stream(), problems.compatibility.notices().stream())
+                .filter(notices::add)
+                .forEach(notice -> say.accept("note: " + notice));
         if (problems.any()) {
             throw new ImportRejectedException("the copy is incomplete: " + problems.report()
                     + ". Copied data is kept; fix the cause and continue with --resume");

@@ -201,6 +201,10 @@ final class TreeReplicator {
     private void write(String path, FullNode node, @Nullable CopiedStat was, @Nullable List<AclEntry> acl) {
         FullStat stat = node.stat();
         copied.put(path, CopiedStat.of(stat));
+        problems.compatibility.checkZnode(path, length(node));
+        for (AclEntry entry : acl == null ? List.<AclEntry>of() : acl) {
+            problems.compatibility.checkAcl(path, entry.scheme(), entry.id());
+        }
         if (was == null) {
             if (!path.equals(ZPath.ROOT)) {
                 children.computeIfAbsent(ZPath.parent(path), parent -> new HashSet<>())
@@ -234,20 +238,29 @@ final class TreeReplicator {
             return;
         }
         writes++;
-        target.send(TreeCopyRequest.createPersistent(path, node.data(), acl), made -> {
-            // The znode already exists, from earlier or from a request whose response was lost.
-            if (made.code() == ResultCode.NODE_EXISTS) {
-                writeData(path, node);
-                writeAcl(path, acl);
-            } else {
-                checkWritten(path, made.code());
-            }
-        });
+        target.sendWrite(
+                TreeCopyRequest.createPersistent(path, node.data(), acl), path.length() + length(node), made -> {
+                    // The znode already exists, from earlier or from a request whose response was lost.
+                    if (made.code() == ResultCode.NODE_EXISTS) {
+                        writeData(path, node);
+                        writeAcl(path, acl);
+                    } else {
+                        checkWritten(path, made.code());
+                    }
+                });
     }
 
     private void writeData(String path, FullNode node) {
         writes++;
-        target.send(ZkRequest.writeNode(path, node.data(), -1), written -> checkWritten(path, written.code()));
+        target.sendWrite(
+                ZkRequest.writeNode(path, node.data(), -1),
+                path.length() + length(node),
+                written -> checkWritten(path, written.code()));
+    }
+
+    private static int length(FullNode node) {
+        byte[] data = node.data();
+        return data == null ? 0 : data.length;
     }
 
     private void writeAcl(String path, List<AclEntry> acl) {

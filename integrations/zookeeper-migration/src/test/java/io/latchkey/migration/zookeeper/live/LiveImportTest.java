@@ -298,6 +298,20 @@ class LiveImportTest {
         theirs.delete("/hidden", -1);
     }
 
+    @Test
+    void a_znode_above_the_request_size_limit_is_reported_instead_of_retried_indefinitely() throws Exception {
+        make("/large");
+        theirs.setData("/large", new byte[0xfffff - 26], -1); // Fits a setData request, but not a create with its ACL.
+        entered.set(true);
+        try (LiveImport copy = copy(true, false)) {
+            assertThatThrownBy(copy::run)
+                    .hasMessageContaining("Latchkey rejected /large")
+                    .hasMessageContaining("client.frameBytesMax");
+        } finally {
+            theirs.delete("/large", -1);
+        }
+    }
+
     private static void change() throws Exception {
         ZKUtil.deleteRecursive(theirs, "/app/old");
         make("/app/old"); // another one

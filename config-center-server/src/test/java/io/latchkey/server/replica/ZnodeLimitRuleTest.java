@@ -1,0 +1,57 @@
+package io.latchkey.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.LogCapture;
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.WriteRule;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ZnodeLimitRuleTest {
+    private static final int MIB = 1 << 20;
+    private static final WriteRule.Context CONTEXT = new WriteRule.Context(1, 0, 1, new Caller(List.of(), false), null);
+
+    private static @Nullable ErrorCode create(WriteRule rule, String path, int bytes, CreateMode mode) {
+        return rule.authorize(DataTree.empty(), new Request.Create(path, new byte[bytes], Acl.OPEN, mode), CONTEXT);
+    }
+
+    private static @Nullable ErrorCode create(WriteRule rule, String path, int bytes) {
+        return create(rule, path, bytes, CreateMode.PERSISTENT);
+    }
+
+    @Test
+    void large_znodes_require_the_feature_level() {
+        WriteRule mixed = new ZnodeLimitRule(tree -> "upgrade server 3");
+        String longest = "/" + "n".repeat(4_095);
+        try (LogCapture log = new LogCapture(ZnodeLimitRule.class)) {
+            assertThat(create(mixed, longest, MIB)).isNull();
+            assertThat(create(mixed, longest + "n", 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(mixed, longest, 0, CreateMode.EPHEMERAL_SEQUENTIAL))
+                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(mixed.authorize(DataTree.empty(), new Request.SetData("/a", new byte[MIB + 1], -1), CONTEXT))
+                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(log.messages().get(0)).endsWith("(4097 characters): upgrade server 3");
+        }
+    }
+
+    @Test
+    void only_configuration_and_depth_are_limited_at_the_current_level() {
+        WriteRule current = new ZnodeLimitRule(tree -> null);
+        try (LogCapture log = new LogCapture(ZnodeLimitRule.class)) {
+            assertThat(create(current, "/" + "n".repeat(100_000), 2 * MIB)).isNull();
+            assertThat(create(current, "/configs/books", 2 * MIB)).isNull();
+            assertThat(create(current, "/config/a/" + "n".repeat(4_096), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(current, "/config/a/b", MIB + 1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(current, "/a".repeat(2_049), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(String.join("\n", log.messages()))
+                    .contains("key length limit", "value size limit", "path depth limit");
+        }
+    }
+}
