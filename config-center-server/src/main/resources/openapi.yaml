@@ -1491,6 +1491,39 @@ paths:
                   dataBytesMax: {type: integer, format: int64}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/services:
+    get:
+      tags: [cluster]
+      operationId: listServices
+      summary: List registered services and their instances
+      description: >-
+        Reads the registrations of Curator service discovery (including Spring Cloud Zookeeper), Dubbo and Latchkey
+        groups. Only znodes that the caller may read are included.
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+        - name: name
+          in: query
+          description: Return only the services with exactly this name
+          schema: {type: string}
+        - name: q
+          in: query
+          description: Return only the services whose name contains all of these words, ignoring case
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: Maximum number of services
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - name: instances
+          in: query
+          description: Maximum number of instances per service. Fewer are returned once the response reaches about 2 MB
+          schema: {type: integer, minimum: 0, maximum: 1000, default: 100}
+      responses:
+        "200":
+          description: The services, sorted by name
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Services"}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/locks:
     get:
       tags: [cluster]
@@ -1500,7 +1533,7 @@ paths:
         - $ref: "#/components/parameters/Consistency"
         - name: path
           in: query
-          description: Return only this lock. The list is empty if the lock has no holder and no waiters
+          description: Return only the lock or the Curator LeaderLatch at this path. If the list is empty, see `layout`
           schema: {type: string}
         - name: token
           in: query
@@ -3578,12 +3611,44 @@ components:
               type: [integer, "null"]
               format: int64
               description: Time of the grant, from the leader's clock. Null if this server did not observe it
+    Services:
+      type: object
+      required: [total, complete, nowMs, services]
+      properties:
+        total: {type: integer, description: Total number of matching services}
+        complete: {type: boolean, description: False if there are too many znodes to inspect all of them}
+        nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time, for computing ages"}
+        services:
+          type: array
+          items:
+            type: object
+            required: [name, layout, path, count, instances]
+            properties:
+              name: {type: string}
+              layout: {type: string, enum: [CURATOR, DUBBO, GROUP]}
+              path: {type: string, description: Path of the znode whose children are the registrations. Identifies the service}
+              count: {type: integer, description: Number of instances}
+              instances:
+                type: array
+                description: The oldest instances
+                items:
+                  type: object
+                  required: [address, metadata, sinceMs]
+                  properties:
+                    address: {type: string, description: "Host and port, preceded by the protocol for Dubbo. Empty if the registration has none"}
+                    metadata:
+                      type: object
+                      description: Up to 100 entries. Values are truncated after 1000 characters
+                      additionalProperties: {type: string}
+                    session: {type: string, description: ID of the owning session. Absent for a persistent registration}
+                    sinceMs: {$ref: "#/components/schemas/Moment", description: Time of the registration}
     Locks:
       type: object
       required: [total, complete, nowMs, deadlocks, locks]
       properties:
         deadlocks: {type: integer, description: "Number of current deadlocks, certain and possible"}
         certainDeadlocks: {type: integer, description: Number of current deadlocks that are certain}
+        layout: {type: string, enum: [QUEUE, LEADER_LATCH, EMPTY, UNKNOWN], description: "What is stored at the requested `path`. EMPTY is a free lock; UNKNOWN may be in use by another recipe"}
         total: {type: integer, description: Total number of locks in use}
         complete: {type: boolean, description: False if there are too many locks to inspect all of them}
         nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time, for computing ages"}

@@ -11,6 +11,7 @@ import io.latchkey.cli.cluster.BackupCommand;
 import io.latchkey.cli.cluster.LeaderCommand;
 import io.latchkey.cli.cluster.MembersCommand;
 import io.latchkey.cli.cluster.MemoryCommand;
+import io.latchkey.cli.cluster.ServicesCommand;
 import io.latchkey.cli.cluster.StatusCommand;
 import io.latchkey.cli.config.DeliveryCommand;
 import io.latchkey.cli.config.DraftsCommand;
@@ -196,6 +197,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         cluster.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
         cluster.put("status", StatusCommand::new);
         cluster.put("memory", MemoryCommand::new);
+        cluster.put("services", ServicesCommand::new);
         cluster.put("members", MembersCommand::new);
         cluster.put("leader", LeaderCommand::new);
         Map<String, Supplier<Object>> security = group(groups, "Security commands");

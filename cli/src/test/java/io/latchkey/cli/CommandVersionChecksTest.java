@@ -20,7 +20,7 @@ class CommandVersionChecksTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
             export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls,
-            release, releases, roles list, search, status, sync, tokens list, users list, watch
+            release, releases, roles list, search, services, status, sync, tokens list, users list, watch
             """;
 
     private static final String CHANGES = """

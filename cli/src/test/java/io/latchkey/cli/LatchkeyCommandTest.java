@@ -90,6 +90,7 @@ class LatchkeyCommandTest {
                 "elect",
                 "locks",
                 "status",
+                "services",
                 "members",
                 "leader",
                 "login",

@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey locks orders/42             show the holder and waiters in queue order",
             "  latchkey locks --election scheduler  list the candidates of an election",
             "  latchkey locks /app/curator/mutex    show a Curator or kazoo lock by its znode path",
+            "  latchkey locks /app/leader           show the candidates of a Curator LeaderLatch",
             "  latchkey locks --watch               print the list after every change",
             "  latchkey locks --deadlocks           list certain and possible deadlocks",
             "  latchkey locks deploy --force-release --reason 'host lost its power'",
@@ -118,9 +119,15 @@ public final class LocksCommand extends ApiCommand {
     }
 
     private CommandResult forceRelease(String address) throws InterruptedException {
-        JsonNode lock = client().get(address).path("locks").path(0);
+        JsonNode answer = client().get(address);
+        JsonNode lock = answer.path("locks").path(0);
         if (lock.isMissingNode()) {
-            throw new CliException(ExitCode.NOT_FOUND, free(name));
+            throw new CliException(ExitCode.NOT_FOUND, describeEmpty(answer));
+        } else if (isLeaderLatch(answer)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "'" + name + "' is a Curator LeaderLatch, whose leader would not notice a forced release; stop the"
+                            + " leader or close its session instead");
         }
         JsonNode entry = forcing.choose(lock, String.valueOf(name));
         String whom = holder(entry) + " (token " + entry.path("token").asText() + ")";
@@ -133,8 +140,15 @@ public final class LocksCommand extends ApiCommand {
                 done, "force-released " + name + "; the previous holder " + whom + " may still be running");
     }
 
-    private static String free(@Nullable String name) {
-        return "'" + name + "' is free: it has no holder and no waiters";
+    private String describeEmpty(JsonNode answer) {
+        return answer.path("layout").asText().equals("UNKNOWN")
+                ? "'" + name
+                        + "' has an unknown layout: it is not a lock queue or a LeaderLatch, but another recipe may be using it"
+                : "'" + name + "' is free: it has no holder and no waiters";
+    }
+
+    private static boolean isLeaderLatch(JsonNode answer) {
+        return answer.path("layout").asText().equals("LEADER_LATCH");
     }
 
     private String address() {
@@ -165,7 +179,9 @@ public final class LocksCommand extends ApiCommand {
         } else if (name == null) {
             printAll(answer);
         } else if (answer.path("locks").isEmpty()) {
-            out().println(Table.printable(free(name)));
+            out().println(Table.printable(describeEmpty(answer)));
+        } else if (isLeaderLatch(answer)) {
+            printLeaderLatch(answer.path("locks").path(0), answer.path("nowMs").asLong());
         } else {
             printOne(answer.path("locks").path(0), answer.path("nowMs").asLong());
         }
@@ -215,6 +231,25 @@ public final class LocksCommand extends ApiCommand {
         }
     }
 
+    private void printLeaderLatch(JsonNode election, long nowMs) {
+        Table table = new Table("ROLE", "PARTICIPANT", "SESSION", "JOINED", "AGE");
+        for (String side : List.of("holders", "queue")) {
+            for (JsonNode entry : election.path(side)) {
+                table.row(
+                        side.equals("holders") ? "leader" : "candidate",
+                        entry.path("owner").asText(),
+                        entry.path("session").asText(),
+                        Table.time(entry.path("sinceMs")),
+                        DurationConverter.format(nowMs - entry.path("sinceMs").asLong()));
+            }
+        }
+        table.print(out());
+        int more = election.path("waiting").asInt() - election.path("queue").size();
+        if (more > 0) {
+            printNote(more + " more candidates; use --limit to show them");
+        }
+    }
+
     private void printDeadlocks(int count, String kind) {
         if (count > 0) {
             printNote(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
@@ -252,6 +287,11 @@ public final class LocksCommand extends ApiCommand {
     private CommandResult watchLocks(String address) throws InterruptedException {
         shown = client().get(address);
         again(shown);
+        // Servers send events only for lock queues, and a znode path may hold another recipe.
+        while (name != null && name.startsWith("/")) {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            refresh(address);
+        }
         ChangeStream events = new ChangeStream(client(), "/locks/events", this::note);
         while (true) {
             events.consume(event -> !event.type().equals("locks") || refresh(address + LINEARIZABLE));
@@ -269,7 +309,9 @@ public final class LocksCommand extends ApiCommand {
     private boolean refresh(String address) {
         try {
             JsonNode answer = client().get(address);
-            if (unavailable || !answer.path("locks").equals(shown.path("locks"))) {
+            if (unavailable
+                    || !answer.path("locks").equals(shown.path("locks"))
+                    || !answer.path("layout").equals(shown.path("layout"))) {
                 again(answer);
                 shown = answer;
             }

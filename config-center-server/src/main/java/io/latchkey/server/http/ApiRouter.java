@@ -15,6 +15,7 @@ import io.latchkey.server.http.admin.MemberRoutes;
 import io.latchkey.server.http.admin.MemoryRoutes;
 import io.latchkey.server.http.admin.MetricsRoutes;
 import io.latchkey.server.http.admin.OidcRoutes;
+import io.latchkey.server.http.admin.ServiceRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
 import io.latchkey.server.http.admin.TokenRoutes;
 import io.latchkey.server.http.admin.TreeRoutes;
@@ -114,6 +115,7 @@ final class ApiRouter {
         endpoints.addAll(new ClusterRoutes(loop).endpoints());
         endpoints.addAll(new MemoryRoutes(loop).endpoints());
         endpoints.addAll(new TreeRoutes(loop).endpoints());
+        endpoints.addAll(new ServiceRoutes(loop).endpoints());
         endpoints.addAll(new TimelineRoutes(loop).endpoints());
         endpoints.addAll(new BackupRoutes(loop).endpoints());
         endpoints.addAll(new LockViewRoutes(loop).endpoints());

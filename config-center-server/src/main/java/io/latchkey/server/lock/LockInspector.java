@@ -96,6 +96,25 @@ public final class LockInspector {
                         .anyMatch(entry -> entry != null && entry.czxid() == token);
     }
 
+    /**
+     * Returns whether a path without a queue may be in use by a recipe with another layout. The children of a Latchkey
+     * lock are other locks, so they do not count.
+     */
+    public static boolean hasUnknownLayout(DataTree tree, String path) {
+        ZNode node = tree.node(path);
+        if (node == null) {
+            return false;
+        } else if (node.kind() == NodeKind.EPHEMERAL) {
+            return true;
+        } else if (kind(path) == QueueType.OTHER) {
+            return node.childCount() > 0 || node.dataLength() > 0;
+        }
+        return node.childNames().stream()
+                .limit(EXAMINED_MAX)
+                .map(node::child)
+                .anyMatch(child -> child != null && child.kind() == NodeKind.EPHEMERAL);
+    }
+
     private static LockQueue describe(DataTree tree, String path, int entriesMax) {
         EntryQueue queue = tree.queue(path);
         int held = queue.grantedCount();

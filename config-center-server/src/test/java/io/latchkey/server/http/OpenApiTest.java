@@ -281,7 +281,7 @@ class OpenApiTest {
         leasesFit();
         releasesFit();
         fits("post", "/api/v1/memory/free", server.post("/api/v1/memory/free", new JsonObject().put("dryRun", true)));
-        for (String plain : List.of("cluster", "memory", "sessions", "locks", "tree")) {
+        for (String plain : List.of("cluster", "memory", "sessions", "locks", "services", "tree")) {
             fits("get", "/api/v1/" + plain, server.get("/api/v1/" + plain));
         }
         for (String health : List.of("/livez", "/readyz", "/healthz")) {

@@ -14,6 +14,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.Deadlock;
 import io.latchkey.server.lock.DeadlockSnapshot;
 import io.latchkey.server.lock.KazooConflictDetector;
+import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 /** Endpoints that show the holders and waiters of locks. */
 public record LockViewRoutes(HttpLoopContext loop) {
     private static final String PATH = "path";
+    private static final String LAYOUT = "layout";
     private static final String ORDER = "order";
     private static final String LIMIT = "limit";
     private static final String PLACES = "places";
@@ -107,11 +109,18 @@ public record LockViewRoutes(HttpLoopContext loop) {
         return respond(found.queues(), found.total(), found.complete());
     }
 
-    /** A lock without holders or waiters is not in the tree and is reported as not found. */
+    /** Returns the lock or election at a path, and the layout, which distinguishes a free lock from an unknown recipe. */
     private JsonObject singleLock(DataTree tree, String path, int entriesMax) {
         LockQueue queue = LockInspector.at(tree, path, entriesMax);
-        List<LockQueue> queues = queue == null ? List.of() : List.of(queue);
-        return respond(queues, queues.size(), true);
+        if (queue != null) {
+            return respond(List.of(queue), 1, true).put(LAYOUT, "QUEUE");
+        }
+        LockQueue latch = LeaderLatches.at(tree, path, entriesMax);
+        if (latch != null) {
+            return respond(List.of(latch), 1, true).put(LAYOUT, "LEADER_LATCH");
+        }
+        return respond(List.of(), 0, true)
+                .put(LAYOUT, LockInspector.hasUnknownLayout(tree, path) ? "UNKNOWN" : "EMPTY");
     }
 
     private JsonObject respond(List<LockQueue> queues, int total, boolean complete) {

@@ -1,0 +1,125 @@
+package io.latchkey.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "services",
+        description = "List the services that Dubbo, Spring Cloud Zookeeper, Curator and groups have registered.",
+        footer = {
+            "  latchkey services                  list services and their instance counts",
+            "  latchkey services --search order   list services whose name contains 'order'",
+            "  latchkey services orders           list the instances of one service",
+            "  latchkey services orders -o json   include the full metadata"
+        })
+public final class ServicesCommand extends ApiCommand {
+    private static final int LIMIT_MAX = 1_000;
+    private static final int VALUE_WIDTH = 40;
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Service name, Dubbo interface or group name.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description = "List only services whose name contains TEXT, ignoring case.")
+    private String search = "";
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Maximum number of services or instances, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
+    private int limit = LIMIT_MAX;
+
+    @Override
+    protected CommandResult execute() throws InterruptedException {
+        if (limit < 1 || limit > LIMIT_MAX) {
+            throw usageError("--limit must be between 1 and 1000, but is " + limit);
+        } else if (name != null && !search.isEmpty()) {
+            throw usageError("NAME and --search are mutually exclusive");
+        }
+        JsonNode response = client().get(
+                        name == null
+                                ? "/services?instances=0&limit=" + limit + "&q=" + KeyName.encode(search)
+                                : "/services?instances=" + limit + "&name=" + KeyName.encode(name));
+        CommandResult result = name == null ? services(response) : instances(response);
+        return response.path("complete").asBoolean()
+                ? result
+                : result.withNote("the tree is too large to inspect completely; services or instances may be missing");
+    }
+
+    private CommandResult services(JsonNode response) {
+        JsonNode services = response.path("services");
+        if (services.isEmpty()) {
+            return new CommandResult(response, search.isEmpty() ? "no services are registered" : "no service matches");
+        }
+        Table table = new Table("SERVICE", "LAYOUT", "INSTANCES", "PATH");
+        services.forEach(service -> table.row(
+                service.path("name").asText(),
+                layout(service),
+                service.path("count").asText(),
+                service.path("path").asText()));
+        return withCount(
+                new CommandResult(response, table),
+                services.size(),
+                response.path("total").asInt(),
+                "services");
+    }
+
+    private CommandResult instances(JsonNode response) {
+        if (response.path("services").isEmpty()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    "service '" + name
+                            + "' has no instances that you may read; run 'latchkey services' to list the services");
+        }
+        Table table = new Table("ADDRESS", "LAYOUT", "SESSION", "AGE", "METADATA");
+        int shown = 0;
+        int total = 0;
+        for (JsonNode service : response.path("services")) {
+            total += service.path("count").asInt();
+            for (JsonNode instance : service.path("instances")) {
+                shown++;
+                table.row(
+                        instance.path("address").asText(),
+                        layout(service),
+                        instance.path("session").asText("persistent"),
+                        DurationConverter.format(response.path("nowMs").asLong()
+                                - instance.path("sinceMs").asLong()),
+                        metadata(instance.path("metadata")));
+            }
+        }
+        return withCount(new CommandResult(response, table), shown, total, "instances");
+    }
+
+    private static CommandResult withCount(CommandResult result, int shown, int total, String what) {
+        return shown < total ? result.withNote("showing " + shown + " of " + total + " " + what) : result;
+    }
+
+    private static String layout(JsonNode service) {
+        return service.path("layout").asText().toLowerCase(Locale.ROOT);
+    }
+
+    private static String metadata(JsonNode entries) {
+        return entries.propertyStream()
+                .map(entry -> entry.getKey() + "=" + abbreviate(entry.getValue().asText()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String abbreviate(String value) {
+        return value.length() <= VALUE_WIDTH ? value : value.substring(0, VALUE_WIDTH) + "...";
+    }
+}

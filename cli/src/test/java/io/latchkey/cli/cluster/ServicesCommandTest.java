@@ -1,0 +1,73 @@
+package io.latchkey.cli.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that show other libraries' services and elections. */
+class ServicesCommandTest {
+    @TempDir
+    Path dir;
+
+    private final int port = Ports.free();
+
+    private EmbeddedServer start() throws Exception {
+        return new EmbeddedServer(dir.resolve("data"), Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
+    }
+
+    @Test
+    void services_and_their_instances_are_listed() throws Exception {
+        try (EmbeddedServer server = start();
+                LockClient client = LockClient.connect("127.0.0.1:" + port)) {
+            assertThat(server.done("services")).contains("no services are registered");
+            client.group("workers").join("10.0.0.7:9000".getBytes(UTF_8));
+
+            assertThat(server.done("services")).containsPattern("workers +group +1 +/locks/_groups/workers");
+            assertThat(server.done("services", "--search", "WORK")).contains("workers");
+            assertThat(server.done("services", "--search", "orders")).contains("no service matches");
+            assertThat(server.done("services", "workers")).containsPattern("10.0.0.7:9000 +group +\\S+ .* id=");
+            assertThat(server.run("services", "work").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        }
+    }
+
+    @Test
+    void locks_shows_a_leader_latch_and_never_calls_an_unknown_layout_free() throws Exception {
+        CompletableFuture<WatchedEvent> connected = new CompletableFuture<>();
+        try (EmbeddedServer server = start();
+                ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 40_000, connected::complete)) {
+            Waiting.get(connected);
+            client.create("/job", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            assertThat(server.done("locks", "/job")).contains("is free");
+
+            client.create("/job/active", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            assertThat(server.done("locks", "/job")).contains("unknown layout").doesNotContain("free");
+
+            for (String id : new String[] {"b", "a"}) {
+                client.create(
+                        "/job/_c_" + id + "-latch-",
+                        id.getBytes(UTF_8),
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.EPHEMERAL_SEQUENTIAL);
+            }
+            assertThat(server.done("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
+            assertThat(server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes")
+                            .err())
+                    .contains("is a Curator LeaderLatch");
+        }
+    }
+}

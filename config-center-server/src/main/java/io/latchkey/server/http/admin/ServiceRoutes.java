@@ -1,0 +1,73 @@
+package io.latchkey.server.http.admin;
+
+import io.latchkey.server.discovery.Service;
+import io.latchkey.server.discovery.ServiceInstance;
+import io.latchkey.server.discovery.ServiceScan;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Lists the registered services. A caller sees the registrations whose znodes it may read. */
+public record ServiceRoutes(HttpLoopContext loop) {
+    private static final String NAME = "name";
+    private static final String QUERY = "q";
+    private static final String LIMIT = "limit";
+    private static final String INSTANCES = "instances";
+    private static final int LIMIT_MAX = 1_000;
+    private static final int INSTANCES_DEFAULT = 100;
+
+    public List<Endpoint> endpoints() {
+        return List.of(Endpoint.read(
+                "/api/v1/services", RequiredPermission.SIGNED_IN, this::list, NAME, QUERY, LIMIT, INSTANCES));
+    }
+
+    private void list(ApiRequest request) {
+        Predicate<String> names = nameFilter(request);
+        int limit = request.query(LIMIT, LIMIT_MAX, 1, LIMIT_MAX);
+        int instances = request.query(INSTANCES, INSTANCES_DEFAULT, 0, LIMIT_MAX);
+        AuthenticatedCaller caller = request.caller();
+        loop.readInBackground(request, tree -> {
+            ServiceScan.Result found = new ServiceScan(tree, caller::canRead).list(names, limit, instances);
+            return ApiResponse.ok(new JsonObject()
+                    .put("total", found.total())
+                    .put("complete", found.complete())
+                    .put("nowMs", loop.wallClockMs())
+                    .put("services", ApiJson.array(found.services(), service -> json(service))));
+        });
+    }
+
+    private static Predicate<String> nameFilter(ApiRequest request) {
+        String exact = request.query(NAME);
+        String query = Objects.requireNonNullElse(request.query(QUERY), "");
+        List<String> words = List.of(query.strip().toLowerCase(Locale.ROOT).split("\\s+", 20));
+        return name -> (exact == null || exact.equals(name))
+                && words.stream().allMatch(name.toLowerCase(Locale.ROOT)::contains);
+    }
+
+    private static JsonObject json(Service service) {
+        return new JsonObject()
+                .put(NAME, service.name())
+                .put("layout", service.layout().name())
+                .put("path", service.path())
+                .put("count", service.count())
+                .put(INSTANCES, ApiJson.array(service.instances(), instance -> json(instance)));
+    }
+
+    private static JsonObject json(ServiceInstance instance) {
+        JsonObject json = new JsonObject()
+                .put("address", instance.address())
+                .put("metadata", new JsonObject(new LinkedHashMap<>(instance.metadata())))
+                .put("sinceMs", instance.sinceMs());
+        return instance.session() == 0 ? json : json.put("session", ApiJson.session(instance.session()));
+    }
+}
