@@ -10,6 +10,8 @@ import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
 import { matches } from '../logic/filter.js';
 import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
+import { nameLabel } from '../logic/znode-names.js';
+import { ServiceList } from '../services/service-list.js';
 import { link, route, setQuery, toast, useTitle } from '../state.js';
 
 const POLL_S = 3;
@@ -43,7 +45,7 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
     ${signIn && html`<td>${s.user ?? (s.address ? t('sessions.nobody') : '–')}</td>`}
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />
-    ${nodes && html`<td class="mono"><${Few} all=${nodesOf(s)} of=${path => html`<a href=${`${link('tree')}?path=${encodeURIComponent(path)}`}>${path}</a> `} /></td>`}
+    ${nodes && html`<td class="mono"><${Few} all=${nodesOf(s)} of=${path => html`<a href=${`${link('tree')}?path=${encodeURIComponent(path)}`}>${nameLabel(path)}</a> `} /></td>`}
     <td class="whole">${t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}</td>
     <td class="row-actions">${onEnd && html`<button type="button" class="plain danger" aria-label=${`${t('sessions.end')} ${s.application || s.id}`}
       onClick=${() => onEnd(s)}>${t('sessions.end')}</button>`}</td>
@@ -82,6 +84,7 @@ export function SessionsPage() {
       <input type="search" size="32" placeholder=${t('sessions.filter')} aria-label=${t('sessions.filter')} value=${filter}
         onInput=${e => setQuery({ filter: e.target.value }, true)} /></div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <${ServiceList} filter=${filter} />
     <section class="panel scroll" tabindex="0" aria-label=${t('nav.sessions')}>
       ${answer.sessions.length === 0 && html`<p class="empty">${t('sessions.none')}</p>`}
       ${answer.sessions.length > 0 && !shown.length && html`<p class="empty">${t('sessions.filter.none')}</p>`}

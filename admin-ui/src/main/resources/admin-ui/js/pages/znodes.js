@@ -5,6 +5,8 @@ import { Skeleton } from '../components/skeleton.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatDateTime, formatNumber, t } from '../i18n.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { decodeName, nameLabel } from '../logic/znode-names.js';
 import { ownerOf } from '../logic/znode.js';
 import { formatZxid } from '../logic/zxid.js';
 import { link, route, useTitle } from '../state.js';
@@ -14,11 +16,17 @@ import { CopyZnodeDialog, DeleteZnodeDialog, NewZnodeDialog } from '../znodes/di
 const childPath = (path, name) => (path === '/' ? `/${name}` : `${path}/${name}`);
 const at = path => `${link('tree')}?path=${encodeURIComponent(path)}`;
 
+/** A link whose label is decoded and truncated. The tooltip then has the whole name. */
+function NameLink({ path, name }) {
+  const label = nameLabel(name);
+  return html`<a href=${at(path)} title=${label === name ? undefined : decodeName(name)}>${escapeInvisible(label)}</a>`;
+}
+
 function Crumbs({ path }) {
   const names = path.split('/').filter(Boolean);
   return html`<nav class="row mono crumbs" aria-label=${t('tree.path')}>
     <a href=${at('/')}>/</a>
-    ${names.map((name, i) => html`<a href=${at(`/${names.slice(0, i + 1).join('/')}`)}>${name}</a>${i < names.length - 1 ? html`<span class="quiet">/</span>` : ''}`)}
+    ${names.map((name, i) => html`<${NameLink} path=${`/${names.slice(0, i + 1).join('/')}`} name=${name} />${i < names.length - 1 ? html`<span class="quiet">/</span>` : ''}`)}
   </nav>`;
 }
 
@@ -54,7 +62,7 @@ function Watches({ path }) {
 
 export function ZnodesPage() {
   const path = route.value.query.get('path') || '/';
-  useTitle(path, t('nav.tree'));
+  useTitle(nameLabel(path), t('nav.tree'));
   const { answer, error, refresh } = usePolled(() => api.znode(path), 3, [path]);
   const mayWrite = usePermission('write', `path:${path}`).allowed;
   const [editing, setEditing] = useState(false);
@@ -75,7 +83,7 @@ export function ZnodesPage() {
             version=${answer.stat.version} editing=${editing} onSaved=${refresh} /></section>
         <section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
           <ul class="rules mono">${answer.children.map(name =>
-            html`<li><a href=${at(childPath(path, name))}>${name}</a></li>`)}</ul>
+            html`<li><${NameLink} path=${childPath(path, name)} name=${name} /></li>`)}</ul>
           ${answer.children.length < answer.stat.numChildren && html`<p class="quiet">${t('tree.more')}</p>`}
         </section>
       </div>

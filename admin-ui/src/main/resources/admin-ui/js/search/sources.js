@@ -36,6 +36,10 @@ const locks = async words => (await api.findLocks(parseFencingToken(words), 'wai
 const sessions = async words => (await api.sessions()).sessions.filter(one => matchesAllWords(words, one.id, one.address, one.user, one.application))
   .map(one => ({ icon: 'sessions', text: one.application || one.address || one.id, more: one.id, href: `${link('sessions')}?filter=${encodeURIComponent(one.id)}` }));
 
+const services = async words => (await api.services({ q: words })).services.map(one => ({
+  icon: 'sessions', text: one.name, more: t('sessions.instances', { n: one.count }), href: `${link('sessions')}?filter=${encodeURIComponent(one.path)}`,
+}));
+
 const maySeeUsers = async () => me.value?.signInRequired && (await api.explain('administer', 'server')).allowed;
 
 const users = async words => (await maySeeUsers() ? (await api.users()).users : []).filter(one => matchesAllWords(words, one.name))
@@ -43,7 +47,7 @@ const users = async words => (await maySeeUsers() ? (await api.users()).users : 
 
 const actions = async words => (await import('./actions.js')).findActions(words);
 
-const SOURCES = Object.entries({ pages, namespaces, keys, locks, sessions, users, actions });
+const SOURCES = Object.entries({ pages, namespaces, keys, locks, services, sessions, users, actions });
 
 /** Actions come first if the query is a prefix of one. @param {string} words @param {Group} group */
 const isMeant = (words, { name, hits }) => name === 'actions' && hits.some(hit => hit.text.toLowerCase().startsWith(words.toLowerCase()));
