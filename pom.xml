@@ -50,6 +50,7 @@
     <module>integrations/latchkey-bom</module>
     <module>testing/architecture</module>
     <module>testing/delivery</module>
+    <module>testing/discovery</module>
     <module>benchmarks</module>
   </modules>
 

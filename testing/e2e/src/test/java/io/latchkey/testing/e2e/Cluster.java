@@ -90,6 +90,22 @@ public final class Cluster implements AutoCloseable {
         return started(new Cluster(dir, size, "", PATIENT_ENGINE, httpSetting));
     }
 
+    /**
+     * Starts servers with the shipped JVM options and this heap.
+     *
+     * @param clientSetting an additional line of the {@code client} section
+     */
+    public static Cluster startedWithHeap(Path dir, int size, String clientSetting, int heapMib) {
+        Cluster cluster = new Cluster(dir, size, clientSetting, PATIENT_ENGINE, "");
+        try {
+            cluster.startAllWithHeap(heapMib);
+            return cluster;
+        } catch (RuntimeException | AssertionError e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
     private static Cluster started(Cluster cluster) {
         boolean serving = false;
         try {
@@ -159,7 +175,7 @@ public final class Cluster implements AutoCloseable {
         return dir.resolve("node-" + node + ".yaml");
     }
 
-    int clientPort(int node) {
+    public int clientPort(int node) {
         return clientPorts.get(node - 1);
     }
 
@@ -183,7 +199,7 @@ public final class Cluster implements AutoCloseable {
         return "http://127.0.0.1:" + httpPort(node);
     }
 
-    String servers() {
+    public String servers() {
         return nodes().mapToObj(this::server).collect(Collectors.joining(","));
     }
 
@@ -212,7 +228,7 @@ public final class Cluster implements AutoCloseable {
         awaitServing();
     }
 
-    void startWithHeap(int node, int mib) {
+    public void startWithHeap(int node, int mib) {
         programs.set(node - 1, Program.server(dir.resolve("node-" + node + ".log"), mib, configFile(node)));
     }
 
@@ -256,7 +272,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    void awaitServing() {
+    public void awaitServing() {
         nodes().forEach(this::awaitServing);
     }
 
