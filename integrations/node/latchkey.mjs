@@ -142,18 +142,22 @@ function milliseconds(name, value) {
 
 // Transport
 
-function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }) {
+function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }, warn) {
   if (keyFile && !certFile) throw new TypeError("keyFile requires certFile");
-  if (!certFile) [certFile, keyFile] = [process.env.LATCHKEY_CERT, process.env.LATCHKEY_KEY];
-  if (!caFile && !certFile) return undefined;
+  const fromEnvironment = !certFile;
+  if (fromEnvironment) [certFile, keyFile] = [process.env.LATCHKEY_CERT, process.env.LATCHKEY_KEY];
   const ca = caFile ? readFileSync(caFile) : undefined;
-  if (!certFile) return tls.createSecureContext({ ca });
   try {
-    const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
-    return tls.createSecureContext({ ca, cert, key, passphrase: keyPassword });
+    if (certFile) {
+      const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
+      return tls.createSecureContext({ ca, cert, key, passphrase: keyPassword });
+    }
   } catch (e) {
-    throw new TypeError(`cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`);
+    const problem = `cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`;
+    if (!fromEnvironment) throw new TypeError(problem);
+    warn("ignoring LATCHKEY_CERT: " + problem); // it can be a keystore that is meant for the CLI
   }
+  return ca && tls.createSecureContext({ ca });
 }
 
 function parseResponse(server, status, location, text) {
@@ -182,7 +186,7 @@ function parseResponse(server, status, location, text) {
  * @typedef {{method: string, path: string, body?: object, once?: boolean}} Request `once` marks it as not idempotent
  */
 class Cluster {
-  constructor(servers, options) {
+  constructor(servers, options, warn) {
     const clientPorts = (process.env.LATCHKEY_SERVER || undefined)?.split("/")[0].split(",");
     const list =
       servers ||
@@ -192,7 +196,7 @@ class Cluster {
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
     this.token = options.token ?? process.env.LATCHKEY_TOKEN;
-    this.secureContext = loadTls(options);
+    this.secureContext = loadTls(options, warn);
   }
 
   /**
@@ -325,13 +329,13 @@ class Context {
     if (typeof logger?.warn !== "function" || typeof logger.error !== "function") {
       throw new TypeError("logger must have the methods warn and error");
     }
-    this.cluster = new Cluster(servers, options);
+    this.logger = logger;
+    this.cluster = new Cluster(servers, options, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
     this.patience = milliseconds("patience", patience);
     this.owner = options.owner ?? `${process.pid}@${hostname()}`;
     this.application = options.application ?? this.owner;
     this.labels = { ...labels };
-    this.logger = logger;
   }
 
   /** Logs a single string, because loggers disagree on the meaning of further arguments. */

@@ -491,10 +491,11 @@ class Client:
             raise ValueError(f"label names and values must be strings, but are {self._labels}")
         self._closed = False
         ca_file = ca_file or os.environ.get("LATCHKEY_CA")
-        if not cert_file and not key_file:
-            cert_file, key_file = os.environ.get("LATCHKEY_CERT"), os.environ.get("LATCHKEY_KEY")
-        elif not cert_file:
+        if key_file and not cert_file:
             raise ValueError("key_file requires cert_file")
+        from_environment = not cert_file
+        if from_environment:
+            cert_file, key_file = os.environ.get("LATCHKEY_CERT"), os.environ.get("LATCHKEY_KEY")
         try:
             tls = ssl.create_default_context(cafile=ca_file)
         except OSError as e:
@@ -503,7 +504,10 @@ class Client:
             if cert_file:  # without a password, OpenSSL would prompt for one
                 tls.load_cert_chain(cert_file, key_file or None, key_password or "")
         except OSError as e:
-            raise ValueError(f"cannot load the PEM client certificate {cert_file} and its private key: {e}") from None
+            problem = f"cannot load the PEM client certificate {cert_file} and its private key: {e}"
+            if not from_environment:
+                raise ValueError(problem) from None
+            _log.warning("ignoring LATCHKEY_CERT: %s", problem)  # it can be a keystore that is meant for the CLI
         self._cluster = _Cluster(urls, token or os.environ.get("LATCHKEY_TOKEN"), tls, bool(ca_file or cert_file))
 
     @property
