@@ -51,7 +51,7 @@ final class NacosAuthenticator {
     /**
      * Fails with 403 if the client is unauthenticated, which makes it log in again.
      *
-     * @param authenticate the caller as identified by the connection
+     * @param caller the caller as identified by the connection
      * @param token the access token from the login, or empty
      */
     Future<AuthenticatedCaller> authenticate(AuthenticatedCaller caller, String token, DataTree tree) {
