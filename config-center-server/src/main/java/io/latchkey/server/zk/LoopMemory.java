@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 final class LoopMemory {
     private static final int RESUMED_AT_ONCE = 64;
 
+    /** The memory of the largest request with the default settings. */
+    private static final long DEFAULT_REQUEST_BYTES = RequestSequencer.COPIES * (1L << 20);
+
     final MemoryLedger ledger;
     private final Executor loop;
     private final Set<ZkConnection> waiting = new LinkedHashSet<>();
@@ -51,7 +54,9 @@ final class LoopMemory {
      * requests cannot block each other.
      */
     boolean tryAdmit(ZkConnection connection, long bytes) {
-        boolean fits = admitted.isEmpty() || ledger.requests.hasCapacity(bytes);
+        // One request of many MiB per event loop would exceed the account several times over.
+        boolean mayOverdraw = bytes <= DEFAULT_REQUEST_BYTES || !ledger.requests.isUnderPressure();
+        boolean fits = (admitted.isEmpty() && mayOverdraw) || ledger.requests.hasCapacity(bytes);
         if (fits) {
             admitted.add(connection);
         }
