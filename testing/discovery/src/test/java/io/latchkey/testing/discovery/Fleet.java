@@ -28,6 +28,7 @@ final class Fleet implements AutoCloseable {
     static final String SERVICE = "fleet";
     static final int SIZE = 500;
 
+    private static final int CONCURRENT_SESSIONS = 50;
     private static final String PATH = "/services/" + SERVICE;
 
     private final List<ZooKeeper> sessions = new ArrayList<>();
@@ -39,6 +40,8 @@ final class Fleet implements AutoCloseable {
         }
         awaitConnected();
         sessions.get(0).create(PATH, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        AtomicInteger created = new AtomicInteger();
+        List<CompletableFuture<Void>> pending = new ArrayList<>();
         JsonInstanceSerializer<ZookeeperInstance> json = new JsonInstanceSerializer<>(ZookeeperInstance.class);
         for (int i = 0; i < SIZE; i++) {
             ServiceInstance<ZookeeperInstance> instance = new ServiceInstance<>(
@@ -52,29 +55,54 @@ final class Fleet implements AutoCloseable {
                     ServiceType.DYNAMIC,
                     null,
                     true);
-            sessions.get(i).create(PATH + "/" + i, json.serialize(instance), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            sessions.get(i)
+                    .create(
+                            PATH + "/" + i,
+                            json.serialize(instance),
+                            Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.EPHEMERAL,
+                            (code, path, context, name) -> created.addAndGet(code == 0 ? 1 : 0),
+                            null);
+            pending.add(flush(sessions.get(i)));
         }
+        awaitAll(pending);
+        assertThat(created).hasValue(SIZE);
+
+        AtomicInteger watched = new AtomicInteger();
         for (ZooKeeper session : sessions) {
-            watchAll(session);
+            watchAll(session, watched);
+            pending.add(flush(session));
+            if (pending.size() == CONCURRENT_SESSIONS) {
+                awaitAll(pending);
+            }
         }
+        awaitAll(pending);
+        assertThat(watched).hasValue(SIZE * SIZE);
     }
 
-    private void watchAll(ZooKeeper session) throws Exception {
+    /** Completes after all earlier requests of the session. */
+    private static CompletableFuture<Void> flush(ZooKeeper session) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        session.exists(PATH, false, (code, path, context, stat) -> done.complete(null), null);
+        return done;
+    }
+
+    private static void awaitAll(List<CompletableFuture<Void>> pending) throws Exception {
+        Waiting.get(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)));
+        pending.clear();
+    }
+
+    private void watchAll(ZooKeeper session, AtomicInteger watched) {
         Watcher watcher = event -> {
             if (event.getType() == Watcher.Event.EventType.NodeDeleted) {
                 notified.add(session.getSessionId());
             }
         };
-        AtomicInteger watched = new AtomicInteger();
-        CompletableFuture<Void> done = new CompletableFuture<>();
         session.sync(PATH, (code, path, context) -> {}, null);
         for (int i = 0; i < SIZE; i++) {
             session.exists(
                     PATH + "/" + i, watcher, (code, path, context, stat) -> watched.addAndGet(code == 0 ? 1 : 0), null);
         }
-        session.exists(PATH, false, (code, path, context, stat) -> done.complete(null), null);
-        Waiting.get(done);
-        assertThat(watched).hasValue(SIZE);
     }
 
     void awaitConnected() throws Exception {

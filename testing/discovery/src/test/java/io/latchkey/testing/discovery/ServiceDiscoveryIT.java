@@ -48,8 +48,8 @@ class ServiceDiscoveryIT {
                 Applications applications = new Applications(cluster)) {
             applications.admin.awaitFeatureLevel();
             applications.start(new Registry(cluster.servers(), null));
-            applications.expireProviders();
             fleet.register(cluster.servers());
+            applications.expireProviders();
 
             killEachServer(cluster, () -> {
                 fleet.awaitConnected();
