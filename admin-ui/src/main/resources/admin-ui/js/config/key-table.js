@@ -41,6 +41,19 @@ function ValueColumn({ ns, one, previews, edits, mayWrite }) {
     : current && html`<${EditableValue} ns=${ns} current=${current} edits=${edits} mayWrite=${mayWrite} />`}</div></td>`;
 }
 
+/** Reuses its content while nothing in it changes, because the table re-renders after every poll and URL change. */
+function Row({ ns, one, nsState, previews, edits, mayWrite, selected, onSelect }) {
+  const flags = flagsOf(nsState, one.key);
+  const format = formatOf(one.key, nsState.formats);
+  const inputs = [one, format, Boolean(flags.draft), flags.draft?.approvedBy, flags.gray.length, previews.audited, previews.valueOf(one), edits.steps.get(one.key), mayWrite, selected];
+  return useMemo(() => html`<tr class=${edits.steps.has(one.key) ? 'edited' : ''}>
+    ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one.key, e.target.checked)} /></td>`}
+    <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a></th>
+    <td><${Badges} flags=${flags} /></td><${ValueColumn} ns=${ns} one=${one} previews=${previews} edits=${edits} mayWrite=${mayWrite} />
+    <td class="num">${formatNumber(one.version)}</td>
+    <td>${one.timeMs ? html`<${Age} ms=${one.timeMs} />` : '–'}</td><td class="cut" title=${one.comment}>${one.author ?? ''}</td></tr>`, inputs);
+}
+
 /** Deletes the selected keys in one release, after showing their values. */
 function SelectionBar({ ns, keys, onClear }) {
   const [steps, setSteps] = useState(/** @type {import('../logic/plan.js').Step[]|null} */ (null));
@@ -75,16 +88,12 @@ export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrit
   if (!rows.length) return html`<p class="empty">${t('keys.nomatch')}</p>`;
   const visible = rows.map(one => one.key);
   const picked = visible.filter(key => selected.has(key));
-  const select = (key, on) => setSelected(new Set(on ? [...picked, key] : picked.filter(other => other !== key)));
+  const select = (key, on) => setSelected(old => new Set(on ? [...old, key] : [...old].filter(other => other !== key)));
   return html`
     <div class="scroll" tabindex="0" role="group" aria-label=${t('keys.label')}><table id="keys">
       <${Head} all=${rows.length} selected=${picked.length} onAll=${mayWrite && (on => setSelected(new Set(on ? visible : [])))} />
-      <tbody>${rows.map(one => html`<tr key=${one.key} class=${edits.steps.has(one.key) ? 'edited' : ''}>
-        ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected.has(one.key)} onChange=${e => select(one.key, e.target.checked)} /></td>`}
-        <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${formatOf(one.key, nsState.formats)} /> ${escapeInvisible(one.key)}</a></th>
-        <td><${Badges} flags=${flagsOf(nsState, one.key)} /></td><${ValueColumn} ns=${ns} one=${one} previews=${previews} edits=${edits} mayWrite=${mayWrite} />
-        <td class="num">${formatNumber(one.version)}</td>
-        <td>${one.timeMs ? html`<${Age} ms=${one.timeMs} />` : '–'}</td><td class="cut" title=${one.comment}>${one.author ?? ''}</td></tr>`)}</tbody>
+      <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} nsState=${nsState} previews=${previews} edits=${edits} mayWrite=${mayWrite}
+        selected=${selected.has(one.key)} onSelect=${select} />`)}</tbody>
     </table></div>
     ${previews.error && html`<div class="banner bad" role="alert">${previews.error.message}</div>`}
     ${matching.length > PAGE && html`<div class="row" id="pages">
