@@ -49,6 +49,13 @@
     </dependency>
     <dependency>
       <groupId>io.latchkey</groupId>
+      <artifactId>cli</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.latchkey</groupId>
       <artifactId>e2e-tests</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
