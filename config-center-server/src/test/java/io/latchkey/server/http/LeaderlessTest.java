@@ -5,6 +5,7 @@ import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.ScriptedEngine.Course;
+import io.latchkey.server.http.locks.PendingLockRequest;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.tree.Acl;
@@ -111,6 +112,45 @@ class LeaderlessTest {
         engine.awaitSubmission();
         engine.lose();
         unavailable(put.join(), 504, "outcome-unknown");
+    }
+
+    /** The failed request later deletes "its" queue entry, which the retry has created and holds. */
+    @Test
+    void a_lock_acquired_by_a_retry_survives_the_cleanup_of_the_failed_request() {
+        engine.serve();
+        JsonObject acquire =
+                new JsonObject().put("lease", lease()).put("attempt", "1").put("waitMs", 1_000);
+        engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
+        CompletableFuture<HttpResponse<String>> failed = post("/api/v1/locks/acquire/report", acquire);
+        engine.awaitSubmission();
+        engine.lose();
+        unavailable(failed.join(), 504, "outcome-unknown");
+        engine.setCourse(Course.COMMITTED);
+        engine.serve();
+
+        assertThat(post("/api/v1/locks/acquire/report", acquire).join().statusCode())
+                .isEqualTo(200);
+
+        JsonObject other =
+                new JsonObject().put("lease", lease()).put("waitMs", PendingLockRequest.RECONNECT_GRACE_MS + 1_000);
+        assertThat(post("/api/v1/locks/acquire/report", other).join().statusCode())
+                .isEqualTo(409);
+    }
+
+    private String lease() {
+        return json(post("/api/v1/leases", new JsonObject().put("ttlMs", 30_000))
+                        .join())
+                .getString("lease");
+    }
+
+    private CompletableFuture<HttpResponse<String>> post(String path, JsonObject body) {
+        return server.client()
+                .sendAsync(
+                        server.request(path)
+                                .header("Content-Type", "application/json")
+                                .POST(HttpTestServer.body(body.encode()))
+                                .build(),
+                        HttpTestServer.TEXT);
     }
 
     @Test

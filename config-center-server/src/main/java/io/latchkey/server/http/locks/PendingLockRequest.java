@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The entry belongs to the <em>attempt</em>, which may span several requests. A later request of the same attempt,
  * on any server, finds the entry and takes it over by writing to it. A request deletes the entry only at the version it
  * knows, so it cannot remove the entry of a client that has reconnected.
+ *
+ * <p>Requests of one attempt can overlap in any order, so two rules protect a lock that a client was told it holds. A
+ * request writes to the entry before it reports the grant, which invalidates the versions that other requests know. And
+ * a request never deletes an entry that was already granted when it took the entry over.
  */
 public final class PendingLockRequest {
     /** How long an entry is kept after its client disconnects, in case it reconnects. */
@@ -58,8 +62,16 @@ public final class PendingLockRequest {
     private final Promise<Void> disconnected = Promise.promise();
     private boolean responded;
 
-    /** A queue entry at the version known to this request. */
-    private record QueueEntry(String path, int version) {}
+    /**
+     * A queue entry at the version known to this request.
+     *
+     * @param mayBeHeld whether another request may already have reported this entry as granted
+     */
+    private record QueueEntry(String path, int version, boolean mayBeHeld) {
+        QueueEntry(String path, int version) {
+            this(path, version, false);
+        }
+    }
 
     PendingLockRequest(HttpLoopContext loop, LockParameters wanted, ApiRequest request) {
         this.loop = loop;
@@ -154,7 +166,8 @@ public final class PendingLockRequest {
         Request write = new Request.SetData(path, wanted.queueEntry().data(), Request.ANY_VERSION);
         return sessions.submit(session, write)
                 .compose(committed -> committed.result() instanceof Result.Updated now
-                        ? Future.succeededFuture(new QueueEntry(path, now.stat().version()))
+                        ? Future.succeededFuture(
+                                new QueueEntry(path, now.stat().version(), isGranted(committed.tree(), path)))
                         : again(session, round));
     }
 
@@ -221,7 +234,9 @@ public final class PendingLockRequest {
             if (isDisconnected()) {
                 return retainAfterDisconnect(session, entry);
             }
-            return isQueued(entry) ? giveUp(session, entry) : sendResult(session, entry);
+            return isQueued(entry)
+                    ? giveUp(session, entry)
+                    : confirmGrant(session, entry, loop.view().tree());
         });
     }
 
@@ -232,12 +247,40 @@ public final class PendingLockRequest {
 
     private boolean isQueued(QueueEntry entry) {
         DataTree tree = loop.view().tree();
-        return tree.node(entry.path()) != null
-                && !tree.queue(wanted.queueEntry().queue()).isGranted(ZPath.name(entry.path()));
+        return tree.node(entry.path()) != null && !isGranted(tree, entry.path());
     }
 
-    private Future<Void> sendResult(Session session, QueueEntry entry) {
-        DataTree tree = loop.view().tree();
+    private boolean isGranted(DataTree tree, String path) {
+        return tree.queue(wanted.queueEntry().queue()).isGranted(ZPath.name(path));
+    }
+
+    /** Writes the granted entry, unless no other request can know it or this request has just done so. */
+    private Future<Void> confirmGrant(Session session, QueueEntry entry, DataTree tree) {
+        ZNode node = tree.node(entry.path());
+        if (node == null || !wanted.retried() || entry.mayBeHeld()) {
+            return sendResult(session, entry, tree);
+        }
+        Request write = new Request.SetData(entry.path(), node.data(), node.version());
+        return loop.withTimeout(sessions.submit(session, write))
+                .compose(
+                        committed -> switch (committed.result().error()) {
+                            case OK, NO_NODE -> sendResult(session, entry, committed.tree());
+                            case BAD_VERSION -> confirmGrant(session, entry, committed.tree());
+                            default ->
+                                failUnconfirmed(
+                                        session,
+                                        entry,
+                                        rejection(committed.result().error(), committed.tree()));
+                        },
+                        failure -> failUnconfirmed(session, entry, failure));
+    }
+
+    private Future<Void> failUnconfirmed(Session session, QueueEntry entry, Throwable failure) {
+        respond(Future.failedFuture(failure));
+        return retainAfterDisconnect(session, entry);
+    }
+
+    private Future<Void> sendResult(Session session, QueueEntry entry, DataTree tree) {
         loop.reads().beforeExpose(tree.zxid());
         ZNode node = tree.node(entry.path());
         if (node != null) {
@@ -267,6 +310,9 @@ public final class PendingLockRequest {
      * not block others.
      */
     private Future<Void> retainAfterDisconnect(Session session, QueueEntry entry) {
+        if (entry.mayBeHeld()) {
+            return Future.succeededFuture();
+        }
         Promise<Void> gone = Promise.promise();
         vertx.setTimer(RECONNECT_GRACE_MS, fired -> withdraw(session, entry, gone));
         return gone.future();
