@@ -243,7 +243,7 @@ public final class NodeVerticle extends VerticleBase {
         ReplicatedServer made = ReplicatedServer.create(
                 engineConfig,
                 machine.engineEnvironment(engineConfig, storage, peers)
-                        .withDiskIo(run.past())
+                        .withDivergences(run.past())
                         .withDiskIo(disk)
                         .withDataBytesMax(capacity::bytesMax)
                         .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),

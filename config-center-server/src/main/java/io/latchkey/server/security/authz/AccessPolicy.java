@@ -206,8 +206,7 @@ public final class AccessPolicy {
                 }
             }
         }
-        return new AccessDecision(
-                false, "no rule of " + firstLocalUser(who) + " allows: " + new Permission(verb, target));
+        return new AccessDecision(false, "no rule of " + describe(who) + " allows: " + new Permission(verb, target));
     }
 
     /** @param who an {@link Identity} as named in audit records */
@@ -329,7 +328,7 @@ public final class AccessPolicy {
         };
     }
 
-    private String firstLocalUser(Identity who) {
+    private String describe(Identity who) {
         List<String> names = rolesOf(who).stream().map(Role::name).toList();
         return who + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
     }

@@ -29,7 +29,7 @@ final class EntryTable {
         }
     }
 
-    void unsubscribeAll(String path) {
+    void unsubscribe(String path) {
         EntryListener listener = listeners.remove(path);
         if (listener != null) {
             listener.onPushUnsupported();
@@ -55,7 +55,7 @@ final class EntryTable {
                             "the server does not report lock changes for session {} ({}); falling back to watches",
                             current,
                             outcome.code());
-                    paths.forEach(this::unsubscribeAll);
+                    paths.forEach(this::unsubscribe);
                 }
             });
         }

@@ -54,7 +54,7 @@ public record EngineEnvironment(
         return new EngineEnvironment(storage, peers, ticker, System::currentTimeMillis);
     }
 
-    public EngineEnvironment withDiskIo(PastDivergences earlier) {
+    public EngineEnvironment withDivergences(PastDivergences earlier) {
         return new EngineEnvironment(storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax, raisedTxnBytes);
     }
 
