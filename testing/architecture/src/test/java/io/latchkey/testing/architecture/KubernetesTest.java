@@ -45,13 +45,12 @@ class KubernetesTest {
     private static Manifests kustomized(String servers, String components) throws Exception {
         Tools.require("kubectl");
         Path mine = Files.createDirectories(Path.of("target", "kubernetes-" + servers + components.length()));
+        String files = mine.toAbsolutePath().relativize(FILES) + "/"; // Kustomize rejects absolute paths.
         String list = components.isEmpty()
                 ? "[]"
-                : Arrays.stream(components.split(" "))
-                        .collect(Collectors.joining(", ../../kubernetes/", "[../../kubernetes/", "]"));
+                : Arrays.stream(components.split(" ")).collect(Collectors.joining(", " + files, "[" + files, "]"));
         Files.writeString(
-                mine.resolve("kustomization.yaml"),
-                "resources: [../../kubernetes/" + servers + "]\ncomponents: " + list + "\n");
+                mine.resolve("kustomization.yaml"), "resources: [" + files + servers + "]\ncomponents: " + list + "\n");
         Process kubectl = new ProcessBuilder("kubectl", "kustomize", mine.toString())
                 .redirectErrorStream(true)
                 .start();
