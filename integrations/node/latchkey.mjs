@@ -140,6 +140,27 @@ function milliseconds(name, value) {
   return Math.max(0, value);
 }
 
+/** What a call does without these options. Passing them elsewhere has always been harmless, so it stays valid. */
+const LOCK_DEFAULTS = { shared: false, timeout: Infinity };
+
+/** Returns the options of a call. Throws for any that it would ignore, such as `shared` on an exclusive lock. */
+function checkOptions(call, options, ...allowed) {
+  if (options == null || options === Infinity) return {};
+  const supported = allowed.length ? `the options { ${allowed.join(", ")} }` : "no options";
+  if (typeof options !== "object" || options instanceof AbortSignal) {
+    throw new TypeError(`${call} takes ${supported}, but got ${inspect(options)}`);
+  }
+  for (const [name, value] of Object.entries(options)) {
+    if (allowed.includes(name) || value === undefined || value === LOCK_DEFAULTS[name]) continue;
+    const place = { shared: "client.lock(name, { shared })", timeout: "acquire, withLock or campaign" }[name];
+    throw new TypeError(`${call} takes ${supported}, but got '${name}'${place ? `, which belongs to ${place}` : ""}`);
+  }
+  return options;
+}
+
+/** Returns the options argument, unless it is the index that `names.map(client.lock, client)` passes. */
+const optionsIn = (rest) => (Array.isArray(rest[1]) ? undefined : rest[0]);
+
 // Transport
 
 function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }, warn) {
@@ -391,15 +412,18 @@ export class Client {
     this.#context.cluster.token = token;
   }
 
-  lock(name, { shared = false } = {}) {
+  lock(name, ...rest) {
+    const { shared = false } = checkOptions("lock()", optionsIn(rest), "shared");
     return new Lock(this.#context, name, shared);
   }
 
-  async withLock(name, work, options = {}) {
-    return this.lock(name, options).withLock(work, options);
+  async withLock(name, work, options) {
+    const { shared, timeout, signal } = checkOptions("withLock()", options, "shared", "timeout", "signal");
+    return this.lock(name, { shared }).withLock(work, { timeout, signal });
   }
 
-  election(name) {
+  election(name, ...rest) {
+    checkOptions("election()", optionsIn(rest));
     return new Election(this.#context, name);
   }
 
@@ -407,7 +431,8 @@ export class Client {
     return new View(this.#context, prefix);
   }
 
-  async read(name, { signal = NEVER } = {}) {
+  async read(name, options) {
+    const { signal } = checkOptions("read()", options, "signal");
     const { path, key } = splitName(name, false);
     const query = new URLSearchParams({ key, consistency: "linearizable" });
     let entry;
@@ -422,7 +447,8 @@ export class Client {
     return { value: text, version };
   }
 
-  async publish(name, value, { ifVersion = undefined, comment = "", signal = NEVER } = {}) {
+  async publish(name, value, options) {
+    const { ifVersion, comment = "", signal } = checkOptions("publish()", options, "ifVersion", "comment", "signal");
     const { path, key } = splitName(name, false);
     if (typeof value !== "string" && !(value instanceof Uint8Array)) {
       throw new TypeError(`the value of ${name} must be a string or a Uint8Array, but is ${typeof value}`);
@@ -657,19 +683,21 @@ export class Lock {
     this.name = name;
   }
 
-  async acquire({ timeout = Infinity, signal = NEVER } = {}) {
+  async acquire(options) {
+    const { timeout = Infinity, signal } = checkOptions("acquire()", options, "timeout", "signal");
     const lease = await this.tryAcquire(timeout, { signal });
     if (lease) return lease;
     throw new LockTimeoutError(`${this.name} was not acquired within ${timeout} ms; it is still held`, 0, "held");
   }
 
-  async tryAcquire(wait = 0, { signal = NEVER } = {}) {
+  async tryAcquire(wait = 0, options = {}) {
+    const { signal } = checkOptions("tryAcquire()", options, "signal");
     return acquire(this.#context, Lease, this.name, "locks/acquire?lock=", this.#shared, wait, signal);
   }
 
   async withLock(work, options = {}) {
     if (typeof work !== "function") throw new TypeError(`withLock requires a function, but got ${typeof work}`);
-    const lease = await this.acquire(options);
+    const lease = await this.acquire(checkOptions("withLock()", options, "timeout", "signal"));
     try {
       const result = await work(lease);
       if (lease.signal.reason?.kind === "lost") throw lease.signal.reason;
@@ -699,14 +727,16 @@ export class Election {
     this.name = name;
   }
 
-  async campaign({ timeout = Infinity, signal = NEVER } = {}) {
+  async campaign(options) {
+    const { timeout = Infinity, signal } = checkOptions("campaign()", options, "timeout", "signal");
     const path = "elections/campaign?election=";
     const term = await acquire(this.#context, Leadership, this.name, path, false, timeout, signal);
     if (term) return term;
     throw new LockTimeoutError(`not elected in ${this.name} within ${timeout} ms; another client leads`, 0, "held");
   }
 
-  async leader({ signal = NEVER } = {}) {
+  async leader(options) {
+    const { signal } = checkOptions("leader()", options, "signal");
     const query = new URLSearchParams({ path: "/elections/" + this.name, places: "1", consistency: "linearizable" });
     const { locks } = await this.#context.call({ method: "GET", path: "locks?" + query }, signal);
     const holder = locks[0]?.holders[0];
@@ -728,6 +758,8 @@ function decodeEntry({ value, encoding, version }) {
 }
 
 const sameBytes = (a, b) => a === b || Boolean(a && b && a.bytes.equals(b.bytes));
+
+const shorten = (reason) => [...reason].slice(0, REASON_LENGTH_MAX).join("") || "rejected";
 
 function match(pattern, text) {
   const found = text.trim().match(pattern);
@@ -860,6 +892,8 @@ export class View {
   #texts = Object.freeze({});
   #listeners = new Set();
   #rejected = new Map(); // the reason by full key
+  #failures = new Map(); // the change number and reason of a listener failure, by full key
+  #changeNumber = 0;
   #applying = new Set(); // promises of listeners that are still running
   #loaded = false;
   #closed = false;
@@ -887,7 +921,8 @@ export class View {
     return now() < this.#liveUntil ? "LIVE" : "STALE";
   }
 
-  async ready(atMost = 10_000, { signal = NEVER } = {}) {
+  async ready(atMost = 10_000, options = {}) {
+    const { signal } = checkOptions("ready()", options, "signal");
     const timeout = milliseconds("the timeout", atMost);
     this.#ensureRunning();
     const wait = linked(signal, this.#settled.signal);
@@ -952,7 +987,8 @@ export class View {
 
   accept(key) {
     this.#find(key);
-    if (this.#rejected.delete(this.#folder + key)) this.#report();
+    const withdrawn = [this.#rejected, this.#failures].map((map) => map.delete(this.#folder + key));
+    if (withdrawn.includes(true)) this.#report();
   }
 
   close() {
@@ -981,7 +1017,7 @@ export class View {
   }
 
   #reject(entries, fullReason) {
-    const reason = [...fullReason].slice(0, REASON_LENGTH_MAX).join("") || "rejected";
+    const reason = shorten(fullReason);
     for (const [key, value] of entries) {
       if (!sameBytes(value, this.#values.get(key)) || this.#rejected.get(key) === reason) continue;
       this.#rejected.set(key, reason);
@@ -1035,7 +1071,9 @@ export class View {
   }
 
   #status() {
-    const rejected = [...this.#rejected]
+    const reasons = new Map(this.#rejected);
+    for (const [key, { reason }] of this.#failures) reasons.set(key, reason);
+    const rejected = [...reasons]
       .slice(-REJECTIONS_MAX)
       .map(([key, reason]) => ({ key, version: this.#values.get(key)?.version ?? -1, reason }));
     return { pending: this.#applying.size > 0, rejected };
@@ -1080,6 +1118,7 @@ export class View {
     this.#values = values;
     for (const [key, value] of changed) {
       this.#rejected.delete(key);
+      this.#failures.delete(key);
       if (value && value.text === undefined) {
         const name = `${this.#name.namespace}/${key}`;
         this.#context.log("warn", `skipping ${name}: the value is not valid UTF-8; use getBytes`);
@@ -1091,18 +1130,36 @@ export class View {
     if (JSON.stringify(before) === JSON.stringify(texts)) return;
     this.#texts = Object.freeze(texts);
     if (!this.#loaded) return;
+    const number = ++this.#changeNumber;
+    let remaining = this.#listeners.size;
     for (const { listener } of [...this.#listeners]) {
       // A listener delays the acknowledgment until its promise settles, but never further updates.
       const applying = (async () => listener(before, texts))()
-        .catch((e) => {
-          this.#context.log("error", `${this.prefix}: a listener failed: ${inspect(e)}`);
-          this.#reject(changed, "a listener failed: " + describe(e));
-        })
+        .then(
+          () => --remaining === 0 && this.#listenersSucceeded(number),
+          (e) => this.#listenerFailed(number, changed, e),
+        )
         .then(() => {
           this.#applying.delete(applying);
           if (!this.#applying.size) this.#report();
         });
       this.#applying.add(applying);
+    }
+  }
+
+  #listenerFailed(number, changed, error) {
+    this.#context.log("error", `${this.prefix}: a listener failed: ${inspect(error)}`);
+    const reason = shorten("a listener failed: " + describe(error));
+    for (const [key, value] of changed) {
+      if (sameBytes(value, this.#values.get(key))) this.#failures.set(key, { number, reason });
+    }
+    this.#report();
+  }
+
+  /** Listeners receive all values, so a change that they all accept also resolves the failures of earlier changes. */
+  #listenersSucceeded(number) {
+    for (const [key, failure] of this.#failures) {
+      if (failure.number < number && this.#failures.delete(key)) this.#report();
     }
   }
 }

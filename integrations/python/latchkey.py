@@ -837,6 +837,7 @@ class Lock:
     """A fair distributed lock that is granted in FIFO order. Not reentrant.
 
     `with lock as lease` acquires and releases it, and raises LeaseLostError at the end if the lock was lost.
+    Nesting `with` on the same object in one thread raises RuntimeError.
     """
 
     def __init__(self, client: Client, name: str, timeout: Optional[float] = None, shared: bool = False) -> None:
@@ -864,7 +865,12 @@ class Lock:
         path, wait = "locks/acquire?lock=", _seconds("the timeout", wait)
         return _acquire(self._client, Lease, self.name, path, self._shared, wait, _cancelled_by(cancel))
 
+    def _require_not_held(self, entered: Iterable[Lease], holder: str) -> None:
+        if any(lease.valid() for lease in entered):
+            raise RuntimeError(f"this {holder} already holds {self.name}; locks are not reentrant, so reuse the lease")
+
     def __enter__(self) -> Lease:
+        self._require_not_held(getattr(self._entered, "leases", []), "thread")
         lease = self.acquire()
         vars(self._entered).setdefault("leases", []).append(lease)
         return lease
@@ -1092,6 +1098,8 @@ class _ViewBase:
         self._values: Dict[str, _Value] = {}  # by full key; replaced, never modified
         self._listeners: List[_Listener] = []
         self._rejected: Dict[str, Tuple[Optional[bytes], str]] = {}  # the rejected data and the reason, by full key
+        self._failures: Dict[str, Tuple[int, str]] = {}  # the change number and reason of a listener failure, likewise
+        self._change_number = 0
         self._loaded = False
         self._closed = False
         self._process = 0
@@ -1177,7 +1185,7 @@ class _ViewBase:
         """Withdraws a rejection."""
         self._find(key)
         with self._lock:
-            if self._rejected.pop(self._folder + key, None):
+            if any([self._rejected.pop(self._folder + key, None), self._failures.pop(self._folder + key, None)]):
                 self._report_changed = True
 
     def _relative(self, values: Dict[str, _Value]) -> Dict[str, str]:
@@ -1304,9 +1312,10 @@ class _ViewBase:
     def _step(self, subscription: _Subscription, wait: float, timeout: float, stop: threading.Event) -> None:
         with self._lock:
             self._report_changed = False
+            reasons: Dict[str, Tuple[Any, str]] = {**self._rejected, **self._failures}
             rejected = [
                 {"key": key, "version": self._values[key].version if key in self._values else -1, "reason": reason}
-                for key, (_, reason) in list(self._rejected.items())[-_REJECTIONS_MAX:]
+                for key, (_, reason) in list(reasons.items())[-_REJECTIONS_MAX:]
             ]
             report = {"pending": bool(self._applying), "rejected": rejected}
         values = subscription.fetch(
@@ -1347,28 +1356,46 @@ class _ViewBase:
             self._values = values
             for key in changed:
                 self._rejected.pop(key, None)
+                self._failures.pop(key, None)
         for key, value in changed.items():
             if value and value.text is None:
                 _log.warning("skipping %s/%s: the value is not valid UTF-8; use get_bytes", self._namespace, key)
         if not self._loaded or not self._listeners:
             return
         before, now = self._relative(old), self._relative(values)
-        for listener in list(self._listeners) if before != now else []:
+        if before == now:
+            return
+        self._change_number = number = self._change_number + 1
+        listeners = list(self._listeners)
+        remaining = len(listeners)
+
+        def finished(error: Optional[BaseException]) -> None:
+            nonlocal remaining
+            if error is not None:
+                self._listener_failed(number, changed, error)
+                return
+            with self._lock:
+                remaining -= 1
+                if remaining == 0:
+                    self._listeners_succeeded(number)
+
+        for listener in listeners:
             try:
                 result = listener(dict(before), dict(now))
             except BaseException as e:  # even SystemExit must not stop the updates
-                self._listener_failed(changed, e)
+                finished(e)
             else:
                 if isinstance(result, concurrent.futures.Future):
-                    self._track(result, changed)
+                    self._track(result, finished)
+                else:
+                    finished(None)
 
-    def _track(self, listener: concurrent.futures.Future[Any], changed: Mapping[str, Optional[_Value]]) -> None:
+    def _track(self, listener: concurrent.futures.Future[Any], finished: Callable[[Any], None]) -> None:
         """Delays the acknowledgment, but not further updates, until an asynchronous listener completes."""
 
         def done(_: Any) -> None:
-            error = None if listener.cancelled() else listener.exception()
-            if error:
-                self._listener_failed(changed, error)
+            if not listener.cancelled():
+                finished(listener.exception())
             with self._lock:
                 self._applying.discard(listener)
                 self._report_changed |= not self._applying
@@ -1378,9 +1405,21 @@ class _ViewBase:
         listener.add_done_callback(done)
         concurrent.futures.wait([listener], _CANCEL_LATENCY)  # saves a request if the listener is fast
 
-    def _listener_failed(self, changed: Mapping[str, Optional[_Value]], error: BaseException) -> None:
+    def _listener_failed(self, number: int, changed: Mapping[str, Optional[_Value]], error: BaseException) -> None:
         _log.error("%s: a listener failed", self.prefix, exc_info=error)
-        self._reject(changed, f"a listener failed: {type(error).__name__}: {error}")
+        reason = f"a listener failed: {type(error).__name__}: {error}"[:_REASON_LENGTH_MAX]
+        with self._lock:
+            for key, value in changed.items():
+                if _data(value) == _data(self._values.get(key)):
+                    self._failures[key] = (number, reason)
+                    self._report_changed = True
+
+    def _listeners_succeeded(self, number: int) -> None:
+        """Listeners receive all values, so a change that they all accept resolves the failures of earlier changes."""
+        for key, (failed, _) in list(self._failures.items()):
+            if failed < number:
+                del self._failures[key]
+                self._report_changed = True
 
 
 class View(_ViewBase):
@@ -1401,7 +1440,8 @@ class View(_ViewBase):
     def on_change(self, listener: _Listener) -> Callable[[], None]:
         """Calls back after each change with the previous and current values, one call at a time.
 
-        If the listener raises, the changed keys are reported as refused. Returns a function that removes the listener.
+        If the listener raises, the changed keys are reported as refused until all listeners succeed on a later change.
+        Returns a function that removes the listener.
         """
         if inspect.iscoroutinefunction(listener):
             raise TypeError("a coroutine listener requires a view from latchkey.AsyncClient")
@@ -1583,6 +1623,7 @@ class AsyncLock:
         return None if lease is None else AsyncLease(lease)
 
     async def __aenter__(self) -> AsyncLease:
+        self._lock._require_not_held(self._entered.get(asyncio.current_task(), []), "task")
         lease = await self.acquire()
         self._entered.setdefault(asyncio.current_task(), []).append(lease._lease)
         return lease

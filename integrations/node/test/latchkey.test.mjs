@@ -82,6 +82,18 @@ scenario("withLock returns the result, and releases the lock after a failure", a
   assert.ok((await client.lock(name).acquire()).token > first.token);
 });
 
+scenario("unknown and misplaced options are rejected", async ({ name, client }) => {
+  assert.throws(() => client.lock(name, { timeout: 300 }), { name: "TypeError", message: /belongs to acquire/ });
+  const lock = client.lock(name);
+  await assert.rejects(lock.acquire(300), TypeError);
+  await assert.rejects(lock.acquire({ shared: true }), { name: "TypeError", message: /belongs to client.lock/ });
+  await assert.rejects(lock.withLock(() => {}, { shared: true }), TypeError);
+  await assert.rejects(client.election(name).campaign(300), TypeError);
+  await assert.rejects(client.publish(name + "/key", "1", { version: 1 }), TypeError);
+  await client.withLock(name, () => {}, { shared: true, timeout: LONG });
+  assert.ok((await [name].map(client.lock, client)[0].acquire({ shared: false })).valid());
+});
+
 scenario("shared holders exclude only an exclusive one", async ({ name, client, queued }) => {
   const readers = await Promise.all([1, 2].map(() => client.lock(name, { shared: true }).acquire()));
   const writer = client.lock(name).acquire();
@@ -197,6 +209,24 @@ scenario("an async listener delays the acknowledgment, and its failure refuses",
   await states("applied");
   await view.close();
   await states();
+});
+
+scenario("a recovered listener clears its failures, but not explicit rejections", async ({ name, client, publish }) => {
+  const refused = (...keys) =>
+    until(async () => {
+      const { clients } = await api("GET", `namespaces/${name}/delivery`);
+      return String(clients.flatMap((each) => [...each.refused, ...each.others]).map(({ key }) => key).sort()) === String(keys);
+    });
+  await publish("mode", "x");
+  const view = await client.view(name).ready(LONG);
+  view.refuse("mode", "unsupported");
+  view.onChange((before, now) => BigInt(now.pool));
+  view.onChange(() => {});
+  await publish("pool", "boom");
+  await publish("url", "u3");
+  await refused("mode", "pool", "url");
+  await publish("pool", "13");
+  await refused("mode");
 });
 
 scenario("a gray release reaches the instance with the label", async ({ name, connect, publish, states }) => {

@@ -128,6 +128,21 @@ class LockTest(Base):
         self.assertFalse(lease.valid())
         self.assertGreater(self.client.lock(self.name).acquire().token, lease.token)
 
+    def test_nesting_with_on_one_object_raises(self):
+        lock = self.client.lock(self.name, timeout=LONG)
+        with lock as lease:
+            self.assertRaisesRegex(RuntimeError, "not reentrant", lock.__enter__)
+            self.assertTrue(lease.valid())
+
+        async def main():
+            async with latchkey.AsyncClient(API, session_timeout=30, patience=LONG) as client:
+                lock = client.lock(self.name, timeout=LONG)
+                async with lock:
+                    with self.assertRaisesRegex(RuntimeError, "not reentrant"):
+                        await lock.__aenter__()
+
+        asyncio.run(main())
+
     def test_shared_holders_exclude_only_an_exclusive_one(self):
         with self.client.lock(self.name, shared=True), self.client.lock(self.name, shared=True):
             writer = threading.Thread(target=lambda: self.client.lock(self.name).acquire().release())
@@ -257,6 +272,24 @@ class ConfigTest(Base):
         self.assertEqual(view.get("key"), "2")
         view.close()
         self.await_states()
+
+    def test_a_recovered_listener_clears_its_failures_but_not_explicit_rejections(self):
+        def await_refused(*keys):
+            def refused(client):
+                return sorted(each["key"] for each in client["refused"] + client["others"])
+
+            until(lambda: [refused(client) for client in self.instances()] == [list(keys)])
+
+        self.publish("mode", "x")
+        view = self.client.view(self.name).ready(LONG)
+        view.refuse("mode", "unsupported")
+        view.on_change(lambda before, now: int(now["pool"]))
+        view.on_change(lambda before, now: None)
+        self.publish("pool", "boom")
+        self.publish("url", "u3")
+        await_refused("mode", "pool", "url")
+        self.publish("pool", "13")
+        await_refused("mode")
 
     def test_a_gray_release_reaches_the_instance_with_the_label(self):
         self.publish("key", "1")
