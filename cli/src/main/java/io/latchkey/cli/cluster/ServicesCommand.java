@@ -41,7 +41,8 @@ public final class ServicesCommand extends ApiCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Maximum number of services or instances, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Maximum number of services or, with NAME, of instances per service (each path is one service), from 1 to 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = LIMIT_MAX;
 
     @Override
@@ -86,7 +87,7 @@ public final class ServicesCommand extends ApiCommand {
                     "service '" + name
                             + "' has no instances that you may read; run 'latchkey services' to list the services");
         }
-        Table table = new Table("ADDRESS", "LAYOUT", "SESSION", "AGE", "METADATA");
+        Table table = new Table("ADDRESS", "LAYOUT", "SESSION", "AGE", "PATH", "METADATA");
         int shown = 0;
         int total = 0;
         for (JsonNode service : response.path("services")) {
@@ -99,6 +100,7 @@ public final class ServicesCommand extends ApiCommand {
                         instance.path("session").asText("persistent"),
                         DurationConverter.format(response.path("nowMs").asLong()
                                 - instance.path("sinceMs").asLong()),
+                        service.path("path").asText(),
                         metadata(instance.path("metadata")));
             }
         }

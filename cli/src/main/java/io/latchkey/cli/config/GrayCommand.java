@@ -1,6 +1,7 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,9 +44,7 @@ import picocli.CommandLine.Parameters;
 public final class GrayCommand extends CommandGroup {
     /** Warns if a gray release reaches no connected instance, or lists a name that matches none. */
     static void warnAboutAudience(JsonNode release, Consumer<String> warn) {
-        Set<String> connected = release.path("clients")
-                .valueStream()
-                .filter(client -> !client.path("state").asText().equals("offline"))
+        Set<String> connected = connectedClients(release)
                 .map(client -> client.path("instance").asText())
                 .collect(Collectors.toSet());
         List<String> unmatched = release.path("instances")
@@ -57,6 +57,36 @@ public final class GrayCommand extends CommandGroup {
                     + " names, labels and addresses");
         } else if (!unmatched.isEmpty()) {
             warn.accept("WARNING: these instances are not connected or do not match: " + String.join(", ", unmatched));
+        }
+    }
+
+    private static Stream<JsonNode> connectedClients(JsonNode release) {
+        return release.path("clients")
+                .valueStream()
+                .filter(client -> !client.path("state").asText().equals("offline"));
+    }
+
+    /**
+     * Returns a gray release with its delivery status, or a missing node if it does not exist or cannot be read. The
+     * status only serves warnings, so it must not block a caller who has only write permission.
+     */
+    private static JsonNode status(ApiClient client, String namespace, int number, Consumer<String> warn)
+            throws InterruptedException {
+        String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray";
+        try {
+            return client.get(path)
+                    .path("gray")
+                    .valueStream()
+                    .filter(release -> release.path("number").asInt() == number)
+                    .findFirst()
+                    .orElse(MissingNode.getInstance());
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.UNAVAILABLE) {
+                throw e;
+            } else if (e.exitCode() != ExitCode.NOT_FOUND) { // The write that follows reports a missing namespace.
+                warn.accept("WARNING: cannot check the delivery status: " + e.getMessage());
+            }
+            return MissingNode.getInstance();
         }
     }
 
@@ -113,6 +143,7 @@ public final class GrayCommand extends CommandGroup {
             }
             JsonNode answer = request.sendGray(client(), body, check);
             ForceOption.printWarnings(answer, this::printNote);
+            warnAboutAudience(answer, this::printNote);
             int count = answer.path("clients").size();
             String clients = count + (count == 1 ? " instance " : " instances ");
             if (dryRun) {
@@ -120,7 +151,6 @@ public final class GrayCommand extends CommandGroup {
                 answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
                 return new CommandResult(answer, lines);
             }
-            warnAboutAudience(answer, this::printNote);
             String number = answer.path("number").asText();
             return new CommandResult(
                     answer,
@@ -133,7 +163,11 @@ public final class GrayCommand extends CommandGroup {
 
     @Command(
             name = "widen",
-            description = "Change which instances receive a gray release.",
+            description = {
+                "Change which instances receive a gray release.",
+                "The options replace all previous rules, so repeat those that still apply. Instances that no longer"
+                        + " match stop receiving the gray release, and a warning lists them."
+            },
             footer = "  latchkey gray widen orders 1 --percent 50")
     static final class WidenGray extends ApiCommand {
         @Option(
@@ -161,12 +195,32 @@ public final class GrayCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number;
             Map<String, String> headers = ChangeOptions.headers(ReleaseOptions.body(author, comment, false));
-            JsonNode answer = client().sendJson("PUT", path, headers, audience.addTo(ApiClient.object()));
+            ObjectNode rules = audience.addTo(ApiClient.object());
+            ApiClient client = client();
+            JsonNode before = status(client, namespace, number, this::printNote);
+            JsonNode answer = client.sendJson("PUT", path, headers, rules);
+            warnAboutDropped(before, answer);
             warnAboutAudience(answer, this::printNote);
             return new CommandResult(
                     answer,
                     namespace + " gray release " + number + ": "
                             + answer.path("clients").size() + " instances now receive it");
+        }
+
+        private void warnAboutDropped(JsonNode before, JsonNode after) {
+            Set<String> selected = after.path("clients")
+                    .valueStream()
+                    .map(DeliveryCommand::name)
+                    .collect(Collectors.toSet());
+            List<String> dropped = connectedClients(before)
+                    .map(DeliveryCommand::name)
+                    .filter(name -> !selected.contains(name))
+                    .distinct()
+                    .toList();
+            if (!dropped.isEmpty()) {
+                printNote("WARNING: the new rules replace the previous ones, so these instances no longer receive the"
+                        + " gray release: " + String.join(", ", dropped));
+            }
         }
     }
 
@@ -187,6 +241,10 @@ public final class GrayCommand extends CommandGroup {
          * @param signed the author and comment fields of the request
          */
         abstract @Nullable JsonNode end(String path, ObjectNode signed) throws InterruptedException;
+
+        final JsonNode currentStatus() throws InterruptedException {
+            return status(client(), namespace, number, this::printNote);
+        }
 
         @Override
         protected final CommandResult execute() throws InterruptedException {
@@ -218,6 +276,10 @@ public final class GrayCommand extends CommandGroup {
             if (force) {
                 signed.put("force", true);
             }
+            connectedClients(currentStatus())
+                    .filter(client -> client.path("state").asText().equals("refused"))
+                    .forEach(client -> printNote("WARNING: " + DeliveryCommand.name(client)
+                            + " has rejected this gray release (" + DeliveryCommand.stateWithReason(client) + ")"));
             try {
                 return client().sendJson("POST", path + "/promote", signed);
             } catch (CliException e) {

@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey sync nginx /etc/nginx/conf.d --exec 'nginx -t && nginx -s reload'",
             "  latchkey sync orders conf --exec 'kill -HUP $(cat /run/orders.pid)'   signal a process",
             "  latchkey sync orders conf --exec 'systemctl reload orders'",
-            "  latchkey sync nginx/nginx.conf /etc/nginx --check 'nginx -t -c $$LATCHKEY_STAGED'",
+            "  latchkey sync nginx /etc/nginx --check 'nginx -t -c $$LATCHKEY_STAGED/nginx.conf'",
             "  latchkey sync orders/app.yaml /etc/orders/app.yaml                    one key in one file",
             "  latchkey sync orders/tls/ /etc/tls --once       for example in an init container"
         })

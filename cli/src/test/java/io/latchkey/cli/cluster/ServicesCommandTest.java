@@ -46,6 +46,25 @@ class ServicesCommandTest {
     }
 
     @Test
+    void services_with_the_same_name_are_distinguished_by_path() throws Exception {
+        CompletableFuture<WatchedEvent> connected = new CompletableFuture<>();
+        try (EmbeddedServer server = start();
+                ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 40_000, connected::complete)) {
+            Waiting.get(connected);
+            for (String base : new String[] {"prod", "test"}) {
+                client.create("/" + base, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.create("/" + base + "/orders", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                String json = "{\"id\":\"1\",\"serviceType\":\"DYNAMIC\",\"address\":\"" + base + "\",\"port\":80}";
+                client.create(
+                        "/" + base + "/orders/1", json.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            }
+            assertThat(server.done("services", "orders", "--limit", "1"))
+                    .containsPattern("prod:80 .* /prod/orders ")
+                    .containsPattern("test:80 .* /test/orders ");
+        }
+    }
+
+    @Test
     void locks_shows_a_leader_latch_and_never_calls_an_unknown_layout_free() throws Exception {
         CompletableFuture<WatchedEvent> connected = new CompletableFuture<>();
         try (EmbeddedServer server = start();

@@ -141,6 +141,45 @@ class DeliveryCommandTest {
         }
     }
 
+    @Test
+    void gray_commands_warn_about_unknown_dropped_and_rejecting_instances() throws Exception {
+        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
+            Application shop = Application.start(nodes.clients(1), "shop");
+            Application pay = Application.start(nodes.clients(1), "pay");
+            String api = nodes.api(1);
+            CliRun.of("put", "orders/pool.max", "20", "--api", api);
+            awaitDelivery(api, "2 applied");
+
+            assertThat(gray(api, "start orders/pool.max 50 --instance shop@host --instance typo --dry-run"))
+                    .contains("not connected or do not match: typo");
+            assertThat(gray(api, "start orders/pool.max 50 --instance shop@host"))
+                    .isEmpty();
+            assertThat(gray(api, "widen orders 1 --instance shop@host --instance pay@host"))
+                    .isEmpty();
+            assertThat(gray(api, "widen orders 1 --instance pay@host"))
+                    .contains("no longer receive the gray release: shop (shop@host)")
+                    .doesNotContain("pay@host");
+
+            Waiting.until("pay has the gray value", () -> pay.view().getInt("pool.max", 0) == 50);
+            pay.view().refuse("pool.max", "is too large");
+            Waiting.until(
+                    "the rejection is reported",
+                    () -> CliRun.of("gray", "list", "orders", "-o", "json", "--api", api)
+                            .out()
+                            .contains("is too large"));
+            assertThat(gray(api, "promote orders 1")).contains("WARNING: pay (pay@host) has rejected", "is too large");
+            shop.client().close();
+            pay.client().close();
+        }
+    }
+
+    /** Runs a gray subcommand that must succeed, and returns its standard error. */
+    private static String gray(String api, String arguments) {
+        CliRun run = CliRun.of(("gray " + arguments + " --api " + api).split(" "));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.err();
+    }
+
     private static void awaitDelivery(String api, String wanted) throws Exception {
         Waiting.until(
                 api + " says " + wanted,
