@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * on any server, finds the entry and takes it over by writing to it. A request deletes the entry only at the version it
  * knows, so it cannot remove the entry of a client that has reconnected.
  *
- * <p>Requests of one attempt can overlap in any order, so two rules protect a lock that a client was told it holds. A
+ * <p>Requests of one attempt can overlap in any order, so two rules protect a lock that was reported as granted. A
  * request writes to the entry before it reports the grant, which invalidates the versions that other requests know. And
  * a request never deletes an entry that was already granted when it took the entry over.
  */
