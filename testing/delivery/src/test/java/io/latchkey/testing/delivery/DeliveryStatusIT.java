@@ -359,7 +359,8 @@ class DeliveryStatusIT {
         ClientsPage.Shown shown = page.look(server.httpUrl());
         Collection<String> states = shown.states().values();
         long applied = states.stream().filter("applied"::equals).count();
-        String sentence = applied + " of " + states.size() + " instances " + (applied == 1 ? "has it" : "have it");
+        String sentence = applied + " of " + states.size() + (states.size() == 1 ? " instance" : " instances")
+                + " applied the change";
         if (!shown.sentence().equals(sentence)) {
             wrong.add("the page says " + shown);
         }
