@@ -44,6 +44,7 @@ public final class FaultProxy implements AutoCloseable {
     private static final int PING = -2;
 
     private final ServerSocket listener;
+    private final boolean framed;
     private volatile int serverPort;
     private final List<Pair> pairs = new CopyOnWriteArrayList<>();
     private final ReentrantLock guard = new ReentrantLock();
@@ -64,6 +65,11 @@ public final class FaultProxy implements AutoCloseable {
     private final AtomicBoolean cutsBehindEvent = new AtomicBoolean();
 
     public FaultProxy(int serverPort) {
+        this(serverPort, true);
+    }
+
+    private FaultProxy(int serverPort, boolean framed) {
+        this.framed = framed;
         this.serverPort = serverPort;
         try {
             this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -71,6 +77,14 @@ public final class FaultProxy implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         daemon("proxy-accept", this::acceptAll);
+    }
+
+    /**
+     * Creates a proxy that forwards any TCP protocol. It supports only {@link #blackhole}, {@link #refuse}, {@link #cut}
+     * and {@link #heal}.
+     */
+    public static FaultProxy forAnyProtocol(int serverPort) {
+        return new FaultProxy(serverPort, false);
     }
 
     public String address() {
@@ -262,8 +276,22 @@ public final class FaultProxy implements AutoCloseable {
         }
 
         void start() {
-            daemon("proxy-up", () -> pump(client, server, true));
-            daemon("proxy-down", () -> pump(server, client, false));
+            daemon("proxy-up", framed ? () -> pump(client, server, true) : () -> copy(client, server));
+            daemon("proxy-down", framed ? () -> pump(server, client, false) : () -> copy(server, client));
+        }
+
+        private void copy(Socket from, Socket to) {
+            byte[] buffer = new byte[16 << 10];
+            try {
+                for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
+                    passOrWait();
+                    to.getOutputStream().write(buffer, 0, count);
+                }
+            } catch (IOException e) {
+                // A reset ends the connection like an orderly close.
+            }
+            passOrWait(); // A black hole also hides that one end has closed.
+            close();
         }
 
         private void pump(Socket from, Socket to, boolean up) {

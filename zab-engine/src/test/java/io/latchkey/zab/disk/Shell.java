@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/** Commands of the system. */
-final class Shell {
+/** Runs system commands. */
+public final class Shell {
     private static final long PATIENCE_SECONDS = 300;
 
     private Shell() {}
 
-    /** @throws IOException with what it said, if it does not end well */
-    static void run(String... command) throws IOException, InterruptedException {
+    /** @throws IOException with the command's output, if it fails */
+    public static void run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -9,6 +9,7 @@ import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.MultiLease;
 import io.latchkey.client.MultiLock;
+import io.latchkey.client.testing.HoldHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -328,11 +329,14 @@ class MixedKindsIT {
             runner.repeating.end();
         }
         System.out.println("a leader and a follower killed:\n" + told());
-        assertThat(pages.most()).as("readers beside a writer, or two writers").isLessThanOrEqualTo(READERS_MAX);
-        assertThat(pages.tokensBack()).isEmpty();
-        assertThat(both.most()).as("who held both locks at once").isOne();
-        assertThat(both.tokensBack()).isEmpty();
-        assertThat(permits.most()).as("permits that were held at once").isLessThanOrEqualTo(PERMITS);
+        assertThat(pages.overlapping())
+                .as("readers beside a writer, or two writers")
+                .isEmpty();
+        assertThat(pages.withStaleToken()).isEmpty();
+        assertThat(both.count()).isPositive();
+        assertThat(both.overlapping()).as("who held both locks at once").isEmpty();
+        assertThat(both.withStaleToken()).isEmpty();
+        assertThat(permits.overlapping()).as("permits that were held at once").isEmpty();
         assertNothingIsLeft();
     }
 

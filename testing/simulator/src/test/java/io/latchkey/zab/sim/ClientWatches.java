@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * data that shows what it tells of. A one-shot watch ends with its event, a persistent one goes on. While there is no
  * connection, watches sleep; the next server compares them with what it has.
  */
-final class ClientWatches {
+public final class ClientWatches {
     /**
      * A watch as the client tells the next server of it.
      *
@@ -25,7 +25,7 @@ final class ClientWatches {
     private final RecursiveWatches recursive;
     private boolean asleep;
 
-    ClientWatches(Verdict verdict, ReferenceModel model) {
+    public ClientWatches(Verdict verdict, ReferenceModel model) {
         this.verdict = verdict;
         this.model = model;
         recursive = new RecursiveWatches(verdict, model);
@@ -41,8 +41,13 @@ final class ClientWatches {
         }
     }
 
+    /** Registers a one-shot watch on an existing znode, whose state the client knows as of {@code zxid}. */
+    public void onWatchSet(String path, long zxid) {
+        watches.put(path, new Watch(path, zxid, true, false));
+    }
+
     /** The client is shown something as of {@code zxid}: of every change up to there it must have heard. */
-    void onShown(long zxid) {
+    public void onShown(long zxid) {
         if (asleep) {
             return;
         }
@@ -55,7 +60,7 @@ final class ClientWatches {
         }
     }
 
-    void onEvent(String path, long zxid) {
+    public void onEvent(String path, long zxid) {
         onShown(zxid - 1);
         Watch watch = watches.get(path);
         if (recursive.covers(path)) {

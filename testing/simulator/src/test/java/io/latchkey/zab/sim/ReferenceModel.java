@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What the service should do, as plainly as can be: maps that change. It judges each request again, at the place that
  * the ensemble gave to it, and remembers what every path held when.
  */
-final class ReferenceModel {
+public final class ReferenceModel {
     /** A node. */
     private record Node(int version, long data, long owner, long creates, NodeKind kind) {
         Node withCreate() {
@@ -36,7 +36,7 @@ final class ReferenceModel {
     private final Map<String, TreeMap<Long, String>> past = new HashMap<>();
     private final TreeMap<Long, Map<String, Integer>> touched = new TreeMap<>(); // by zxid: how often what
 
-    ReferenceModel() {
+    public ReferenceModel() {
         nodes.put("", ROOT);
         SYSTEM.forEach(path -> nodes.put(path, ROOT));
     }
@@ -57,7 +57,7 @@ final class ReferenceModel {
     }
 
     /** What a read of {@code path} shows at {@code zxid}. */
-    String read(String path, long zxid) {
+    public String read(String path, long zxid) {
         TreeMap<Long, String> states = past.get(path);
         Map.Entry<Long, String> state = states == null ? null : states.floorEntry(zxid);
         return state == null ? Results.ABSENT : state.getValue();
@@ -80,7 +80,7 @@ final class ReferenceModel {
     }
 
     /** What transactions after {@code from}, up to {@code to}, had to do with: by zxid, how often with which path. */
-    Map<Long, Map<String, Integer>> touchedBetween(long from, long to) {
+    public Map<Long, Map<String, Integer>> touchedBetween(long from, long to) {
         return touched.subMap(from, false, to, true);
     }
 
@@ -104,7 +104,7 @@ final class ReferenceModel {
     }
 
     /** Does what was asked, at its place in the order, and says what the answer is. */
-    String apply(long zxid, Submission submission) {
+    public String apply(long zxid, Submission submission) {
         long session = submission.sessionId();
         if (session != 0) {
             Long attachment = attachments.get(session);

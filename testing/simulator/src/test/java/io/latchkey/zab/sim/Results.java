@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What clients see, as text: the reference model speaks it too. */
-final class Results {
+public final class Results {
     static final String DONE = "done";
     static final String ATTACHED = "attached";
     static final String ABSENT = "absent";
@@ -38,7 +38,7 @@ final class Results {
         return CREATED + path;
     }
 
-    static String updated(int version) {
+    public static String updated(int version) {
         return "version " + version;
     }
 
@@ -59,15 +59,15 @@ final class Results {
         return node == null ? ABSENT : LISTED + String.join(",", new TreeSet<>(node.childNames()));
     }
 
-    static String node(int version, long owner, long data) {
+    public static String node(int version, long owner, long data) {
         return "version " + version + " of " + owner + ": " + data;
     }
 
-    static byte[] data(long number) {
+    public static byte[] data(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
-    static long number(byte @Nullable [] data) {
+    public static long number(byte @Nullable [] data) {
         if (data == null || (data.length != Long.BYTES && data.length != Integer.BYTES)) {
             return 0;
         }

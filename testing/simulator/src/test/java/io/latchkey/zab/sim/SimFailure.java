@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
 /** A checker found something that must not be. */
-final class SimFailure extends AssertionError {
+public final class SimFailure extends AssertionError {
     private static final long serialVersionUID = 1;
 
     private final String checker;

@@ -1,18 +1,23 @@
 package io.latchkey.zab.sim;
 
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Says which checker found what, and when in simulated time. */
-final class Verdict {
-    private final SimClock clock;
+public final class Verdict {
+    private final LongSupplier nowMs;
 
     Verdict(SimClock clock) {
-        this.clock = clock;
+        this(clock::nowMs);
+    }
+
+    public Verdict(LongSupplier nowMs) {
+        this.nowMs = nowMs;
     }
 
     void that(boolean holds, String checker, String what) {
         if (!holds) {
-            throw new SimFailure(checker, what + " at " + clock.nowMs() + " ms");
+            throw new SimFailure(checker, what + " at " + nowMs.getAsLong() + " ms");
         }
     }
 
