@@ -191,6 +191,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The reference implementation, which verifies webhook signatures in tests. -->
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>1.3.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>

@@ -101,6 +101,19 @@ groups:
           summary: "{{ $labels.instance }} cannot send its audit log to syslog"
           description: >-
             Missing records are sent later if the servers still retain them. See /readyz?verbose for the error.
+      - alert: LatchkeyWebhookFailing
+        expr: max by (job, webhook) (latchkey_webhook_failing) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Webhook {{ $labels.webhook }} cannot deliver events"
+          description: "Each event is retried for about one hour. Run 'latchkey webhooks list' for the error."
+      - alert: LatchkeyWebhookEventsLost
+        expr: max by (job, webhook) (increase(latchkey_webhook_lost_events_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Webhook {{ $labels.webhook }} lost events in the last hour"
+          description: "Its queue was full or all attempts failed. Run 'latchkey releases NS' to see what changed."
       - alert: LatchkeyNoBackup
         # Adjust the two days to your backup schedule. Does not fire for a younger cluster.
         expr: |

@@ -26,6 +26,7 @@ tags:
   - name: cluster
   - name: locks
   - name: access
+  - name: webhooks
   - name: health
 paths:
   /api/v1/namespaces:
@@ -2304,6 +2305,87 @@ paths:
               schema: {type: object, required: [records], properties: {records: {type: array, items: {$ref: "#/components/schemas/AuditRecord"}}}}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks:
+    get:
+      tags: [webhooks]
+      operationId: listWebhooks
+      summary: List webhooks and their delivery status
+      security: [{adminKey: []}, {}]
+      responses:
+        "200":
+          description: The webhooks, without their secrets
+          content:
+            application/json:
+              schema: {type: object, required: [webhooks], properties: {webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}}}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [webhooks]
+      operationId: addWebhook
+      summary: Add a webhook
+      description: Returns 409 if the name is in use, the cluster has 20 webhooks, or its feature level is below 4.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, url]
+              properties:
+                name: {type: string, description: "1 to 64 letters, digits, dots, underscores or hyphens"}
+                url: {type: string, description: The HTTP or HTTPS URL of the receiver}
+                events: {type: array, items: {type: string}, description: "Event types such as `release.published`, or categories such as `release`. Defaults to all"}
+                namespaces: {type: array, items: {type: string}, description: Namespace names. Defaults to all}
+      security: [{adminKey: []}, {}]
+      responses:
+        "201":
+          description: Created. The signing secret is returned only in this response, in `secret`
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Webhook"}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks/{webhook}:
+    delete:
+      tags: [webhooks]
+      operationId: removeWebhook
+      summary: Remove a webhook and discard its pending events
+      parameters:
+        - {name: webhook, in: path, required: true, description: The webhook name, schema: {type: string}}
+      security: [{adminKey: []}, {}]
+      responses:
+        "204": {description: Removed}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks/{webhook}/test:
+    post:
+      tags: [webhooks]
+      operationId: testWebhook
+      summary: Send a test event
+      description: The server that handles this request sends one `webhook.test` event and waits up to 10 s for the receiver.
+      parameters:
+        - {name: webhook, in: path, required: true, description: The webhook name, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false}
+      security: [{adminKey: []}, {}]
+      responses:
+        "200":
+          description: The result of the attempt
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [delivered, status, error]
+                properties:
+                  delivered: {type: boolean, description: Whether the receiver returned a 2xx status}
+                  status: {type: [integer, "null"], description: "The receiver's status, or null if it did not respond"}
+                  error: {type: [string, "null"]}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
   /livez:
     get:
       tags: [health]
@@ -2691,6 +2773,20 @@ components:
         builtIn: {type: boolean}
         rules: {type: array, items: {$ref: "#/components/schemas/Rule"}}
         version: {$ref: "#/components/schemas/SeenVersion"}
+    Webhook:
+      type: object
+      required: [name, url, events, namespaces, pending, delivered, lost, lastAttemptMs, lastError]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        events: {type: array, items: {type: string}, description: Empty for all events}
+        namespaces: {type: array, items: {type: string}, description: Empty for all namespaces}
+        pending: {type: integer, description: Number of queued events}
+        delivered: {type: integer, format: int64}
+        lost: {type: integer, format: int64, description: Number of events discarded because the queue was full or all attempts failed}
+        lastAttemptMs: {type: [integer, "null"], format: int64}
+        lastError: {type: [string, "null"], description: Null if the last attempt succeeded}
+        secret: {type: string, description: "The Standard Webhooks signing secret, only when the webhook is added"}
     Token:
       type: object
       required: [id, name, user, roles, madeBy, madeMs, expiresMs]

@@ -213,6 +213,31 @@ tests:
               summary: "b cannot send its audit log to syslog"
               description: "Missing records are sent later if the servers still retain them. See /readyz?verbose for the error."
 
+  - name: a failing webhook raises one alert for the cluster, and another when it loses an event
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_webhook_failing{job="latchkey", instance="a", webhook="ci"}', values: "1x60 0x140"}
+      - {series: 'latchkey_webhook_failing{job="latchkey", instance="b", webhook="ci"}', values: "1x60 0x140"}
+      - {series: 'latchkey_webhook_lost_events_total{job="latchkey", instance="a", webhook="ci"}', values: "0x60 1x140"}
+    alert_rule_test:
+      - {alertname: LatchkeyWebhookFailing, eval_time: 5m, exp_alerts: []}
+      - alertname: LatchkeyWebhookFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: latchkey, webhook: ci}
+            exp_annotations:
+              summary: "Webhook ci cannot deliver events"
+              description: "Each event is retried for about one hour. Run 'latchkey webhooks list' for the error."
+      - {alertname: LatchkeyWebhookEventsLost, eval_time: 30m, exp_alerts: []}
+      - alertname: LatchkeyWebhookEventsLost
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: latchkey, webhook: ci}
+            exp_annotations:
+              summary: "Webhook ci lost events in the last hour"
+              description: "Its queue was full or all attempts failed. Run 'latchkey releases NS' to see what changed."
+      - {alertname: LatchkeyWebhookEventsLost, eval_time: 3h, exp_alerts: []}
+
   - name: the last backup is of the first hour, and every server knows it
     interval: 1m
     input_series:

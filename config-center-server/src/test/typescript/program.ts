@@ -293,11 +293,23 @@ async function access() {
   await empty(client.PUT("/api/v1/access/me/password", { body: { old: password, new: "another password" } }));
 }
 
+/** The receiver is the server under test, which does not accept events. */
+async function webhooks(): Promise<void> {
+  const body = { name: "ci", url: `${process.argv[2]}/livez`, events: ["release"] };
+  expect((await done(client.POST("/api/v1/webhooks", { body }))).secret !== undefined, "the secret");
+  expect((await done(client.GET("/api/v1/webhooks"))).webhooks.length === 1, "the webhook");
+  const params = { path: { webhook: "ci" } };
+  const result = await done(client.POST("/api/v1/webhooks/{webhook}/test", { params, body: {} }));
+  expect(!result.delivered, "the test event is rejected");
+  await empty(client.DELETE("/api/v1/webhooks/{webhook}", { params }));
+}
+
 await configuration();
 await releases();
 await locks();
 await cluster();
 await health();
+await webhooks();
 await access();
 console.log("every operation was called");
 process.exit(0); // streams are still open

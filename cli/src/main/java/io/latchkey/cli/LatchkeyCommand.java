@@ -13,6 +13,7 @@ import io.latchkey.cli.cluster.MembersCommand;
 import io.latchkey.cli.cluster.MemoryCommand;
 import io.latchkey.cli.cluster.ServicesCommand;
 import io.latchkey.cli.cluster.StatusCommand;
+import io.latchkey.cli.cluster.WebhooksCommand;
 import io.latchkey.cli.config.DeliveryCommand;
 import io.latchkey.cli.config.DraftsCommand;
 import io.latchkey.cli.config.EncryptCommand;
@@ -200,6 +201,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         cluster.put("services", ServicesCommand::new);
         cluster.put("members", MembersCommand::new);
         cluster.put("leader", LeaderCommand::new);
+        cluster.put("webhooks", WebhooksCommand::new);
         Map<String, Supplier<Object>> security = group(groups, "Security commands");
         security.put("login", LoginCommand::new);
         security.put("logout", LogoutCommand::new);

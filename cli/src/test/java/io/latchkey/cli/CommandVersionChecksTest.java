@@ -20,7 +20,7 @@ class CommandVersionChecksTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
             export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls,
-            release, releases, roles list, search, services, status, sync, tokens list, users list, watch
+            release, releases, roles list, search, services, status, sync, tokens list, users list, watch, webhooks list
             """;
 
     private static final String CHANGES = """
@@ -55,6 +55,9 @@ class CommandVersionChecksTest {
             members add: none, since it changes only those that it names
             members remove: the version of the members that it has read
             members set: none, since it names all of them
+            webhooks add: none, since it only creates new ones
+            webhooks remove: none, since a webhook never changes
+            webhooks test: none, since it changes nothing
             leader transfer: none, since it names who is to lead
             lock: none, since a lock has one holder
             elect: none, since one of them leads

@@ -93,6 +93,7 @@ class LatchkeyCommandTest {
                 "services",
                 "members",
                 "leader",
+                "webhooks",
                 "login",
                 "logout",
                 "users",

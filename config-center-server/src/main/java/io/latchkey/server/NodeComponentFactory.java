@@ -31,6 +31,7 @@ import io.latchkey.server.security.oidc.OidcProvider;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.webhook.WebhookRule;
 import io.latchkey.server.zk.ClientAuthPolicy;
 import io.latchkey.server.zk.DigestAclRule;
 import io.latchkey.server.zk.TlsPort;
@@ -188,6 +189,7 @@ final class NodeComponentFactory {
                 new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED),
                 new GrayHistoryRule(tree -> features.supports(Feature.GRAY_HISTORY, members.of(tree))),
+                new WebhookRule(),
                 new AuditWriteRule(AuditTrail.NEWEST_RETAINED, settings.get(Settings.HTTP_AUDIT_KEEP)));
     }
 

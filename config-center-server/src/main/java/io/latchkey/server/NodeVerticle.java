@@ -40,6 +40,7 @@ import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.webhook.WebhookDispatcher;
 import io.latchkey.server.zk.TlsPort;
 import io.latchkey.server.zk.ZkServer;
 import io.latchkey.zab.runtime.EngineConfig;
@@ -385,7 +386,10 @@ public final class NodeVerticle extends VerticleBase {
         CredentialReaper.Limits limits = new CredentialReaper.Limits(
                 lasting.signInIdleMs(), lasting.tokenLives().unseenDays());
         CredentialReaper.schedule(vertx, context, engine, limits, attention);
-        HistoryPruner.schedule(vertx, context, engine);
+        LocalTreeView lazyView = LocalTreeView.attach(context, engine); // Shared, because each view slows commits.
+        lazyView.setEager(false);
+        HistoryPruner.schedule(vertx, context, lazyView);
+        WebhookDispatcher.start(vertx, lazyView);
         SelfCheck.watch(vertx, config.dataDir(), attention);
         vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.evictExpired());
     }

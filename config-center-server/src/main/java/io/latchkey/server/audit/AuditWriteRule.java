@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes an audit record for each change to configuration, users, roles, tokens and members, and for each forced
  * release. The record is part of the same transaction, so neither exists without the other. Auditing starts when the
- * first user is created. Confined to one thread.
+ * first user or webhook is created. Confined to one thread.
  */
 public final class AuditWriteRule implements WriteRule {
     private static final String CONFIG = "/config/";
@@ -130,6 +130,8 @@ public final class AuditWriteRule implements WriteRule {
         if (path.startsWith(CONFIG)) {
             return Resource.path(path).toString();
         } else if (!path.startsWith("/latchkey/")) {
+            return null;
+        } else if (path.startsWith(ReservedPath.WEBHOOK_STATE)) {
             return null;
         } else if (path.startsWith(AccessStore.SESSIONS + "/")) {
             return "session";

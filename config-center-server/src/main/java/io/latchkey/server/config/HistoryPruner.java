@@ -2,7 +2,6 @@ package io.latchkey.server.config;
 
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
@@ -59,9 +58,7 @@ public final class HistoryPruner {
     }
 
     /** Calls {@link #prune} every few minutes on the given event loop, until Vert.x closes. */
-    public static void schedule(Vertx vertx, Context loop, ZabServer engine) {
-        LocalTreeView view = LocalTreeView.attach(loop, engine);
-        view.setEager(false);
+    public static void schedule(Vertx vertx, Context loop, LocalTreeView view) {
         HistoryPruner old = new HistoryPruner(view, loop, WallClock::nowMs, System::nanoTime);
         vertx.setPeriodic(PRUNE_INTERVAL_MS, timer -> old.prune());
     }

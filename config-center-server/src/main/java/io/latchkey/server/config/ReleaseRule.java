@@ -46,9 +46,25 @@ public record ReleaseRule(int retained) implements WriteRule {
 
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
+        Map<String, Release> releases = releases(before, after, changes, context);
+        if (releases.isEmpty()) {
+            return List.of();
+        }
+        List<Txn> txns = new ArrayList<>(2);
+        if (before.node(ReleaseStore.ROOT) == null) {
+            txns.add(folder(ReleaseStore.ROOT));
+        }
+        ConfigTree then = new ConfigTree(after.get());
+        releases.forEach((namespace, release) -> txns.addAll(record(before, then, namespace, release)));
+        return txns;
+    }
+
+    /** Returns the releases that a transaction creates, by namespace. */
+    public static Map<String, Release> releases(
+            DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Set<ConfigKey> touched = KeyChange.touched(changes);
         if (touched.isEmpty()) {
-            return List.of();
+            return Map.of();
         }
         Map<String, List<Release.Item>> items = new LinkedHashMap<>(2);
         ConfigTree then = new ConfigTree(after.get());
@@ -60,21 +76,27 @@ public record ReleaseRule(int retained) implements WriteRule {
                         .add(new Release.Item(key.key(), version, was, !then.has(key)));
             }
         }
-        if (items.isEmpty()) {
-            return List.of();
-        }
-        List<Txn> txns = new ArrayList<>(2);
-        if (before.node(ReleaseStore.ROOT) == null) {
-            txns.add(folder(ReleaseStore.ROOT));
-        }
+        Map<String, Release> releases = new LinkedHashMap<>(2);
+        // Scanned once, because one transaction can change thousands of namespaces.
+        long endedOwner = endedOwner(changes);
+        List<Change> grayDeletions = grayDeletions(changes);
         for (Map.Entry<String, List<Release.Item>> changed : items.entrySet()) {
             String namespace = changed.getKey();
             int number = ReleaseStore.newest(before, namespace) + 1;
-            Reviewers reviewers = reviewers(before, then, namespace, changed.getValue(), changes);
-            Release release = release(number, changed.getValue(), reviewers, endedOwner(changes), context);
-            txns.addAll(record(before, then, namespace, release));
+            Reviewers reviewers = reviewers(before, then, namespace, changed.getValue(), grayDeletions);
+            releases.put(namespace, release(number, changed.getValue(), reviewers, endedOwner, context));
         }
-        return txns;
+        return releases;
+    }
+
+    private static List<Change> grayDeletions(List<Change> changes) {
+        List<Change> deletions = new ArrayList<>(0);
+        for (Change change : changes) {
+            if (change instanceof Change.Deleted gone && gone.path().startsWith(NamespaceMetadataWrite.GRAY)) {
+                deletions.add(change);
+            }
+        }
+        return deletions;
     }
 
     /** Returns the reviewers of the drafts or the gray release that this publication consumed. */

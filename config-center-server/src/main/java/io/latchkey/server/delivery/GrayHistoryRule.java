@@ -53,7 +53,8 @@ public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule 
         return txns;
     }
 
-    private static List<GrayEvent> events(
+    /** Returns the events that a transaction causes in a namespace. */
+    public static List<GrayEvent> events(
             DataTree before, DataTree after, String namespace, List<Change> changes, Context context) {
         String parent = RELEASES + namespace;
         Map<String, Change> last = new LinkedHashMap<>();

@@ -19,6 +19,7 @@ import io.latchkey.server.http.admin.ServiceRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
 import io.latchkey.server.http.admin.TokenRoutes;
 import io.latchkey.server.http.admin.TreeRoutes;
+import io.latchkey.server.http.admin.WebhookRoutes;
 import io.latchkey.server.http.config.ConfigRoutes;
 import io.latchkey.server.http.config.DeliveryRoutes;
 import io.latchkey.server.http.config.DraftRoutes;
@@ -137,6 +138,7 @@ final class ApiRouter {
         endpoints.addAll(new OidcRoutes(loop).endpoints());
         endpoints.addAll(new AccessRoutes(loop).endpoints());
         endpoints.addAll(new TokenRoutes(loop).endpoints());
+        endpoints.addAll(new WebhookRoutes(loop).endpoints());
         endpoints.addAll(new ClusterProxyRoutes(loop.config()).endpoints());
         endpoints.addAll(streams.endpoints());
         endpoints.addAll(new SubscriptionRoutes(loop, streams.hub(), subscribers).endpoints());

@@ -15,6 +15,8 @@ public enum Feature {
     INSTANCE_TARGETING(4, "selecting instances by name"),
     /** Older servers neither restrict access to the records by namespace nor account for their memory. */
     GRAY_HISTORY(4, "recording the history of gray releases"),
+    /** Older leaders neither record nor deliver events. */
+    WEBHOOKS(4, "adding webhooks"),
     /** Older servers cannot load such paths, and cannot journal or receive such transactions. */
     LARGE_ZNODES(4, "storing a path above 4096 characters or a znode above 1 MiB");
 

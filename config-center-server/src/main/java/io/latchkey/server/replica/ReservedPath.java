@@ -21,6 +21,8 @@ public record ReservedPath(String path, PermissionScope scope) {
     public static final String DEADLOCKS = "/latchkey/deadlocks";
     public static final String BACKUP = "/latchkey/backup";
     public static final String ACCESS = "/latchkey/access";
+    public static final String WEBHOOKS = ACCESS + "/webhooks";
+    public static final String WEBHOOK_STATE = ACCESS + "/webhook-state";
 
     /** Every path under {@code /latchkey} at which the server stores data. */
     public static final List<ReservedPath> ALL = List.of(

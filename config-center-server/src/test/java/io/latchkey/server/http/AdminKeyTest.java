@@ -75,6 +75,10 @@ class AdminKeyTest {
                         "GET /api/v1/cluster/backup",
                         "DELETE /api/v1/sessions/{session}",
                         "POST /api/v1/memory/free",
+                        "GET /api/v1/webhooks",
+                        "POST /api/v1/webhooks",
+                        "DELETE /api/v1/webhooks/{webhook}",
+                        "POST /api/v1/webhooks/{webhook}/test",
                         "PUT /api/v1/tree",
                         "DELETE /api/v1/tree",
                         "POST /api/v1/tree/copy",
@@ -180,6 +184,7 @@ class AdminKeyTest {
         server.publish("open", "key", "value");
         for (Endpoint endpoint : ApiOperations.ALL) {
             boolean secret = endpoint.template().startsWith("/api/v1/access/")
+                    || endpoint.template().equals("/api/v1/webhooks")
                     || endpoint.template().equals("/api/v1/cluster/backup");
             if (endpoint.method().equals(HttpMethod.GET) && !secret) {
                 assertThat(endpoint.administrative()).as(endpoint.template()).isFalse();

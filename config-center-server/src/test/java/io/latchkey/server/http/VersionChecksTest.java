@@ -40,6 +40,9 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/access/tokens/{token}                       a token never changes
             DELETE /api/v1/access/users/{user}                         whoever it is now is to go
             POST   /api/v1/access/users/{user}/sign-out                whoever it is now is to go
+            POST   /api/v1/webhooks                                    creates a new one
+            DELETE /api/v1/webhooks/{webhook}                          a webhook never changes
+            POST   /api/v1/webhooks/{webhook}/test                     changes nothing
             POST   /api/v1/memory/free                                 purges history only
             DELETE /api/v1/sessions/{session}                          a session is never another one
             POST   /api/v1/cluster/leader                              names who is to lead, whoever does now

@@ -20,6 +20,7 @@ import io.latchkey.server.monitoring.ReplicationLag;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.webhook.WebhookHealth;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
@@ -158,6 +159,7 @@ public final class MetricsRoutes {
         }
         NamespaceQuota room = NamespaceQuota.of(cluster.dataBytesMax(tree));
         writeNamespaces(text, tree, request.caller(), room);
+        new WebhookHealth(tree).write(text);
         writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()
                 .stats()

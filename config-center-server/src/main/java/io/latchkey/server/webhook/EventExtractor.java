@@ -1,0 +1,142 @@
+package io.latchkey.server.webhook;
+
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.Draft;
+import io.latchkey.server.config.DraftStore;
+import io.latchkey.server.config.JsonHeaderCodec;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
+import io.latchkey.server.config.ReleaseRule;
+import io.latchkey.server.delivery.GrayEvent;
+import io.latchkey.server.delivery.GrayHistoryRule;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.GraySummary;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.Change;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.WriteRule.Context;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the events of one transaction from its changes, so that they do not depend on the client or protocol. */
+record EventExtractor(DataTree before, DataTree after, List<Change> changes, Context context) {
+    private static final String DRAFTS = ReservedPath.DRAFTS + "/";
+
+    /** The depth of {@code /latchkey/drafts/NS/NAME}. A draft's only child is its approval. */
+    private static final int DRAFT_DEPTH = 4;
+
+    /** Returns false if a change to the path cannot cause an event. */
+    static boolean isSource(String path) {
+        return path.startsWith(ConfigKey.ROOT)
+                || path.startsWith(ReservedPath.GRAY_RELEASES)
+                || path.startsWith(DRAFTS);
+    }
+
+    List<WebhookEvent> events() {
+        List<WebhookEvent> events = new ArrayList<>();
+        ReleaseRule.releases(before, () -> after, changes, context)
+                .forEach((namespace, release) -> events.add(release(namespace, release)));
+        for (String namespace : new TreeSet<>(GrayReleaseStore.touched(changes))) {
+            GrayHistoryRule.events(before, after, namespace, changes, context)
+                    .forEach(event -> events.add(gray(namespace, event)));
+        }
+        events.addAll(reviews());
+        return events;
+    }
+
+    private static WebhookEvent release(String namespace, Release release) {
+        boolean rollback = release.kind() == Release.ReleaseType.ROLLBACK;
+        return new WebhookEvent(
+                rollback ? EventType.RELEASE_ROLLED_BACK : EventType.RELEASE_PUBLISHED,
+                namespace,
+                rollback ? "rolled back in release " + release.number() : "release " + release.number() + " published",
+                release.author(),
+                release.comment(),
+                release.items().stream().map(Release.Item::key).toList(),
+                release.items().size(),
+                new JsonObject()
+                        .put("release", release.number())
+                        .put("reviewBypassed", release.kind() == Release.ReleaseType.OVERRIDE));
+    }
+
+    private static WebhookEvent gray(String namespace, GrayEvent event) {
+        GraySummary gray = event.gray();
+        EventType type = switch (event.action()) {
+            case STARTED -> EventType.GRAY_STARTED;
+            case CHANGED -> EventType.GRAY_CHANGED;
+            case PROMOTED -> EventType.GRAY_PROMOTED;
+            case ABORTED -> EventType.GRAY_ABORTED;
+        };
+        return new WebhookEvent(
+                type,
+                namespace,
+                "gray release " + gray.number() + " " + event.action().name().toLowerCase(Locale.ROOT),
+                event.author(),
+                event.comment().isEmpty() ? gray.comment() : event.comment(),
+                gray.keys(),
+                gray.keyCount(),
+                new JsonObject().put("gray", gray.number()));
+    }
+
+    private record ReviewAction(EventType type, String namespace) {}
+
+    /** Saving a draft in a namespace that requires review is the request for a review. */
+    private List<WebhookEvent> reviews() {
+        Map<ReviewAction, List<Draft>> actions = new LinkedHashMap<>();
+        for (Change change : changes) {
+            boolean written = change instanceof Change.Created || change instanceof Change.DataChanged;
+            if (!written
+                    || !(change instanceof Change.OfNode node)
+                    || !node.path().startsWith(DRAFTS)) {
+                continue;
+            }
+            boolean approval = ZPath.depth(node.path()) > DRAFT_DEPTH;
+            Draft draft = draftAt(approval ? ZPath.parent(node.path()) : node.path());
+            if (draft != null && (approval ? !draft.approvers().isEmpty() : requiresReview(draft))) {
+                EventType type = approval ? EventType.REVIEW_APPROVED : EventType.REVIEW_REQUESTED;
+                actions.computeIfAbsent(new ReviewAction(type, draft.key().namespace()), action -> new ArrayList<>())
+                        .add(draft);
+            }
+        }
+        List<WebhookEvent> events = new ArrayList<>();
+        actions.forEach((action, drafts) -> events.add(review(action, drafts)));
+        return events;
+    }
+
+    private boolean requiresReview(Draft draft) {
+        return NamespaceSettings.reviewingNamespace(after, draft.key().namespace()) != null;
+    }
+
+    private @Nullable Draft draftAt(String path) {
+        ZNode node = ZPath.depth(path) == DRAFT_DEPTH ? after.node(path) : null;
+        byte[] data = node == null ? null : node.data();
+        if (data == null) {
+            return null;
+        }
+        String namespace = ZPath.name(ZPath.parent(path));
+        String key = JsonHeaderCodec.header(data).getString("key", "");
+        return new DraftStore(after, namespace).get(new ConfigKey(namespace, key));
+    }
+
+    private static WebhookEvent review(ReviewAction action, List<Draft> drafts) {
+        Draft first = drafts.get(0);
+        boolean approval = action.type() == EventType.REVIEW_APPROVED;
+        return new WebhookEvent(
+                action.type(),
+                action.namespace(),
+                approval ? "drafts approved" : "review requested",
+                approval ? first.approvers().get(first.approvers().size() - 1) : first.author(),
+                first.comment(),
+                drafts.stream().map(draft -> draft.key().key()).toList(),
+                drafts.size(),
+                new JsonObject());
+    }
+}

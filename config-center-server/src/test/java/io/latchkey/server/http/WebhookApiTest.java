@@ -1,0 +1,293 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestClient.bytes;
+import static io.latchkey.server.http.HttpTestClient.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.client.testing.LogCapture;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.EmbeddedNodes;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.webhook.WebhookDispatcher;
+import io.latchkey.server.webhook.WebhookReceiver;
+import io.latchkey.server.webhook.WebhookReceiver.Received;
+import io.latchkey.server.webhook.WebhookStore;
+import io.latchkey.zab.core.QuorumConfig;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Webhooks on one server, with a receiver on loopback. */
+class WebhookApiTest extends AuthenticatedServerTestBase {
+    private static final String WEBHOOKS = "/api/v1/webhooks";
+    private static final String NAMESPACES = "/api/v1/namespaces/";
+    private static final String VALUE = "a confidential value";
+
+    private final Set<String> seen = new HashSet<>();
+    private WebhookReceiver receiver;
+
+    @BeforeEach
+    void startReceiver() throws Exception {
+        receiver = new WebhookReceiver();
+    }
+
+    @AfterEach
+    void removeWebhooks() {
+        new WebhookStore(server.tree())
+                .all()
+                .forEach(each -> done(HttpMethod.DELETE, WEBHOOKS + "/" + each.name(), "", admin));
+        receiver.close();
+    }
+
+    private JsonObject done(HttpMethod method, String path, Object body, String who) {
+        HttpResponse<String> response = call(method, path, body.toString(), "Authorization", who);
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+        return response.body().isEmpty() ? new JsonObject() : json(response);
+    }
+
+    private JsonObject definition(String name) {
+        return new JsonObject().put("name", name).put("url", receiver.url(name));
+    }
+
+    private String add(JsonObject definition) {
+        return done(HttpMethod.POST, WEBHOOKS, definition, admin).getString("secret");
+    }
+
+    private void publish(String namespace, String key) {
+        done(HttpMethod.PUT, NAMESPACES + namespace + "/keys/" + key, VALUE, admin);
+    }
+
+    /** Accepts the next event. Repeats are skipped, because an attempt can time out on a loaded machine. */
+    private Received expect(String webhook, String type, String... keys) throws Exception {
+        Received request = receiver.accept(webhook);
+        if (!seen.add(request.id())) {
+            return expect(webhook, type, keys);
+        }
+        assertThat(request.type()).isEqualTo(type);
+        assertThat(request.data().getJsonArray("keys")).containsExactly((Object[]) keys);
+        assertThat(request.body()).doesNotContain(VALUE);
+        return request;
+    }
+
+    private static JsonObject changes(String key) {
+        return new JsonObject()
+                .put("changes", JsonArray.of(new JsonObject().put("key", key).put("value", VALUE)));
+    }
+
+    @Test
+    void releases_from_any_client_and_rollbacks_are_sent_in_order() throws Exception {
+        String secret = add(definition("ci"));
+        done(HttpMethod.POST, NAMESPACES + "shop/releases", changes("a").put("comment", "larger pool"), admin);
+        try (ZooKeeper client = EmbeddedNodes.connected(server.clientPort())) {
+            client.addAuthInfo("digest", bytes("ann:" + PASSWORD));
+            client.create("/config/shop/b", bytes(VALUE), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        }
+        done(HttpMethod.POST, NAMESPACES + "shop/releases/1/undo", "{}", admin);
+
+        assertThat(expect("ci", "release.published", "a").verify(secret).data().getMap())
+                .containsEntry("namespace", "shop")
+                .containsEntry("release", 1)
+                .containsEntry("author", "ann")
+                .containsEntry("comment", "larger pool");
+        expect("ci", "release.published", "b");
+        expect("ci", "release.published", "b"); // Closing the session deleted the key.
+        assertThat(expect("ci", "release.rolled_back", "a").data().getInteger("release"))
+                .isEqualTo(4);
+    }
+
+    @Test
+    void each_step_of_a_gray_release_is_sent() throws Exception {
+        add(definition("ci"));
+        String gray = NAMESPACES + "billing/gray";
+        done(HttpMethod.POST, gray, changes("a").put("percent", 10), admin);
+        done(HttpMethod.PUT, gray + "/1", JsonObject.of("percent", 50), admin);
+        done(HttpMethod.POST, gray + "/1/promote", "{}", admin);
+        done(HttpMethod.POST, gray, changes("b").put("percent", 10), admin);
+        done(HttpMethod.DELETE, gray + "/2", "", admin);
+
+        assertThat(expect("ci", "gray.started", "a").data().getInteger("gray")).isEqualTo(1);
+        expect("ci", "gray.changed", "a");
+        expect("ci", "release.published", "a");
+        expect("ci", "gray.promoted", "a");
+        expect("ci", "gray.started", "b");
+        expect("ci", "gray.aborted", "b");
+    }
+
+    @Test
+    void a_draft_requests_a_review_only_where_reviews_are_required() throws Exception {
+        publish("reviewed", "first");
+        done(HttpMethod.PUT, NAMESPACES + "reviewed/settings", JsonObject.of("review", true), admin);
+        String ben = somebody("ben", "write reviewed/");
+        add(definition("chat"));
+
+        done(HttpMethod.PUT, NAMESPACES + "orders/drafts/unreviewed", VALUE, admin);
+        done(HttpMethod.PUT, NAMESPACES + "reviewed/drafts/db/approval", VALUE, ben);
+        JsonObject drafts = JsonObject.of("drafts", JsonArray.of(JsonObject.of("key", "db/approval", "version", 1)));
+        done(HttpMethod.POST, NAMESPACES + "reviewed/approvals", drafts, admin);
+        done(HttpMethod.POST, NAMESPACES + "reviewed/releases", drafts, ben);
+
+        assertThat(expect("chat", "review.requested", "db/approval").data().getString("author"))
+                .isEqualTo("ben");
+        assertThat(expect("chat", "review.approved", "db/approval").data().getString("author"))
+                .isEqualTo("ann");
+        expect("chat", "release.published", "db/approval");
+    }
+
+    @Test
+    void filters_select_types_categories_and_namespaces() throws Exception {
+        add(definition("types").put("events", List.of("release.rolled_back", "gray")));
+        add(definition("places").put("namespaces", List.of("wanted")));
+
+        publish("unwanted", "a");
+        done(HttpMethod.POST, NAMESPACES + "unwanted/releases/1/undo", "{}", admin);
+        done(HttpMethod.POST, NAMESPACES + "unwanted/gray", changes("b").put("percent", 10), admin);
+        publish("wanted", "c");
+
+        expect("types", "release.rolled_back", "a");
+        expect("types", "gray.started", "b");
+        expect("places", "release.published", "c");
+    }
+
+    @Test
+    void a_receiver_that_does_not_respond_delays_no_other_webhook() throws Exception {
+        add(definition("blocked"));
+        add(definition("fast"));
+        publish("isolated", "first");
+        receiver.next("blocked");
+
+        for (String key : List.of("a", "b", "c")) {
+            publish("isolated", key);
+        }
+
+        for (String key : List.of("first", "a", "b", "c")) {
+            expect("fast", "release.published", key);
+        }
+        assertThat(get("/metrics", admin).body()).contains("latchkey_webhook_pending_events{webhook=\"blocked\"} 4");
+    }
+
+    @Test
+    void a_failure_is_reported_without_credentials_until_a_retry_succeeds() throws Exception {
+        try (LogCapture log = new LogCapture(WebhookDispatcher.class)) {
+            String secret = add(definition("flaky").put("url", receiver.url("sesame")));
+            publish("retried", "a");
+            String id = receiver.next("sesame").respond(500).id();
+            Received retry = receiver.next("sesame").verify(secret);
+
+            assertThat(retry.id()).isEqualTo(id);
+            assertThat(get("/metrics", admin).body()).contains("latchkey_webhook_failing{webhook=\"flaky\"} 1");
+            assertThat(get("/readyz?verbose", admin).body()).contains("webhook 'flaky' is failing: HTTP 500");
+            assertThat(get(WEBHOOKS, admin).body()).contains("\"lastError\":\"HTTP 500\"");
+            assertThat(log.messages()).contains("delivery to webhook 'flaky' failed: HTTP 500");
+            assertThat(log.messages().toString()).doesNotContain("sesame", "whsec_");
+
+            retry.respond(200);
+            Waiting.until("the alert clears", () -> {
+                receiver.acceptRepeats("sesame");
+                return !get("/readyz?verbose", admin).body().contains("flaky");
+            });
+            assertThat(get("/api/v1/access/audit", admin).body())
+                    .contains("\"target\":\"webhook flaky\"")
+                    .doesNotContain("sesame", "whsec_", "webhook-state");
+        }
+    }
+
+    @Test
+    void the_secret_cannot_be_read_again_on_any_protocol() throws Exception {
+        add(definition("ci"));
+
+        assertThat(get(WEBHOOKS, admin).body()).contains("\"ci\"").doesNotContain("whsec_");
+        try (ZooKeeper client = EmbeddedNodes.connected(server.clientPort())) {
+            client.addAuthInfo("digest", bytes("ann:" + PASSWORD));
+            for (String path : List.of(ReservedPath.WEBHOOKS + "/ci", ReservedPath.WEBHOOK_STATE)) {
+                assertThat(get("/api/v1/tree?path=" + path, admin).statusCode()).isEqualTo(403);
+                assertThatThrownBy(() -> client.getData(path, false, null))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
+            }
+        }
+    }
+
+    @Test
+    void administering_only_the_servers_is_not_enough() {
+        String operator = somebody("operator", "administer server");
+
+        assertThat(post(WEBHOOKS, definition("ci"), operator).statusCode()).isEqualTo(403);
+        assertThat(get(WEBHOOKS, operator).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void a_test_event_is_signed_and_reports_the_response() throws Exception {
+        String secret = add(definition("ci"));
+        CompletableFuture<JsonObject> result =
+                CompletableFuture.supplyAsync(() -> done(HttpMethod.POST, WEBHOOKS + "/ci/test", "{}", admin));
+
+        assertThat(receiver.next("ci").respond(404).verify(secret).type()).isEqualTo("webhook.test");
+
+        assertThat(Waiting.get(result))
+                .isEqualTo(JsonObject.of("delivered", false, "status", 404, "error", "HTTP 404"));
+    }
+
+    @Test
+    void invalid_duplicate_and_excess_webhooks_are_rejected() {
+        for (JsonObject invalid : List.of(
+                definition("a/b"),
+                definition("ci").put("url", "not a URL"),
+                definition("ci").put("events", List.of("releases")),
+                definition("ci").put("namespaces", List.of("a/b")),
+                definition("ci").put("secret", "mine"))) {
+            assertThat(post(WEBHOOKS, invalid, admin).statusCode())
+                    .as(invalid.encode())
+                    .isEqualTo(400);
+        }
+        assertThat(post(WEBHOOKS + "/absent/test", new JsonObject(), admin).statusCode())
+                .isEqualTo(404);
+        add(definition("hook-0"));
+        assertThat(post(WEBHOOKS, definition("hook-0"), admin).statusCode()).isEqualTo(409);
+        for (int i = 1; i < WebhookStore.WEBHOOKS_MAX; i++) {
+            add(definition("hook-" + i));
+        }
+        assertThat(post(WEBHOOKS, definition("excess"), admin).statusCode()).isEqualTo(409);
+    }
+
+    @Test
+    void a_cluster_without_users_sends_events_and_stays_open() throws Exception {
+        try (HttpTestServer open = new HttpTestServer()) {
+            assertThat(open.post(WEBHOOKS, definition("ci")).statusCode()).isEqualTo(201);
+            open.publish("orders", "a", VALUE);
+
+            expect("ci", "release.published", "a");
+            assertThat(open.get("/api/v1/tree?path=" + ReservedPath.WEBHOOKS + "/ci")
+                            .statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    @Test
+    void every_member_must_support_webhooks() {
+        try (StandaloneHttpServer mixed = new StandaloneHttpServer(
+                StandaloneHttpServer.USUAL,
+                server.engine(),
+                new ClusterMembers(QuorumConfig.majorityOf(1, 2, 3)),
+                new ClusterCapacity(MemoryBudget.ofProcess()))) {
+            HttpResponse<String> response = mixed.post(WEBHOOKS, definition("ci"), "Authorization", admin);
+
+            assertThat(response.statusCode()).isEqualTo(409);
+            assertThat(response.body()).contains("requires feature level 4");
+        }
+    }
+}
