@@ -30,6 +30,8 @@ client:
   #tickTimeMs: 2000
   #minSessionTimeoutMs: 4000
   #maxSessionTimeoutMs: 40000
+  # Time that a disconnected instance has to return before a rollout counts it as crashed, in milliseconds.
+  #rolloutGraceMs: 10000
   # Enabled ZooKeeper four-letter commands; "*" enables all.
   #fourLetterWords: [srvr]
   # Super user that bypasses ACLs, as user:base64(hash(user:password)). Prefer LATCHKEY_CLIENT_SUPER_DIGEST.

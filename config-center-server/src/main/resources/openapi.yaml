@@ -559,7 +559,7 @@ paths:
       responses: &released
         "200":
           description: >-
-            No release was created, because nothing changed or because a gray release was started (see `gray`)
+            No release was created, because nothing changed or because a gray release or a rollout was started (see `gray` and `rollout`)
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Unreleased"}
@@ -753,6 +753,120 @@ paths:
                     keys default to their version at the start of the gray release
                 force: {type: boolean, default: false, description: Overwrite values that were published after the gray release started}
       responses: *released
+  /api/v1/namespaces/{namespace}/rollouts:
+    get:
+      tags: [releases]
+      operationId: listRollouts
+      summary: List rollouts and scheduled releases, newest first
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: The active rollouts and the last 100 ended ones that contain a key that the caller can read
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rollouts]
+                properties:
+                  rollouts:
+                    type: array
+                    items: {$ref: "#/components/schemas/Rollout"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [releases]
+      operationId: startRollout
+      summary: Start a rollout, or schedule a rollout or a release
+      description: Requires feature level 4
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Check"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              allOf:
+                - $ref: "#/components/schemas/RolloutPlan"
+                - type: object
+                  required: [changes]
+                  properties:
+                    author: {type: string, maxLength: 200}
+                    comment: {type: string, maxLength: 2000}
+                    override: *override
+                    changes:
+                      type: array
+                      minItems: 1
+                      items: {$ref: "#/components/schemas/WantedChange"}
+      responses:
+        "201":
+          description: The rollout was started or scheduled
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/rollouts/{number}:
+    get:
+      tags: [releases]
+      operationId: getRollout
+      summary: Get a rollout with its events and the state of each instance
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/RolloutNumber"
+        - $ref: "#/components/parameters/Consistency"
+      responses: &rollout
+        "200":
+          description: The rollout
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/rollouts/{number}/pause:
+    post:
+      tags: [releases]
+      operationId: pauseRollout
+      summary: Pause a rollout at its current step
+      description: The selected instances keep the values, and harm still causes a rollback
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/RolloutNumber"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RolloutAction"}
+      responses: *rollout
+  /api/v1/namespaces/{namespace}/rollouts/{number}/resume:
+    post:
+      tags: [releases]
+      operationId: resumeRollout
+      summary: Resume a paused rollout
+      description: Restarts the hold after a manual pause. Accepts the current step after an automatic pause
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/RolloutNumber"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RolloutAction"}
+      responses: *rollout
+  /api/v1/namespaces/{namespace}/rollouts/{number}/abort:
+    post:
+      tags: [releases]
+      operationId: abortRollout
+      summary: Abort a scheduled, running or paused rollout
+      description: The selected instances revert to the published values
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/RolloutNumber"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RolloutAction"}
+      responses: *rollout
   /api/v1/namespaces/{namespace}/restore:
     post:
       tags: [releases]
@@ -876,6 +990,12 @@ paths:
           in: query
           description: The version that the draft is based on, or 0 for a new key. Defaults to the current version
           schema: {type: integer, minimum: 0}
+        - name: plan
+          in: query
+          description: >-
+            Rollout steps or a publication time, as a RolloutPlan in JSON, such as `{"steps": ["1", "all"]}`. An approval
+            covers the plan
+          schema: {type: string}
         - name: first
           in: query
           description: >-
@@ -2566,6 +2686,11 @@ components:
       in: path
       required: true
       schema: {type: integer, minimum: 1}
+    RolloutNumber:
+      name: number
+      in: path
+      required: true
+      schema: {type: integer, minimum: 1}
     GrayNumber:
       name: number
       in: path
@@ -2962,6 +3087,112 @@ components:
           items: {type: string}
         percent: {type: integer, minimum: 1, maximum: 100, default: 100}
         priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
+    RolloutPlan:
+      type: object
+      description: How and when a change is published. Must contain `steps`, `at` or both
+      properties:
+        steps:
+          type: array
+          maxItems: 10
+          description: Increasing step sizes. `all` is appended if it is missing. Without steps, the change is a scheduled release
+          items: {type: string, description: "A number of instances, a percentage such as 25%, or all"}
+        holdMs: {type: integer, minimum: 1000, maximum: 86400000, description: How long the selected instances must stay healthy in each step. Defaults to 5 minutes}
+        onHarm: {type: string, enum: [rollback, pause], description: "The action if a selected instance rejects a value, becomes unhealthy or crashes. Defaults to rollback"}
+        at: {type: string, description: "The start time in RFC 3339 format, within a year. Defaults to now"}
+    RolloutAction:
+      type: object
+      additionalProperties: false
+      properties:
+        author: {type: string, maxLength: 200}
+        comment: {type: string, maxLength: 2000}
+        version: {$ref: "#/components/schemas/SeenVersion"}
+    RolloutEvent:
+      type: object
+      required: [type, timeMs, step, author, summary, instances, count, total]
+      properties:
+        type: {type: string, enum: [scheduled, started, step, holding, hold-restarted, paused, resumed, completed, rolled-back, aborted, superseded, cancelled]}
+        timeMs: {$ref: "#/components/schemas/Moment"}
+        step: {type: integer}
+        author: {type: string}
+        summary: {type: string, description: A description that contains no values}
+        cause: {type: string, enum: [rejected, unhealthy, crashed, no-evidence, failed], description: "Why the server rolled back, paused or cancelled the rollout. On a resume, the cause that the user accepted"}
+        instances: {type: array, items: {type: string}, description: The first 10 instances concerned}
+        count: {type: integer, description: Number of instances concerned}
+        total: {type: integer, description: Number of connected instances}
+        key: {type: string}
+        reason: {type: string, description: "The instance's reason, the user's comment or the server's error"}
+    Rollout:
+      allOf:
+        - $ref: "#/components/schemas/RolloutPlan"
+        - type: object
+          required: [namespace, number, version, state, active, keys, author, comment, timeMs, approved, step]
+          properties:
+            namespace: {type: string}
+            number: {type: integer}
+            version: {$ref: "#/components/schemas/SeenVersion"}
+            state: {type: string, enum: [scheduled, running, paused, completed, rolled-back, aborted, superseded, cancelled]}
+            active: {type: boolean, description: "True while it is scheduled, running or paused"}
+            keys:
+              type: array
+              items:
+                type: object
+                required: [key, kind]
+                properties:
+                  key: {type: string}
+                  kind: {type: string, enum: [PUT, DELETE]}
+            author: {type: string}
+            comment: {type: string}
+            timeMs: {$ref: "#/components/schemas/Moment"}
+            approved: {type: boolean}
+            draftedBy: {type: array, items: {type: string}}
+            approvedBy: {type: array, items: {type: string}}
+            step: {type: integer, description: "The current step, counted from 1, or 0 before the first"}
+            holdRemainingMs: {type: integer, description: Present while the hold of the current step runs}
+            gray: {type: integer, description: The gray release that delivers its values}
+            release: {type: integer, description: The release that completed it}
+            outcome: {$ref: "#/components/schemas/RolloutEvent", description: The event that paused or ended it}
+    RolloutStatus:
+      allOf:
+        - $ref: "#/components/schemas/Rollout"
+        - type: object
+          required: [events, changes, instances, total, selected, applied, unobservable, anonymous, mayStillHaveValue]
+          properties:
+            warnings: {$ref: "#/components/schemas/Findings"}
+            events:
+              type: array
+              description: The last 100 transitions, oldest first
+              items: {$ref: "#/components/schemas/RolloutEvent"}
+            changes:
+              type: array
+              description: Empty once the rollout has ended
+              items:
+                type: object
+                required: [key, before, after]
+                properties:
+                  key: {type: string}
+                  before: {$ref: "#/components/schemas/ProposedValue"}
+                  after: {$ref: "#/components/schemas/ProposedValue"}
+            instances:
+              type: array
+              description: Selected instances first. Empty unless the rollout is running or paused
+              items:
+                type: object
+                required: [instance, application, selected, observable, state]
+                properties:
+                  instance: {type: string}
+                  application: {type: string}
+                  selected: {type: boolean}
+                  observable: {type: boolean}
+                  state: {type: string, enum: [waiting, pending, applied, unused, rejected, unhealthy, offline]}
+                  key: {type: string}
+                  reason: {type: string}
+            total: {type: integer, description: Number of connected instances}
+            selected: {type: integer}
+            applied: {type: integer}
+            unobservable: {type: array, items: {type: string}, description: Instances whose clients can neither reject a value nor report a crash}
+            anonymous: {type: integer, description: "Number of unnamed subscribers, which receive the values only on completion"}
+            mayStillHaveValue: {type: array, items: {type: string}, description: Instances that have not confirmed the published values after the rollout ended without completing}
+
     GraySummary:
       type: object
       description: A gray release without its values
@@ -2969,6 +3200,7 @@ components:
       properties:
         namespace: {type: string}
         number: {type: integer, description: The gray release number}
+        rollout: {type: integer, description: The rollout that controls the gray release}
         audience: {$ref: "#/components/schemas/Audience"}
         priority: {type: integer}
         changed: {type: integer, description: Number of keys that the caller can read}
@@ -3019,6 +3251,7 @@ components:
             author: {type: string}
             comment: {type: string}
             timeMs: {$ref: "#/components/schemas/Moment"}
+            rollout: {type: integer, description: The rollout that controls the gray release}
             approved: {type: boolean, description: "True if created from approved drafts, which allows promotion in a namespace that requires review"}
             keys:
               type: array
@@ -3333,6 +3566,7 @@ components:
         approvalsMissing: {type: integer, description: "Number of approvals still required, or 0 if the namespace does not require review"}
         approvedBy: {type: [string, "null"], description: "The approvers, once the draft is fully approved"}
         first: {$ref: "#/components/schemas/FirstAudience"}
+        plan: {$ref: "#/components/schemas/RolloutPlan"}
         warnings: {$ref: "#/components/schemas/Findings"}
     Drafts:
       type: object
@@ -3386,6 +3620,7 @@ components:
         changed: {type: integer, const: 0}
         reviewNeeded: {type: boolean, description: "In a dry run: the release would be rejected because the namespace requires review"}
         gray: {type: integer, description: "The gray release that was started, if the drafts had gray release rules"}
+        rollout: {type: integer, description: "The rollout that was started or scheduled, if the drafts had a plan"}
         warnings: {$ref: "#/components/schemas/Findings"}
     ReleaseHead:
       type: object

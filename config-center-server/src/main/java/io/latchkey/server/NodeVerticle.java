@@ -36,6 +36,7 @@ import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.VertxPeerTransport;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.rollout.RolloutDriver;
 import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.tls.ServerTls;
@@ -390,6 +391,13 @@ public final class NodeVerticle extends VerticleBase {
         lazyView.setEager(false);
         HistoryPruner.schedule(vertx, context, lazyView);
         WebhookDispatcher.start(vertx, lazyView);
+        RolloutDriver.start(
+                vertx,
+                lazyView,
+                new ClusterView(components.membership(), statuses(engine), sessions, editors),
+                deliveries,
+                attention,
+                config.settings().get(Settings.CLIENT_ROLLOUT_GRACE_MS));
         SelfCheck.watch(vertx, config.dataDir(), attention);
         vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.evictExpired());
     }

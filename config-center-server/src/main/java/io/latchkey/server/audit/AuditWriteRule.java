@@ -15,6 +15,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Context;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ public final class AuditWriteRule implements WriteRule {
     private static final String FORCED_RELEASES = ReservedPath.FORCED_RELEASES + "/";
     private static final String DRAFTS = ReservedPath.DRAFTS + "/";
     private static final String GRAY = ReservedPath.GRAY_RELEASES + "/";
+    private static final String ROLLOUTS = ReservedPath.ROLLOUTS + "/";
     private static final String SETTINGS = ReservedPath.NAMESPACE_SETTINGS + "/";
 
     /** The prefix of key targets, before the namespace. */
@@ -147,6 +150,9 @@ public final class AuditWriteRule implements WriteRule {
         } else if (path.startsWith(GRAY)) {
             String[] parts = path.substring(GRAY.length()).split("/", -1);
             return parts.length == 2 ? "gray release " + parts[1] + " of config:" + parts[0] : null;
+        } else if (path.startsWith(ROLLOUTS)) {
+            String[] parts = path.substring(ROLLOUTS.length()).split("/", -1);
+            return parts.length == 2 ? "rollout " + parts[1] + " of config:" + parts[0] : null;
         } else if (path.startsWith(SETTINGS)) {
             return "settings " + Resource.path(path);
         }
@@ -219,6 +225,12 @@ public final class AuditWriteRule implements WriteRule {
         private boolean isOmitted(String path, String action) {
             if (path.equals(Request.StoreMembers.PATH)) {
                 return by.equals(RequestAttribution.SERVER); // The servers finish a change automatically.
+            } else if (path.startsWith(ROLLOUTS)) {
+                // Only transitions are audited, not bookkeeping or the eviction of old records.
+                return action.equals("delete")
+                        || Objects.equals(
+                                fields(before, path).getValue("eventCount"),
+                                fields(after, path).getValue("eventCount"));
             }
             return switch (action) {
                 case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // Only marks the session as used.
@@ -241,7 +253,19 @@ public final class AuditWriteRule implements WriteRule {
             return fields != null && fields.getBoolean("ended", false);
         }
 
+        private JsonObject fields(DataTree tree, String path) {
+            ZNode node = tree.node(path);
+            return Objects.requireNonNullElseGet(
+                    node == null ? null : AuditRecord.parseFields(node.data()), JsonObject::new);
+        }
+
         private String detail(String path) {
+            if (path.startsWith(ROLLOUTS)
+                    && fields(after, path).getValue("events") instanceof JsonArray events
+                    && !events.isEmpty()) {
+                JsonObject latest = events.getJsonObject(events.size() - 1);
+                return latest.getString("type") + ": " + latest.getString("summary");
+            }
             ZNode forced = path.startsWith(FORCED_RELEASES) ? after.node(path) : null;
             JsonObject fields = forced == null ? null : AuditRecord.parseFields(forced.data());
             if (fields != null) {

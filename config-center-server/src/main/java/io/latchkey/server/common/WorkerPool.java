@@ -15,6 +15,9 @@ public enum WorkerPool {
     MONITORING("latchkey-monitoring", 2),
     /** Reading the audit log and delivering it to a file or a collector. */
     AUDIT("latchkey-audit", 2),
+    /** Evaluating rollouts, so that load on the server cannot delay a rollback. */
+    ROLLOUTS("latchkey-rollouts", 1),
+
     /** Validating values against user-supplied schemas. */
     VALIDATION("latchkey-validation", 2);
 

@@ -2,6 +2,7 @@ package io.latchkey.server.config;
 
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.LinkedIdentities;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param author the authenticated identity, including the token if one was used; the declared name if there are no
  *     users
  * @param person the accountable person, as authenticated
- * @param initialAudience the initial audience, in the stored form of a gray release; empty to publish to all clients
+ * @param initialAudience the initial audience, in the stored form of a gray release, or a {@link #storedPlan}; empty to publish to all clients
  * @param version the draft's version, starting at 1 and incremented with each change
  * @param id uniquely identifies this version among all drafts
  * @param approvers the approvers of exactly this version
@@ -33,6 +34,16 @@ public record Draft(
         List<String> approvers) {
     public Draft {
         approvers = List.copyOf(approvers);
+    }
+
+    /** Returns the initial audience of a draft with a plan. A server that ignores the plan selects no instance. */
+    public static String storedPlan(JsonObject plan) {
+        return new JsonObject().put("percent", 0).put("plan", plan).encode();
+    }
+
+    /** Returns the rollout steps or publication time that the approval covers, or null if there are none. */
+    public @Nullable JsonObject plan() {
+        return initialAudience.isEmpty() ? null : new JsonObject(initialAudience).getJsonObject("plan");
     }
 
     /**

@@ -42,7 +42,8 @@ public record NamespaceMemory(long current, long oldVersions, long deleted, long
         ZNode log = tree.node(events);
         oldVersions += log == null ? 0 : childBytes(tree, events) - bytes(tree, events + "/" + log.createCount());
         long drafts = childBytes(tree, DraftStore.ROOT + "/" + namespace);
-        long gray = childBytes(tree, NamespaceMetadataWrite.GRAY + "/" + namespace);
+        long gray = childBytes(tree, NamespaceMetadataWrite.GRAY + "/" + namespace)
+                + childBytes(tree, ReservedPath.ROLLOUTS + "/" + namespace);
         long total = tree.namespaceUse(namespace).memoryBytes();
         return new NamespaceMemory(total - oldVersions - deleted - drafts - gray, oldVersions, deleted, drafts, gray);
     }

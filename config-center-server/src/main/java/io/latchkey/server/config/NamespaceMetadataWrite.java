@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -20,6 +21,9 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
 
     /** The parent of each namespace's gray releases. Its folders are kept, so that their numbering continues. */
     String GRAY = ReservedPath.GRAY_RELEASES;
+
+    /** The field of a gray release's record that names the rollout that controls it. */
+    String ROLLOUT_FIELD = "rollout";
 
     List<String> KINDS = List.of(NamespaceSettings.ROOT, DraftStore.ROOT, GRAY);
 
@@ -57,10 +61,20 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
         private void copyBelow(ZNode node, String to) {
             for (String name : node.childNames()) {
                 ZNode child = node.child(name);
-                if (child != null) {
+                if (child != null && !isOfRollout(child, to)) {
                     copy(child, to + "/" + name);
                 }
             }
+        }
+
+        /** A rollout ends with its namespace. Restoring its gray release would deliver values that nothing controls. */
+        private static boolean isOfRollout(ZNode node, String parent) {
+            byte[] data = node.data();
+            return data != null
+                    && parent.startsWith(ROOT + "/")
+                    && ZPath.depth(parent) == 4
+                    && ZPath.name(parent).equals(name(GRAY))
+                    && JsonHeaderCodec.header(data).containsKey(ROLLOUT_FIELD);
         }
 
         /** The transaction fails if any of the znodes has changed concurrently. */

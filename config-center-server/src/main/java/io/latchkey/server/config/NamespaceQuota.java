@@ -2,6 +2,7 @@ package io.latchkey.server.config;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.QuotaRule;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;
@@ -79,6 +80,8 @@ public record NamespaceQuota(long bytesMax) {
         // The namespace's own znode holds its settings or a counter, which must stay writable.
         boolean content = (path.startsWith(DraftStore.ROOT)
                         || path.startsWith(NamespaceMetadataWrite.GRAY + "/")
+                        // An existing rollout must stay writable, so that it can always be rolled back.
+                        || (change instanceof Change.Created && path.startsWith(ReservedPath.ROLLOUTS + "/"))
                         || path.startsWith(NamespaceSettings.ROOT))
                 && ZPath.depth(path) > 3;
         return content ? DataTree.namespaceOf(path) : null;

@@ -1,6 +1,7 @@
 package io.latchkey.server.config;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -99,7 +100,7 @@ public record ReleaseRule(int retained) implements WriteRule {
         return deletions;
     }
 
-    /** Returns the reviewers of the drafts or the gray release that this publication consumed. */
+    /** Returns the reviewers of the drafts, gray release or rollout that this publication consumed. */
     private static Reviewers reviewers(
             DataTree before, ConfigTree after, String namespace, List<Release.Item> items, List<Change> changes) {
         String gray = NamespaceMetadataWrite.GRAY + "/" + namespace + "/";
@@ -109,6 +110,10 @@ public record ReleaseRule(int retained) implements WriteRule {
                             && gone.path().indexOf('/', gray.length()) < 0
                     ? gone.was().data()
                     : null;
+            if (change instanceof Change.DataChanged scheduled
+                    && scheduled.path().startsWith(ReservedPath.ROLLOUTS + "/" + namespace + "/")) {
+                data = scheduled.node().data();
+            }
             if (data != null) {
                 return Reviewers.fromJson(new JsonObject(Buffer.buffer(data)));
             }

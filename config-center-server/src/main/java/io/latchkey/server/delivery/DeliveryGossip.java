@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
@@ -7,6 +8,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +169,7 @@ public final class DeliveryGossip implements PeerGossip {
                     .appendLong(receipt.tookMicros());
             Buffer refused = Buffer.buffer();
             int count = 0;
-            for (RejectedValue each : receipt.refused()) {
+            for (RejectedValue each : grayRejectionsFirst(receipt.refused())) {
                 Buffer one = Buffer.buffer();
                 text(one, each.key());
                 one.appendInt(each.version());
@@ -187,6 +189,15 @@ public final class DeliveryGossip implements PeerGossip {
                 count++;
             }
             return out.appendByte((byte) count).appendBuffer(refused);
+        }
+
+        /** The list may be truncated, and the leader needs these entries to roll back a rollout. */
+        private static List<RejectedValue> grayRejectionsFirst(List<RejectedValue> all) {
+            return all.stream()
+                    .sorted(Comparator.comparing(each -> each.version() >= 0
+                            || each.state() != DeliveryState.REFUSED
+                            || DeliveryRemark.of(each.version(), each.reason()) != null))
+                    .toList();
         }
 
         private static void text(Buffer out, String text) {

@@ -29,6 +29,8 @@ public final class DeliveryTable {
     /** The number of updates received from peers. */
     private final AtomicLong peerUpdate = new AtomicLong();
 
+    private final AtomicLong peerResets = new AtomicLong();
+
     private final Map<ConfigSubscriber.Id, LocalSubscriber> own = new ConcurrentHashMap<>();
     private final Map<Integer, Map<ConfigSubscriber.Id, SubscriberEntry>> others = new ConcurrentHashMap<>();
 
@@ -163,6 +165,7 @@ public final class DeliveryTable {
     // Updates from peers.
 
     void forgetPeer(int peer) {
+        peerResets.incrementAndGet();
         anonymous.forgetPeer(peer);
         others.put(peer, new ConcurrentHashMap<>());
         peerUpdate.incrementAndGet();
@@ -186,6 +189,7 @@ public final class DeliveryTable {
 
     /** Marks the clients of an unreachable peer as lost until they reconnect to some server. */
     void lostPeer(int peer) {
+        peerResets.incrementAndGet();
         anonymous.forgetPeer(peer);
         long now = nowMs.getAsLong();
         ofPeer(peer)
@@ -204,9 +208,7 @@ public final class DeliveryTable {
      */
     @SuppressWarnings("ReferenceEquality") // The entry comes from the same map.
     public List<SubscriberEntry> of(String namespace) {
-        Map<ConfigSubscriber.Id, SubscriberEntry> found = new HashMap<>();
-        own.values().forEach(each -> add(new SubscriberEntry(each.who(), each.receipt(), 0), namespace, found));
-        others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
+        Map<ConfigSubscriber.Id, SubscriberEntry> found = merged(namespace);
         Map<SubscriberSlot, SubscriberEntry> last = new HashMap<>();
         found.values().forEach(each -> last.merge(SubscriberSlot.of(each.who()), each, DeliveryTable::newer));
         found.values()
@@ -214,6 +216,23 @@ public final class DeliveryTable {
                         || (each.receipt().presence() == SubscriberPresence.LOST
                                 && last.get(SubscriberSlot.of(each.who())) != each));
         return List.copyOf(found.values());
+    }
+
+    /** Like {@link #of}, but includes the clients that recently left or were replaced. */
+    public List<SubscriberEntry> withDeparted(String namespace) {
+        return List.copyOf(merged(namespace).values());
+    }
+
+    private Map<ConfigSubscriber.Id, SubscriberEntry> merged(String namespace) {
+        Map<ConfigSubscriber.Id, SubscriberEntry> found = new HashMap<>();
+        own.values().forEach(each -> add(new SubscriberEntry(each.who(), each.receipt(), 0), namespace, found));
+        others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
+        return found;
+    }
+
+    /** Returns how often a peer was lost or has started over, which makes its clients appear disconnected. */
+    public long peerResets() {
+        return peerResets.get();
     }
 
     /** A client with the same name and keys replaces a lost one. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param zxid the transaction that last changed it
  * @param approved whether the values were reviewed, so that they may be promoted to all clients
  * @param reviewers the authors and approvers of its drafts
+ * @param rollout the number of the rollout that controls it, or 0
  */
 public record GrayRelease(
         int number,
@@ -31,9 +32,25 @@ public record GrayRelease(
         long zxid,
         boolean approved,
         Reviewers reviewers,
-        List<Item> items) {
+        List<Item> items,
+        int rollout) {
     public GrayRelease {
         items = List.copyOf(items);
+    }
+
+    /** Creates a gray release that users control. */
+    public GrayRelease(
+            int number,
+            GrayTargeting audience,
+            int priority,
+            String author,
+            String comment,
+            long timeMs,
+            long zxid,
+            boolean approved,
+            Reviewers reviewers,
+            List<Item> items) {
+        this(number, audience, priority, author, comment, timeMs, zxid, approved, reviewers, items, 0);
     }
 
     /**
@@ -47,7 +64,7 @@ public record GrayRelease(
         public static final int ANY = -1;
 
         /** Returns whether this value is already published to all clients. */
-        boolean isLive(ConfigTree center) {
+        public boolean isLive(ConfigTree center) {
             ConfigKeyEntry live = center.get(key);
             return Arrays.equals(value, live == null ? null : live.value());
         }
@@ -60,7 +77,8 @@ public record GrayRelease(
 
     /** Returns a copy with a different audience. */
     GrayRelease withAudience(GrayTargeting others) {
-        return new GrayRelease(number, others, priority, author, comment, timeMs, zxid, approved, reviewers, items);
+        return new GrayRelease(
+                number, others, priority, author, comment, timeMs, zxid, approved, reviewers, items, rollout);
     }
 
     /** Returns this release as started on the tree, with each item based on the key's live version. */
@@ -70,7 +88,8 @@ public record GrayRelease(
                         ? item
                         : new Item(item.key(), item.value(), center.liveVersion(item.key())))
                 .toList();
-        return new GrayRelease(number, audience, priority, author, comment, timeMs, zxid, approvedNow, reviewers, seen);
+        return new GrayRelease(
+                number, audience, priority, author, comment, timeMs, zxid, approvedNow, reviewers, seen, rollout);
     }
 
     /**

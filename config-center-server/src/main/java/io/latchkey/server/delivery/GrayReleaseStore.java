@@ -86,6 +86,19 @@ public final class GrayReleaseStore {
         return newest != null && node != null && newest.zxid() > node.stat().czxid();
     }
 
+    /** Returns a key that was written after the release started, even with an unchanged value, or null if none was. */
+    public static @Nullable String rewrittenKey(ConfigTree center, GrayRelease release) {
+        for (GrayRelease.Item item : release.items()) {
+            ZNode key = center.tree().node(item.key().path());
+            ZNode gray = center.tree().node(path(item.key().namespace(), release.number()));
+            boolean rewritten = key != null && key.data() != null && gray != null && key.mzxid() > gray.czxid();
+            if (rewritten || isOutdated(center, release, item)) {
+                return item.key().key();
+            }
+        }
+        return null;
+    }
+
     /** Returns the version of the release's audience, for conditional updates, or 0 if the release has ended. */
     public static int version(DataTree tree, String namespace, int number) {
         return new ConfigTree(tree).writeCount(path(namespace, number));
@@ -147,7 +160,8 @@ public final class GrayReleaseStore {
                 node.mzxid(),
                 json.getBoolean("approved", false),
                 Reviewers.fromJson(json),
-                items);
+                items,
+                json.getInteger(NamespaceMetadataWrite.ROLLOUT_FIELD, 0));
     }
 
     private static GrayRelease.Item item(String namespace, byte[] data) {
@@ -162,11 +176,18 @@ public final class GrayReleaseStore {
     static byte[] encode(GrayRelease release) {
         JsonObject json = release.audience()
                 .storedJson()
-                .put("v", release.audience().instances().isEmpty() ? FORMAT : FORMAT_WITH_INSTANCES)
+                .put(
+                        "v",
+                        release.audience().instances().isEmpty() && release.rollout() == 0
+                                ? FORMAT
+                                : FORMAT_WITH_INSTANCES)
                 .put("priority", release.priority())
                 .put("author", release.author())
                 .put("comment", release.comment())
                 .put("approved", release.approved());
+        if (release.rollout() != 0) {
+            json.put(NamespaceMetadataWrite.ROLLOUT_FIELD, release.rollout());
+        }
         return release.reviewers().addTo(json).toBuffer().getBytes();
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
  * @param keyCount the number of all keys
  * @param startZxid the transaction that started the gray release
  * @param startMs the time of that transaction, in milliseconds since the epoch
+ * @param rollout the number of the rollout that controlled it, or 0
  */
 public record GraySummary(
         int number,
@@ -23,7 +24,8 @@ public record GraySummary(
         List<String> keys,
         int keyCount,
         long startZxid,
-        long startMs) {
+        long startMs,
+        int rollout) {
     private static final int KEY_CHARACTERS_MAX = 8_000;
 
     public GraySummary {
@@ -49,7 +51,8 @@ public record GraySummary(
                 keys,
                 release.items().size(),
                 node.czxid(),
-                node.ctime());
+                node.ctime(),
+                release.rollout());
     }
 
     static GraySummary decode(JsonObject json) {
@@ -62,7 +65,8 @@ public record GraySummary(
                 json.getJsonArray("keys").stream().map(String::valueOf).toList(),
                 json.getInteger("keyCount"),
                 json.getLong("startZxid"),
-                json.getLong("startMs"));
+                json.getLong("startMs"),
+                json.getInteger("rollout", 0));
     }
 
     JsonObject encode() {
@@ -74,10 +78,11 @@ public record GraySummary(
                 .put("keys", new JsonArray(keys))
                 .put("keyCount", keyCount)
                 .put("startZxid", startZxid)
-                .put("startMs", startMs);
+                .put("startMs", startMs)
+                .put("rollout", rollout);
     }
 
     GraySummary withAudience(GrayTargeting other) {
-        return new GraySummary(number, other, priority, author, comment, keys, keyCount, startZxid, startMs);
+        return new GraySummary(number, other, priority, author, comment, keys, keyCount, startZxid, startMs, rollout);
     }
 }

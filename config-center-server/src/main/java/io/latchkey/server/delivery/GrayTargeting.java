@@ -28,9 +28,9 @@ public record GrayTargeting(Map<String, String> labels, List<String> addresses, 
     public static final String INSTANCES = "instances";
 
     /** Keeps the record, which every server caches and the history repeats, small. */
-    private static final int INSTANCES_MAX = 1_000;
+    public static final int INSTANCES_MAX = 1_000;
 
-    private static final int INSTANCE_CHARACTERS_MAX = 64_000;
+    public static final int INSTANCE_CHARACTERS_MAX = 64_000;
     private static final int BITS_V4 = 32;
     private static final int BITS_V6 = 128;
 

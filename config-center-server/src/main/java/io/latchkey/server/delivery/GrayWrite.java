@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,23 @@ public sealed interface GrayWrite extends ConfigWrite {
     /** Returns the namespace's next gray release number. */
     static int next(DataTree tree, String namespace) {
         return last(tree.node(GrayReleaseStore.path(namespace))) + 1;
+    }
+
+    /** @throws ConfigWriteException if the values exceed the limits of a gray release */
+    static void checkSize(List<GrayRelease.Item> items) {
+        long bytes = 0;
+        for (GrayRelease.Item item : items) {
+            byte[] value = item.value();
+            bytes += value == null ? 0 : value.length;
+        }
+        if (items.size() > KEYS_MAX || bytes > BYTES_MAX) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.TOO_LARGE,
+                    "a gray release or rollout must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
+                            + " bytes of values, but has "
+                            + items.size() + " keys and " + bytes
+                            + " bytes");
+        }
     }
 
     private static byte[] number(int number) {
@@ -120,7 +139,8 @@ public sealed interface GrayWrite extends ConfigWrite {
                                 + " publish them");
             }
             requireCurrentBase(center);
-            checkSize();
+            checkSize(requested.items());
+            requireNoRolloutConflict(center);
             ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
                 throw new ConfigWriteException(
@@ -145,6 +165,25 @@ public sealed interface GrayWrite extends ConfigWrite {
             return new WritePlan(ops, null, values());
         }
 
+        /** A rollout can judge its values only if nothing else changes what its instances receive. */
+        private void requireNoRolloutConflict(ConfigTree center) {
+            Set<ConfigKey> keys =
+                    requested.items().stream().map(GrayRelease.Item::key).collect(Collectors.toSet());
+            for (GrayRelease other : GrayReleaseStore.read(center.tree(), namespace)) {
+                boolean overlaps = other.items().stream().anyMatch(item -> keys.contains(item.key()));
+                if (other.rollout() != 0 && (overlaps || requested.rollout() != 0)) {
+                    throw new ConfigWriteException(
+                            ConfigFailureReason.NOT_ACCEPTED,
+                            "rollout " + other.rollout() + " is in progress in namespace '" + namespace
+                                    + "'; wait for it to end, or abort it");
+                } else if (overlaps && requested.rollout() != 0) {
+                    throw new ConfigWriteException(
+                            ConfigFailureReason.NOT_ACCEPTED,
+                            "gray release " + other.number() + " contains one of the keys; promote or abort it first");
+                }
+            }
+        }
+
         /** Rejects values based on an outdated version, which would revert later changes. */
         private void requireCurrentBase(ConfigTree center) {
             require(
@@ -164,22 +203,6 @@ public sealed interface GrayWrite extends ConfigWrite {
                 }
             }
             return values;
-        }
-
-        private void checkSize() {
-            long bytes = 0;
-            for (GrayRelease.Item item : requested.items()) {
-                byte[] value = item.value();
-                bytes += value == null ? 0 : value.length;
-            }
-            if (requested.items().size() > KEYS_MAX || bytes > BYTES_MAX) {
-                throw new ConfigWriteException(
-                        ConfigFailureReason.TOO_LARGE,
-                        "a gray release must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
-                                + " bytes of values, but has "
-                                + requested.items().size() + " keys and " + bytes
-                                + " bytes");
-            }
         }
     }
 
@@ -204,6 +227,21 @@ public sealed interface GrayWrite extends ConfigWrite {
             return new WritePlan(List.of(
                     new Request.SetData(path, data, center.writeCount(path) - 1),
                     change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace))))));
+        }
+    }
+
+    /** A user's change to a gray release. It is rejected if a rollout controls the release, whose plan it would bypass. */
+    record Manual(String namespace, int number, GrayWrite write) implements GrayWrite {
+        @Override
+        public WritePlan plan(ConfigTree center) {
+            int rollout = find(center, namespace, number).rollout();
+            if (rollout != 0) {
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NOT_ACCEPTED,
+                        "gray release " + number + " is controlled by rollout " + rollout
+                                + "; pause, resume or abort the rollout, or publish the values directly");
+            }
+            return write.plan(center);
         }
     }
 

@@ -8,7 +8,7 @@ package io.latchkey.server.delivery;
  * @param reason the reason, whose prefix encodes its type so that earlier servers and clients pass it on unchanged
  */
 public record RejectedValue(String key, int version, String reason) {
-    static final int GONE = -1;
+    public static final int GONE = -1;
 
     private static final String OVERRIDDEN = "overridden by ";
     private static final String RESTART = "needs a restart";
@@ -23,7 +23,8 @@ public record RejectedValue(String key, int version, String reason) {
         return -1 - release;
     }
 
-    DeliveryState state() {
+    /** Returns the status that the reason stands for. */
+    public DeliveryState state() {
         return reason.startsWith(OVERRIDDEN)
                 ? DeliveryState.OVERRIDDEN
                 : reason.startsWith(RESTART) ? DeliveryState.RESTART : DeliveryState.REFUSED;

@@ -53,6 +53,9 @@ import io.latchkey.server.http.support.RequestTrace;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.Responses;
 import io.latchkey.server.http.support.TrustedProxies;
+import io.latchkey.server.rollout.RolloutDrafts;
+import io.latchkey.server.rollout.RolloutIndex;
+import io.latchkey.server.rollout.RolloutRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -111,7 +114,7 @@ final class ApiRouter {
             HttpLoopContext loop, EventRoutes streams, HttpSubscribers subscribers, Buffer openApi) {
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
-        endpoints.addAll(new MetricsRoutes(loop).endpoints());
+        endpoints.addAll(new MetricsRoutes(loop, new RolloutIndex()::writeMetrics).endpoints());
         endpoints.addAll(new AdminServerRoutes(loop).endpoints());
         endpoints.addAll(new ClusterRoutes(loop).endpoints());
         endpoints.addAll(new MemoryRoutes(loop).endpoints());
@@ -128,10 +131,11 @@ final class ApiRouter {
         endpoints.addAll(new ConfigRoutes(loop).endpoints());
         endpoints.addAll(new DeliveryRoutes(loop).endpoints());
         endpoints.addAll(new GrayRoutes(loop).endpoints());
-        endpoints.addAll(new ReleaseRoutes(loop).endpoints());
+        endpoints.addAll(new RolloutRoutes(loop).endpoints());
+        endpoints.addAll(new ReleaseRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
         endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
-        endpoints.addAll(new DraftRoutes(loop).endpoints());
+        endpoints.addAll(new DraftRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new SettingsRoutes(loop).endpoints());
         endpoints.addAll(new SearchRoutes(loop).endpoints());
         endpoints.addAll(new LoginRoutes(loop).endpoints());

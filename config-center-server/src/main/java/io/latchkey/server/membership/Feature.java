@@ -17,6 +17,8 @@ public enum Feature {
     GRAY_HISTORY(4, "recording the history of gray releases"),
     /** Older leaders neither record nor deliver events. */
     WEBHOOKS(4, "adding webhooks"),
+    /** An older leader does not advance or roll back a rollout. */
+    ROLLOUTS(4, "starting a rollout or scheduling a release"),
     /** Older servers cannot load such paths, and cannot journal or receive such transactions. */
     LARGE_ZNODES(4, "storing a path above 4096 characters or a znode above 1 MiB");
 

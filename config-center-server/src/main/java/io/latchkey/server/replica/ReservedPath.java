@@ -16,6 +16,7 @@ public record ReservedPath(String path, PermissionScope scope) {
     public static final String RELEASES = "/latchkey/releases";
     public static final String GRAY_RELEASES = "/latchkey/gray";
     public static final String GRAY_HISTORY = "/latchkey/gray-history";
+    public static final String ROLLOUTS = "/latchkey/rollouts";
     public static final String REMOVED_NAMESPACES = "/latchkey/removed";
     public static final String FORCED_RELEASES = "/latchkey/forced-releases";
     public static final String DEADLOCKS = "/latchkey/deadlocks";
@@ -33,6 +34,7 @@ public record ReservedPath(String path, PermissionScope scope) {
             new ReservedPath(RELEASES, PermissionScope.NAMESPACE),
             new ReservedPath(GRAY_RELEASES, PermissionScope.NAMESPACE),
             new ReservedPath(GRAY_HISTORY, PermissionScope.NAMESPACE),
+            new ReservedPath(ROLLOUTS, PermissionScope.NAMESPACE),
             new ReservedPath(REMOVED_NAMESPACES, PermissionScope.NAMESPACE),
             new ReservedPath(FORCED_RELEASES, PermissionScope.LOCKS),
             new ReservedPath(DEADLOCKS, PermissionScope.LOCKS),

@@ -82,6 +82,11 @@ public final class Settings {
             "client.maxSessionTimeoutMs",
             SettingType.intRange(1, DAY_MS),
             "maximum session timeout, in milliseconds; defaults to 20 x tickTimeMs");
+    public static final Setting<Integer> CLIENT_ROLLOUT_GRACE_MS = setting(
+            "client.rolloutGraceMs",
+            SettingType.intRange(100, 300_000),
+            "10000",
+            "time that a disconnected instance has to return before a rollout counts it as crashed, in milliseconds");
     public static final Setting<Set<String>> CLIENT_FOUR_LETTER_WORDS = setting(
             "client.fourLetterWords", SettingType.words(), "srvr", "enabled four-letter commands; * enables all");
     public static final Setting<String> CLIENT_SUPER_DIGEST = secret(

@@ -168,6 +168,25 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
                     .isEqualTo(409);
             return send(HttpMethod.POST, promote, of("versions", of("promoted", 1)));
         });
+        add("POST", NS + "/rollouts", "ifVersion", () -> {
+            JsonObject change = change(raced("rolled")).put("ifVersion", 1);
+            return send(
+                    HttpMethod.POST,
+                    API + "rollouts",
+                    of("steps", new JsonArray().add("1")).put("changes", new JsonArray().add(change)));
+        });
+        for (String action : new String[] {"pause", "resume", "abort"}) {
+            add("POST", NS + "/rollouts/{number}/" + action, "version", () -> {
+                JsonObject plan = of("steps", new JsonArray().add("1"))
+                        .put("changes", new JsonArray().add(change(raced(action))));
+                String rollout = API + "rollouts/"
+                        + done(HttpMethod.POST, API + "rollouts", plan).getInteger("number");
+                done(HttpMethod.POST, rollout + "/pause", new JsonObject());
+                HttpResponse<String> stale = send(HttpMethod.POST, rollout + "/" + action, of("version", 1));
+                done(HttpMethod.POST, rollout + "/abort", new JsonObject());
+                return stale;
+            });
+        }
         add("POST", NS + "/restore", "versions; without them, all keys, whatever came since", () -> {
             JsonObject seen = of(raced("restored"), 1);
             return send(HttpMethod.POST, API + "restore", of("at", "1").put("versions", seen));

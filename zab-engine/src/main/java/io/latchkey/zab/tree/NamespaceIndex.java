@@ -17,7 +17,15 @@ final class NamespaceIndex {
 
     /** The directories in which the server stores data for a namespace, under the name of the namespace. */
     private static final List<String> DIRECTORIES = Stream.of(
-                    "history", "releases", "deleted", "drafts", "gray", "gray-history", "namespaces", "removed")
+                    "history",
+                    "releases",
+                    "deleted",
+                    "drafts",
+                    "gray",
+                    "gray-history",
+                    "rollouts",
+                    "namespaces",
+                    "removed")
             .map(name -> SYSTEM + name + "/")
             .toList();
 

@@ -34,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The Prometheus endpoint. */
@@ -42,9 +43,12 @@ public final class MetricsRoutes {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final HttpLoopContext loop;
+    private final BiConsumer<MetricsReport, DataTree> treeMetrics;
     private @Nullable EngineMeterBinder meters;
 
-    public MetricsRoutes(HttpLoopContext loop) {
+    /** @param treeMetrics adds further metrics; called on a worker thread */
+    public MetricsRoutes(HttpLoopContext loop, BiConsumer<MetricsReport, DataTree> treeMetrics) {
+        this.treeMetrics = treeMetrics;
         this.loop = loop;
     }
 
@@ -166,7 +170,10 @@ public final class MetricsRoutes {
                 .visibleTo(request.caller()::canRead)
                 .write(text, loop.locks().deadlocks());
         request.respond(WorkerPool.MONITORING
-                .run(request.context().vertx(), () -> text.text() + meters().scrape())
+                .run(request.context().vertx(), () -> {
+                    treeMetrics.accept(text, tree);
+                    return text.text() + meters().scrape();
+                })
                 .map(all ->
                         new ApiResponse(200, Map.of("Content-Type", MetricsReport.CONTENT_TYPE), Buffer.buffer(all))));
     }

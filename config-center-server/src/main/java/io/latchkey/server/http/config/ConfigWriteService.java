@@ -27,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the configuration changes of HTTP requests on behalf of their callers. */
-record ConfigWriteService(HttpLoopContext loop) {
+public record ConfigWriteService(HttpLoopContext loop) {
     private static final String CHECK = "Latchkey-Check";
     /** Bodies up to this length are validated on the event loop. */
     private static final int SHORT_BYTES = 2_000;
@@ -48,7 +48,7 @@ record ConfigWriteService(HttpLoopContext loop) {
         applyAndRespond(request, ReleaseRoutes.withReviewBypass(request, body, write, note), note, answer);
     }
 
-    void applyAndRespond(
+    public void applyAndRespond(
             ApiRequest request,
             ConfigWrite write,
             Note note,
@@ -73,7 +73,7 @@ record ConfigWriteService(HttpLoopContext loop) {
     /**
      * Validates and publishes new values. Rollbacks skip validation, because any value that was live may be restored.
      */
-    Future<ApiResponse> publish(
+    public Future<ApiResponse> publish(
             ApiRequest request,
             ConfigWrite write,
             Note note,

@@ -1,8 +1,10 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.ExpectedValues;
+import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GrayValues;
 import io.latchkey.server.delivery.LastChange;
@@ -10,6 +12,7 @@ import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.zab.tree.DataTree;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ record DeliveryQuery(
         Function<String, @Nullable KeyChange> wanted,
         GrayValues grayValues,
         long grayZxid,
+        List<GrayRelease> superseded,
         Map<Integer, ServerStatus> servers)
         implements ExpectedValues {
     /**
@@ -32,11 +36,16 @@ record DeliveryQuery(
             String namespace,
             Function<ConfigSubscriber, @Nullable LastChange> last,
             Function<String, @Nullable KeyChange> wanted) {
+        List<GrayRelease> releases = GrayReleaseStore.read(tree, namespace);
         return new DeliveryQuery(
                 last,
                 wanted,
-                new GrayValues(GrayReleaseStore.read(tree, namespace), wanted),
+                new GrayValues(releases, wanted),
                 GrayReleaseStore.changedAt(tree, namespace),
+                releases.stream()
+                        .filter(release -> release.rollout() != 0
+                                && GrayReleaseStore.rewrittenKey(new ConfigTree(tree), release) != null)
+                        .toList(),
                 loop.cluster().status().all());
     }
 
@@ -59,6 +68,9 @@ record DeliveryQuery(
     /** Earlier releases report only their clients' acknowledgments of published changes. */
     @Override
     public long grayZxid(SubscriberEntry known) {
+        if (superseded.stream().anyMatch(release -> release.appliesTo(known.who()))) {
+            return Long.MAX_VALUE; // The leader is about to end the rollout, so the published value is pending.
+        }
         ServerStatus server = servers.get(known.server());
         boolean tells = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
         return tells && known.who().isPush() ? grayZxid : 0;

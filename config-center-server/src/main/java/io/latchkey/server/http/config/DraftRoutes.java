@@ -31,6 +31,7 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -40,12 +41,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Endpoints for drafts, which are proposed changes to live values. {@link ReleaseRoutes} publishes them. */
-public record DraftRoutes(HttpLoopContext loop) {
+public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String DRAFTS = ConfigRoutes.NAMESPACE + "/drafts";
     private static final String DRAFT = DRAFTS + "/{key}";
     private static final String DELETION = "deletion";
     private static final String BASE = "base";
     private static final String FIRST = "first";
+    private static final String PLAN = "plan";
     private static final int ANY = -1;
     private static final String EDITORS = ConfigRoutes.NAMESPACE + "/editors/{key}";
     private static final String WINDOW = "window";
@@ -54,7 +56,7 @@ public record DraftRoutes(HttpLoopContext loop) {
         return List.of(
                 Endpoint.read(DRAFTS, RequiredPermission.someKeys(), this::list),
                 Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
-                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST)
+                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST, PLAN)
                         .withBody(RequestBodyType.VALUE),
                 Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard),
                 Endpoint.of(
@@ -104,6 +106,10 @@ public record DraftRoutes(HttpLoopContext loop) {
                 .put("byProgram", draft.isByProgram(policy))
                 .put("approvalsMissing", reviewed ? missing : 0)
                 .put("approvedBy", missing == 0 ? String.join(", ", draft.approvers()) : null);
+        JsonObject plan = draft.plan();
+        if (plan != null) {
+            return json.put(PLAN, plan);
+        }
         return draft.initialAudience().isEmpty() ? json : json.put(FIRST, new JsonObject(draft.initialAudience()));
     }
 
@@ -156,6 +162,12 @@ public record DraftRoutes(HttpLoopContext loop) {
     /** Returns the draft's initial audience, in stored form. */
     private String initialAudience(ApiRequest request) {
         String text = request.query(FIRST);
+        String plan = request.query(PLAN);
+        if (plan != null && text != null) {
+            throw ProblemException.badRequest("query parameters first and plan are mutually exclusive");
+        } else if (plan != null) {
+            return Draft.storedPlan(plans.validate(parsePlan(plan)));
+        }
         if (text == null) {
             return "";
         }
@@ -165,6 +177,18 @@ public record DraftRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest(
                     "query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
         }
+    }
+
+    private static JsonObject parsePlan(String text) {
+        try {
+            if (Json.decodeValue(text) instanceof JsonObject plan) {
+                return plan;
+            }
+        } catch (DecodeException e) {
+            throw ProblemException.badRequest("query parameter plan must be valid JSON");
+        }
+        throw ProblemException.badRequest(
+                "query parameter plan must be an object, for example {\"steps\": [\"1\", \"all\"]}");
     }
 
     static String person(AuthenticatedCaller caller) {

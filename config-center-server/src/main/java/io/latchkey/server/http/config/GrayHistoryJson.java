@@ -66,13 +66,14 @@ public record GrayHistoryJson(DataTree tree, String namespace, AuthenticatedCall
     private JsonObject json(GraySummary gray) {
         List<String> keys = readableKeys(gray);
         boolean readsAll = caller.isAllowed(Action.READ, Resource.namespace(namespace));
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("namespace", namespace)
                 .put("number", gray.number())
                 .put("audience", gray.audience().json())
                 .put("priority", gray.priority())
                 .put("changed", readsAll ? gray.keyCount() : keys.size())
                 .put("keys", new JsonArray(keys.stream().limit(KEYS_LISTED).toList()));
+        return gray.rollout() == 0 ? json : json.put("rollout", gray.rollout());
     }
 
     private JsonObject json(GrayEvent event) {

@@ -150,6 +150,9 @@ public record GrayRoutes(HttpLoopContext loop) {
                 .put("timeMs", release.timeMs())
                 .put("approved", release.approved())
                 .put("keys", keys);
+        if (release.rollout() != 0) {
+            json.put("rollout", release.rollout());
+        }
         DeliveryReport report = report(namespace, release);
         return DeliveryRoutes.counts(json, report)
                 .put("clients", DeliveryRoutes.clients(loop, caller, namespace, report));
@@ -256,7 +259,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                 audienceOf(body),
                 BodyFields.expectedVersion(body),
                 ReleaseBody.writePermissionCheck(request));
-        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
+        new ConfigWriteService(loop).applyAndRespond(request, new GrayWrite.Manual(namespace, number, write), done -> {
             GrayRelease changed = GrayReleaseStore.read(done.after().tree(), namespace).stream()
                     .filter(release -> release.number() == number)
                     .findFirst()
@@ -279,12 +282,16 @@ public record GrayRoutes(HttpLoopContext loop) {
                 Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, ReleaseBody.VERSIONS, "force"));
         GrayWrite.ExpectedVersions seen =
                 new GrayWrite.ExpectedVersions(ReleaseBody.expectedVersions(body), BodyFields.isTrue(body, "force"));
-        ConfigWrite write = new GrayWrite.Promote(
+        int number = request.number("number", "the gray release number");
+        ConfigWrite write = new GrayWrite.Manual(
                 namespace,
-                request.number("number", "the gray release number"),
-                ReleaseBody.bypassesReview(body),
-                seen,
-                ReleaseBody.writePermissionCheck(request));
+                number,
+                new GrayWrite.Promote(
+                        namespace,
+                        number,
+                        ReleaseBody.bypassesReview(body),
+                        seen,
+                        ReleaseBody.writePermissionCheck(request)));
         new ConfigWriteService(loop)
                 .applyAndRespond(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
     }

@@ -28,12 +28,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the bodies of requests that publish or restore several keys. */
-final class ReleaseBody {
-    static final String AUTHOR = "author";
-    static final String COMMENT = "comment";
+public final class ReleaseBody {
+    public static final String AUTHOR = "author";
+    public static final String COMMENT = "comment";
 
     private static final String DRAFTS = "drafts";
-    static final String OVERRIDE = "override";
+    public static final String OVERRIDE = "override";
     static final String DRY_RUN = "dryRun";
     static final String VERSIONS = "versions";
     private static final Set<String> OF_RELEASE = Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN);
@@ -44,12 +44,12 @@ final class ReleaseBody {
     private ReleaseBody() {}
 
     /** Returns a check that throws unless the caller may change a key. */
-    static Consumer<ConfigKey> writePermissionCheck(ApiRequest request) {
+    public static Consumer<ConfigKey> writePermissionCheck(ApiRequest request) {
         return key -> request.require(Action.WRITE, Resource.key(key.namespace(), key.key()));
     }
 
     /** Returns the author and comment from the body, or else from the headers. */
-    static Note note(ApiRequest request, JsonObject body) {
+    public static Note note(ApiRequest request, JsonObject body) {
         if (!body.containsKey(AUTHOR) && !body.containsKey(COMMENT)) {
             return request.note(0);
         }
@@ -58,7 +58,7 @@ final class ReleaseBody {
     }
 
     /** Returns the size of the author and comment, in bytes. */
-    static int bytes(Note note) {
+    public static int bytes(Note note) {
         return (note.author() + note.comment()).getBytes(StandardCharsets.UTF_8).length;
     }
 
@@ -101,7 +101,7 @@ final class ReleaseBody {
     }
 
     /** Returns whether the request bypasses the namespace's review requirement. */
-    static boolean bypassesReview(JsonObject body) {
+    public static boolean bypassesReview(JsonObject body) {
         return BodyFields.isTrue(body, OVERRIDE);
     }
 
@@ -117,7 +117,7 @@ final class ReleaseBody {
         return versions;
     }
 
-    static List<KeyWrite> edits(String namespace, JsonObject body) {
+    public static List<KeyWrite> edits(String namespace, JsonObject body) {
         if (!(body.getValue("changes") instanceof JsonArray changes) || changes.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"changes\" must be a non-empty array, for example {\"changes\": [{\"key\": \"pool.max\","

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Endpoints for releases, which are atomic changes to a namespace. */
-public record ReleaseRoutes(HttpLoopContext loop) {
+public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String RELEASES = ConfigRoutes.NAMESPACE + "/releases";
     private static final String RELEASE = RELEASES + "/{release}";
     private static final String SPLIT = "split";
@@ -118,11 +118,10 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                                     ReleaseBody.bytes(note),
                                     ReleaseBody.writePermissionCheck(request));
                             boolean dryRun = BodyFields.isTrue(body, ReleaseBody.DRY_RUN);
-                            ConfigWrite whole =
-                                    write instanceof DraftWrite.Publish drafts ? new GrayDrafts(drafts, note) : write;
-                            return new PublishRequest(note, withReviewBypass(request, body, whole, note), dryRun);
+                            return new PublishRequest(body, note, write, dryRun);
                         },
                         false)
+                .map(wish -> planned(request, wish))
                 .compose(wish -> wish.dryRun()
                         ? new ConfigWriteService(loop).dryRun(request, wish.write(), unreleased(namespace))
                         : new ConfigWriteService(loop)
@@ -133,8 +132,22 @@ public record ReleaseRoutes(HttpLoopContext loop) {
                                         done -> published(request, namespace, done))));
     }
 
-    /** Returns the release that was created or the gray release that was started. */
-    private static ApiResponse published(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
+    /** Applies the gray release rules or the plan of drafts, and the review bypass. */
+    private PublishRequest planned(ApiRequest request, PublishRequest wish) {
+        Note note = wish.note();
+        ConfigWrite write = wish.write() instanceof DraftWrite.Publish drafts
+                ? plans.publication(drafts, note, new GrayDrafts(drafts, note))
+                : wish.write();
+        return new PublishRequest(
+                wish.body(), note, withReviewBypass(request, wish.body(), write, note), wish.dryRun());
+    }
+
+    /** Returns the release that was created, or the gray release or rollout that was started. */
+    private ApiResponse published(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
+        int rollout = plans.started(done, namespace);
+        if (rollout != 0) {
+            return ApiResponse.ok(unreleased(namespace).put("rollout", rollout));
+        }
         long zxid = done.after().tree().zxid();
         if (done.before().tree().zxid() == zxid
                 || GrayReleaseStore.changedAt(done.after().tree(), namespace) != zxid) {
@@ -144,14 +157,14 @@ public record ReleaseRoutes(HttpLoopContext loop) {
         return ApiResponse.ok(unreleased(namespace).put("gray", gray));
     }
 
-    private record PublishRequest(Note note, ConfigWrite write, boolean dryRun) {}
+    private record PublishRequest(JsonObject body, Note note, ConfigWrite write, boolean dryRun) {}
 
     private static JsonObject unreleased(String namespace) {
         return new JsonObject().put("namespace", namespace).put("changed", 0);
     }
 
     /** Wraps the change to bypass review if the body requests it. */
-    static ConfigWrite withReviewBypass(ApiRequest request, JsonObject body, ConfigWrite write, Note note) {
+    public static ConfigWrite withReviewBypass(ApiRequest request, JsonObject body, ConfigWrite write, Note note) {
         if (!ReleaseBody.bypassesReview(body)) {
             return write;
         }

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context of the operations on one event loop.
@@ -51,13 +52,18 @@ public record HttpLoopContext(
 
     /** @throws ProblemException unless every member supports the feature */
     public void require(Feature feature) {
-        String reason = cluster()
-                .status()
-                .features()
-                .unsupportedReason(feature, cluster().membership().of(latest()));
+        String reason = unsupportedReason(feature);
         if (reason != null) {
             throw ProblemException.conflict(reason);
         }
+    }
+
+    /** Returns why the feature is not available, or null if every member supports it. */
+    public @Nullable String unsupportedReason(Feature feature) {
+        return cluster()
+                .status()
+                .features()
+                .unsupportedReason(feature, cluster().membership().of(latest()));
     }
 
     public LockMonitor locks() {

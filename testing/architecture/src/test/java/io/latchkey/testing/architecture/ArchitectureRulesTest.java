@@ -390,6 +390,25 @@ class ArchitectureRulesTest {
                     resideInAPackage("io.latchkey..").and(resideOutsideOfPackage("io.latchkey.server.common")));
 
     @ArchTest
+    static final ArchRule ONLY_THE_WIRING_DEPENDS_ON_ROLLOUTS = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.latchkey.server.rollout")
+            .and()
+            .haveNameNotMatching(".*\\.(NodeVerticle|ApiRouter)")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.latchkey.server.rollout");
+
+    /** Otherwise seeded schedules could not reproduce a decision. */
+    @ArchTest
+    static final ArchRule ROLLOUT_DECISIONS_HAVE_NO_CLOCK_OR_IO = noClasses()
+            .that()
+            .haveNameMatching(".*\\.rollout\\.(RolloutPolicy|EvidenceCollector|CrashAnalysis|CanarySelection).*")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("java\\.lang\\.System|java\\.io\\..*|io\\.vertx\\..*|.*\\.(WallClock|DataTree)");
+
+    @ArchTest
     static final ArchRule SETTINGS_START_NOTHING = noClasses()
             .that()
             .resideInAPackage("io.latchkey.server.settings")

@@ -1,0 +1,9 @@
+package io.latchkey.protocol;
+
+/** How an instance reports that it became unhealthy: as a rejection of its gray values, with a prefixed reason. */
+public final class HealthReport {
+    /** The prefix of the reason. A server that predates it shows an ordinary rejection. */
+    public static final String UNHEALTHY = "unhealthy: ";
+
+    private HealthReport() {}
+}

@@ -1,0 +1,16 @@
+package io.latchkey.server.rollout;
+
+import java.util.Locale;
+
+/** Converts enum constants to and from the names in records and responses, such as {@code rolled-back}. */
+final class EnumNames {
+    private EnumNames() {}
+
+    static String of(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static <E extends Enum<E>> E parse(Class<E> type, String name) {
+        return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

@@ -1,0 +1,145 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.protocol.HealthReport;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.DeliveryAck;
+import io.latchkey.server.delivery.DeliveryState;
+import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.server.delivery.SubscriberEntry;
+import io.latchkey.server.delivery.SubscriberPresence;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The current delivery status of a rollout's values at one instance, merged from all subscriptions with its name.
+ *
+ * @param observable whether its client can reject values and report a clean exit; clients of other configuration centers
+ *     cannot
+ * @param selected whether the rollout's gray release includes it
+ * @param key the key that it rejects or does not use, or empty
+ * @param reason its reason for that, or empty
+ * @param clients the presence of each client ID, which changes when the instance restarts
+ */
+record InstanceReport(
+        String name,
+        String application,
+        boolean observable,
+        boolean selected,
+        Status status,
+        String key,
+        String reason,
+        Map<Long, SubscriberPresence> clients) {
+    /** If an instance's subscriptions differ, the first status takes precedence. */
+    enum Status {
+        REJECTED,
+        UNHEALTHY,
+        PENDING,
+        APPLIED,
+        /** The values need a restart or are overridden, so the instance's health says nothing about them. */
+        UNUSED,
+        /** Connected and not selected. */
+        WAITING,
+        OFFLINE
+    }
+
+    InstanceReport {
+        clients = Map.copyOf(clients);
+    }
+
+    /** Returns the report for a selected instance of which no server has a record. */
+    static InstanceReport unknown(String name) {
+        return new InstanceReport(name, "", true, true, Status.OFFLINE, "", "", Map.of());
+    }
+
+    boolean isConnected() {
+        return clients.containsValue(SubscriberPresence.CONNECTED);
+    }
+
+    /** Returns the reports of the instances that subscribe to a key of the release, sorted by name. */
+    static List<InstanceReport> of(List<SubscriberEntry> subscriptions, GrayRelease gray) {
+        Set<String> keys = gray.items().stream().map(item -> item.key().key()).collect(Collectors.toSet());
+        Map<String, Boolean> coveredByPrefix = new HashMap<>();
+        Map<String, InstanceReport> reports = new TreeMap<>();
+        for (SubscriberEntry entry : subscriptions) {
+            ConfigSubscriber who = entry.who();
+            if (coveredByPrefix.computeIfAbsent(
+                    who.prefix(), prefix -> keys.stream().anyMatch(who::subscribesTo))) {
+                reports.merge(who.instance(), of(entry, gray, keys), InstanceReport::merge);
+            }
+        }
+        return List.copyOf(reports.values());
+    }
+
+    private static InstanceReport of(SubscriberEntry entry, GrayRelease gray, Set<String> keys) {
+        ConfigSubscriber who = entry.who();
+        DeliveryAck ack = entry.receipt();
+        boolean selected = gray.audience().matches(who, gray.number());
+        boolean connected = ack.presence() == SubscriberPresence.CONNECTED;
+        boolean current = selected && connected && ack.zxid() >= gray.zxid();
+        // A rejection of the gray version counts even after the instance has exited. One of a deletion has no version.
+        RejectedValue rejection = ack.refused().stream()
+                .filter(each -> keys.contains(each.key())
+                        && (each.version() == gray.version() || (current && each.version() == RejectedValue.GONE)))
+                .min(Comparator.comparing(RejectedValue::state))
+                .orElse(null);
+        Status status;
+        if (rejection != null && rejection.state() == DeliveryState.REFUSED) {
+            status = rejection.reason().startsWith(HealthReport.UNHEALTHY) ? Status.UNHEALTHY : Status.REJECTED;
+        } else if (current) {
+            status = rejection == null ? Status.APPLIED : Status.UNUSED;
+        } else {
+            status = !connected ? Status.OFFLINE : selected ? Status.PENDING : Status.WAITING;
+        }
+        String reason = rejection == null ? "" : rejection.reason();
+        return new InstanceReport(
+                who.instance(),
+                who.application(),
+                who.isPush(),
+                selected,
+                status,
+                rejection == null ? "" : rejection.key(),
+                status == Status.UNHEALTHY ? reason.substring(HealthReport.UNHEALTHY.length()) : reason,
+                Map.of(who.client(), ack.presence()));
+    }
+
+    private InstanceReport merge(InstanceReport other) {
+        InstanceReport first = status.compareTo(other.status) <= 0 ? this : other;
+        Map<Long, SubscriberPresence> all = new HashMap<>(clients);
+        other.clients.forEach((client, presence) -> all.merge(client, presence, (a, b) -> a.compareTo(b) <= 0 ? a : b));
+        return new InstanceReport(
+                name,
+                first.application,
+                observable || other.observable,
+                selected,
+                first.status,
+                first.key,
+                first.reason,
+                all);
+    }
+
+    /** Returns the instances that exited cleanly, or have acknowledged this zxid on all their connections. */
+    static Set<String> caughtUp(List<SubscriberEntry> subscriptions, long zxid) {
+        Set<String> confirmed = new HashSet<>();
+        Set<String> connected = new HashSet<>();
+        Set<String> lost = new HashSet<>();
+        Set<String> behind = new HashSet<>();
+        for (SubscriberEntry entry : subscriptions) {
+            String name = entry.who().instance();
+            confirmed.add(name);
+            if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
+                (entry.receipt().zxid() >= zxid ? connected : behind).add(name);
+            } else if (entry.receipt().presence() == SubscriberPresence.LOST) {
+                lost.add(name);
+            }
+        }
+        confirmed.removeIf(name -> behind.contains(name) || (lost.contains(name) && !connected.contains(name)));
+        return confirmed;
+    }
+}

@@ -1,0 +1,112 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.config.ConfigKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The replicated record of a rollout. Its state follows from its latest event.
+ *
+ * @param number the sequence number within the namespace
+ * @param gray the number of its gray release, or 0 if it has not had one
+ * @param release the number of the release that completed it, or 0
+ * @param restarts how often the canaries of the current step had to be replaced
+ * @param events the latest transitions, oldest first; never empty
+ * @param eventCount the number of all transitions
+ */
+record Rollout(
+        String namespace,
+        int number,
+        RolloutSpec spec,
+        int gray,
+        int release,
+        int restarts,
+        Canaries canaries,
+        List<RolloutEvent> events,
+        int eventCount) {
+    private static final int EVENTS_MAX = 100;
+
+    Rollout {
+        events = List.copyOf(events.subList(Math.max(0, events.size() - EVENTS_MAX), events.size()));
+    }
+
+    /** Creates a rollout that is scheduled or, if its plan has no time, started. */
+    static Rollout create(String namespace, int number, RolloutSpec spec, long nowMs) {
+        Instant at = spec.plan().at();
+        RolloutEvent first = at == null
+                ? RolloutEvent.of(RolloutEvent.Type.STARTED, nowMs, 0, "started")
+                : RolloutEvent.of(RolloutEvent.Type.SCHEDULED, nowMs, 0, "scheduled for " + at);
+        return new Rollout(
+                namespace, number, spec, 0, 0, 0, Canaries.NONE, List.of(first.withAuthor(spec.author())), 1);
+    }
+
+    RolloutEvent latest() {
+        return events.get(events.size() - 1);
+    }
+
+    RolloutState state() {
+        return latest().type().state;
+    }
+
+    /** Returns the current step, counted from 1, or 0 before the first. */
+    int step() {
+        return latest().step();
+    }
+
+    boolean isHolding() {
+        return latest().type() == RolloutEvent.Type.HOLDING;
+    }
+
+    /** Returns whether a user has accepted the current step by resuming after an automatic pause. */
+    boolean isStepAccepted() {
+        return latest().type() == RolloutEvent.Type.RESUMED && latest().cause() != null;
+    }
+
+    /** Returns the rollout after a transition. */
+    Rollout after(RolloutEvent event) {
+        if (!state().isActive()) {
+            throw new IllegalStateException(this + " has ended");
+        }
+        List<RolloutEvent> all = new ArrayList<>(events);
+        all.add(event);
+        Canaries next = event.type() == RolloutEvent.Type.COMPLETED ? Canaries.NONE : canaries;
+        return new Rollout(
+                namespace,
+                number,
+                spec,
+                gray,
+                release,
+                event.step() == step() ? restarts : 0,
+                next,
+                all,
+                eventCount + 1);
+    }
+
+    Rollout withCanaries(Canaries next) {
+        return new Rollout(namespace, number, spec, gray, release, restarts, next, events, eventCount);
+    }
+
+    Rollout withRestart() {
+        return new Rollout(namespace, number, spec, gray, release, restarts + 1, canaries, events, eventCount);
+    }
+
+    Rollout withGray(int grayNumber) {
+        return new Rollout(namespace, number, spec, grayNumber, release, restarts, canaries, events, eventCount);
+    }
+
+    Rollout withRelease(int releaseNumber) {
+        return new Rollout(namespace, number, spec, gray, releaseNumber, restarts, canaries, events, eventCount);
+    }
+
+    List<ConfigKey> keys() {
+        return spec.keys().stream()
+                .map(key -> new ConfigKey(namespace, key.name()))
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return "rollout " + number + " of namespace '" + namespace + "'";
+    }
+}

@@ -1,0 +1,134 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.http.support.BodyFields;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transition of a rollout.
+ *
+ * @param step the step after the transition, or 0 before the first
+ * @param summary a description without values or text from instances, so that it is safe in logs and notifications
+ * @param cause why the rollout was rolled back or paused automatically; on a resume, the cause that the user accepted
+ * @param instances the first names of the instances concerned
+ * @param count how many of {@code total} connected instances were selected, or have applied the values
+ * @param key the key concerned, or empty
+ * @param reason the instance's reason or the user's comment, which may quote a value; or empty
+ */
+record RolloutEvent(
+        Type type,
+        long timeMs,
+        int step,
+        String author,
+        String summary,
+        @Nullable Cause cause,
+        List<String> instances,
+        int count,
+        int total,
+        String key,
+        String reason) {
+    private static final int NAMES_MAX = 10;
+    private static final int REASON_CHARACTERS_MAX = 500;
+
+    /** The kind of transition. The external names are stored. */
+    enum Type {
+        SCHEDULED(RolloutState.SCHEDULED),
+        STARTED(RolloutState.RUNNING),
+        STEP(RolloutState.RUNNING),
+        HOLDING(RolloutState.RUNNING),
+        HOLD_RESTARTED(RolloutState.RUNNING),
+        PAUSED(RolloutState.PAUSED),
+        RESUMED(RolloutState.RUNNING),
+        COMPLETED(RolloutState.COMPLETED),
+        ROLLED_BACK(RolloutState.ROLLED_BACK),
+        ABORTED(RolloutState.ABORTED),
+        SUPERSEDED(RolloutState.SUPERSEDED),
+        CANCELLED(RolloutState.CANCELLED);
+
+        /** The state after the transition. */
+        final RolloutState state;
+
+        Type(RolloutState state) {
+            this.state = state;
+        }
+    }
+
+    /** The external names are stored. */
+    enum Cause {
+        REJECTED,
+        UNHEALTHY,
+        CRASHED,
+        NO_EVIDENCE,
+        /** The server rejected the rollout's next transaction. */
+        FAILED;
+
+        boolean isHarm() {
+            return this == REJECTED || this == UNHEALTHY || this == CRASHED;
+        }
+    }
+
+    RolloutEvent {
+        instances = instances.stream().limit(NAMES_MAX).toList();
+        reason = reason.length() <= REASON_CHARACTERS_MAX ? reason : reason.substring(0, REASON_CHARACTERS_MAX) + "...";
+    }
+
+    /** Creates an event that the server caused. */
+    static RolloutEvent of(Type type, long timeMs, int step, String summary) {
+        return new RolloutEvent(type, timeMs, step, "server", summary, null, List.of(), 0, 0, "", "");
+    }
+
+    RolloutEvent withAuthor(String name) {
+        return new RolloutEvent(type, timeMs, step, name, summary, cause, instances, count, total, key, reason);
+    }
+
+    RolloutEvent withCause(@Nullable Cause why) {
+        return new RolloutEvent(type, timeMs, step, author, summary, why, instances, count, total, key, reason);
+    }
+
+    RolloutEvent withInstances(List<String> names, int connected) {
+        return new RolloutEvent(
+                type, timeMs, step, author, summary, cause, names, names.size(), connected, key, reason);
+    }
+
+    RolloutEvent withReason(String ofKey, String text) {
+        return new RolloutEvent(type, timeMs, step, author, summary, cause, instances, count, total, ofKey, text);
+    }
+
+    /** Returns the form used both for storage and in responses. */
+    JsonObject json() {
+        JsonObject json = new JsonObject()
+                .put("type", EnumNames.of(type))
+                .put("timeMs", timeMs)
+                .put("step", step)
+                .put("author", author)
+                .put("summary", summary)
+                .put("instances", new JsonArray(instances))
+                .put("count", count)
+                .put("total", total);
+        if (cause != null) {
+            json.put("cause", EnumNames.of(cause));
+        }
+        if (!key.isEmpty()) {
+            json.put("key", key);
+        }
+        return reason.isEmpty() ? json : json.put("reason", reason);
+    }
+
+    static RolloutEvent parse(JsonObject json) {
+        String cause = json.getString("cause");
+        return new RolloutEvent(
+                EnumNames.parse(Type.class, json.getString("type")),
+                json.getLong("timeMs"),
+                json.getInteger("step"),
+                json.getString("author"),
+                json.getString("summary"),
+                cause == null ? null : EnumNames.parse(Cause.class, cause),
+                BodyFields.texts(json, "instances"),
+                json.getInteger("count"),
+                json.getInteger("total"),
+                json.getString("key", ""),
+                json.getString("reason", ""));
+    }
+}

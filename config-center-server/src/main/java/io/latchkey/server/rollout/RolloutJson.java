@@ -1,0 +1,158 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.config.ConfigKeyEntry;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.SubscriberEntry;
+import io.latchkey.server.delivery.SubscriberPresence;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The API form of a namespace's rollouts, limited to the keys that the caller may read. */
+record RolloutJson(RolloutStore store, AuthenticatedCaller caller, long nowMs) {
+    boolean isVisible(Rollout rollout) {
+        return rollout.keys().stream().anyMatch(caller::canReadKey);
+    }
+
+    private boolean canRead(String key) {
+        return caller.canReadKey(store.namespace(), key);
+    }
+
+    JsonObject summary(Rollout rollout) {
+        RolloutSpec spec = rollout.spec();
+        JsonArray keys = ApiJson.array(
+                spec.keys().stream().filter(key -> canRead(key.name())),
+                key -> new JsonObject().put("key", key.name()).put("kind", key.delete() ? "DELETE" : "PUT"));
+        ZNode node = Objects.requireNonNull(store.tree().node(store.path(rollout.number())));
+        JsonObject json = new JsonObject()
+                .put("namespace", rollout.namespace())
+                .put("number", rollout.number())
+                .put(BodyFields.VERSION, rollout.eventCount())
+                .put("state", EnumNames.of(rollout.state()))
+                .put("active", rollout.state().isActive())
+                .put("keys", keys)
+                .put("author", spec.author())
+                .put("comment", spec.comment())
+                .put("timeMs", node.ctime())
+                .put("approved", spec.approved())
+                .mergeIn(spec.plan().json())
+                .put("step", rollout.step());
+        if (rollout.isHolding()) {
+            long remainingMs = rollout.latest().timeMs() + spec.plan().holdMs() - nowMs;
+            json.put("holdRemainingMs", Math.max(0, Math.min(spec.plan().holdMs(), remainingMs)));
+        }
+        if (rollout.gray() != 0) {
+            json.put("gray", rollout.gray());
+        }
+        if (rollout.release() != 0) {
+            json.put("release", rollout.release());
+        }
+        if (!rollout.state().isActive() || rollout.state() == RolloutState.PAUSED) {
+            json.put("outcome", event(rollout, rollout.latest()));
+        }
+        return spec.reviewers().addTo(json);
+    }
+
+    private JsonObject event(Rollout rollout, RolloutEvent event) {
+        // A failure's message may name any key.
+        boolean readable = event.cause() == RolloutEvent.Cause.FAILED
+                ? rollout.keys().stream().allMatch(caller::canReadKey)
+                : event.key().isEmpty() || canRead(event.key());
+        return readable
+                ? event.json()
+                : event.withReason("", "").json().put("summary", "caused by a key that you cannot read");
+    }
+
+    JsonObject detail(Rollout rollout, DeliveryTable deliveries) {
+        List<SubscriberEntry> subscriptions = deliveries.withDeparted(store.namespace());
+        GrayRelease gray = store.gray(rollout);
+        List<InstanceReport> reports = gray == null ? List.of() : InstanceReport.of(visible(subscriptions), gray);
+        List<InstanceReport> connected =
+                reports.stream().filter(InstanceReport::isConnected).toList();
+        Set<String> caughtUp =
+                InstanceReport.caughtUp(subscriptions, GrayReleaseStore.changedAt(store.tree(), store.namespace()));
+        List<String> unconfirmed = rollout.state().isActive()
+                ? List.of()
+                : rollout.canaries().without(caughtUp).mayHaveValue();
+        List<String> unobservable = visible(subscriptions).stream()
+                .filter(entry -> entry.receipt().presence() == SubscriberPresence.CONNECTED)
+                .map(SubscriberEntry::who)
+                .filter(who ->
+                        !who.isPush() && rollout.spec().keys().stream().anyMatch(key -> who.subscribesTo(key.name())))
+                .map(ConfigSubscriber::instance)
+                .distinct()
+                .sorted()
+                .toList();
+        return summary(rollout)
+                .put("events", ApiJson.array(rollout.events(), event -> event(rollout, event)))
+                .put("changes", changes(rollout))
+                .put("instances", gray == null ? new JsonArray() : instances(rollout, reports))
+                .put("total", connected.size())
+                .put(
+                        "selected",
+                        connected.stream().filter(InstanceReport::selected).count())
+                .put(
+                        "applied",
+                        connected.stream()
+                                .filter(each -> each.status() == InstanceReport.Status.APPLIED)
+                                .count())
+                .put("unobservable", new JsonArray(unobservable))
+                .put("anonymous", deliveries.anonymous().count(store.namespace()))
+                .put("mayStillHaveValue", new JsonArray(unconfirmed));
+    }
+
+    private List<SubscriberEntry> visible(List<SubscriberEntry> subscriptions) {
+        return subscriptions.stream()
+                .filter(entry -> caller.canReadAnyUnder(
+                        entry.who().prefix().isEmpty()
+                                ? Resource.namespace(store.namespace())
+                                : Resource.key(store.namespace(), entry.who().prefix())))
+                .toList();
+    }
+
+    private JsonArray changes(Rollout rollout) {
+        ConfigTree center = new ConfigTree(store.tree());
+        return ApiJson.array(store.items(rollout).stream().filter(item -> caller.canReadKey(item.key())), item -> {
+            ConfigKeyEntry live = center.get(item.key());
+            return new JsonObject()
+                    .put("key", item.key().key())
+                    .put("before", ApiJson.value(live == null ? null : live.value()))
+                    .put("after", ApiJson.value(item.value()));
+        });
+    }
+
+    /** Lists the connected instances, and the canaries that disconnected without a clean exit. */
+    private JsonArray instances(Rollout rollout, List<InstanceReport> reports) {
+        Map<String, InstanceReport> listed = new TreeMap<>();
+        rollout.canaries().mayHaveValue().forEach(name -> listed.put(name, InstanceReport.unknown(name)));
+        reports.stream()
+                .filter(report -> report.isConnected() || listed.containsKey(report.name()))
+                .forEach(report -> listed.put(report.name(), report));
+        return ApiJson.array(
+                listed.values().stream().sorted(Comparator.comparing(report -> !report.selected())), report -> {
+                    JsonObject json = new JsonObject()
+                            .put("instance", report.name())
+                            .put("application", report.application())
+                            .put("selected", report.selected())
+                            .put("observable", report.observable())
+                            .put("state", EnumNames.of(report.status()));
+                    return report.key().isEmpty() || !canRead(report.key())
+                            ? json
+                            : json.put("key", report.key()).put("reason", report.reason());
+                });
+    }
+}

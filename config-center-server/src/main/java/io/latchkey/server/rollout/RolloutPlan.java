@@ -1,0 +1,117 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ProblemException;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How and when a change is published.
+ *
+ * @param steps ends with {@link RolloutStep#ALL}; empty for a scheduled release, which reaches all instances at once
+ * @param holdMs how long the selected instances must stay healthy in each step
+ * @param pauseOnHarm whether to pause instead of rolling back
+ * @param at the start time, or null to start immediately
+ */
+record RolloutPlan(
+        List<RolloutStep> steps,
+        int holdMs,
+        boolean pauseOnHarm,
+        @Nullable Instant at) {
+    private static final String STEPS = "steps";
+    private static final String HOLD_MS = "holdMs";
+    private static final String ON_HARM = "onHarm";
+    private static final String AT = "at";
+
+    static final Set<String> FIELDS = Set.of(STEPS, HOLD_MS, ON_HARM, AT);
+
+    private static final int STEPS_MAX = 10;
+    private static final int HOLD_MS_MIN = 1_000;
+    private static final int HOLD_MS_DEFAULT = 300_000;
+    private static final int HOLD_MS_MAX = 86_400_000;
+    private static final Duration SCHEDULE_MAX = Duration.ofDays(366);
+
+    RolloutPlan {
+        steps = List.copyOf(steps);
+    }
+
+    /**
+     * Parses a request body or the result of {@link #json}.
+     *
+     * @throws ProblemException if the plan is invalid
+     */
+    static RolloutPlan parse(JsonObject json) {
+        List<String> steps = json.containsKey(STEPS) ? BodyFields.texts(json, STEPS) : List.of();
+        if (steps.isEmpty() && !json.containsKey(AT)) {
+            throw ProblemException.badRequest(
+                    "a plan must have \"steps\", such as [\"1\", \"25%\", \"all\"], or a start time in \"at\"");
+        }
+        String onHarm = BodyFields.text(json, ON_HARM, "rollback");
+        if (!onHarm.equals("rollback") && !onHarm.equals("pause")) {
+            throw ProblemException.badRequest("\"onHarm\" must be 'rollback' or 'pause', but is '" + onHarm + "'");
+        }
+        return new RolloutPlan(
+                steps.isEmpty() ? List.of() : BodyFields.parseOrReject(() -> parseSteps(steps)),
+                BodyFields.number(json, HOLD_MS, HOLD_MS_MIN, HOLD_MS_MAX, HOLD_MS_DEFAULT),
+                onHarm.equals("pause"),
+                json.containsKey(AT) ? parseTime(BodyFields.text(json, AT)) : null);
+    }
+
+    private static List<RolloutStep> parseSteps(List<String> texts) {
+        List<RolloutStep> steps = new ArrayList<>();
+        for (String text : texts) {
+            RolloutStep step = RolloutStep.parse(text);
+            for (RolloutStep earlier : steps) {
+                if (earlier.equals(RolloutStep.ALL)
+                        || (earlier.percentage() == step.percentage() && earlier.amount() >= step.amount())) {
+                    throw new IllegalArgumentException(
+                            "steps must increase, but '" + step + "' follows '" + earlier + "'");
+                }
+            }
+            steps.add(step);
+            if (steps.size() == STEPS_MAX && !step.equals(RolloutStep.ALL)) {
+                throw new IllegalArgumentException(
+                        "a rollout must not have more than " + STEPS_MAX + " steps, including 'all'");
+            }
+        }
+        if (!steps.contains(RolloutStep.ALL)) {
+            steps.add(RolloutStep.ALL);
+        }
+        return steps;
+    }
+
+    private static Instant parseTime(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeParseException e) {
+            throw ProblemException.badRequest(
+                    "\"at\" must be a time with a UTC offset, such as 2027-01-05T02:00:00Z, but is '" + text + "'");
+        }
+    }
+
+    /** Returns why the plan cannot be accepted at this time, or null if it can. */
+    @Nullable
+    String timeError(long nowMs) {
+        Instant now = Instant.ofEpochMilli(nowMs);
+        return at == null || (at.isAfter(now) && at.isBefore(now.plus(SCHEDULE_MAX)))
+                ? null
+                : "the start time must be in the future and within a year, but is " + at + " and the server's time is "
+                        + now;
+    }
+
+    JsonObject json() {
+        JsonObject json = new JsonObject()
+                .put(STEPS, ApiJson.array(steps, RolloutStep::toString))
+                .put(HOLD_MS, holdMs)
+                .put(ON_HARM, pauseOnHarm ? "pause" : "rollback");
+        return at == null ? json : json.put(AT, at.toString());
+    }
+}

@@ -1,0 +1,276 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.delivery.GrayTargeting;
+import io.latchkey.server.rollout.RolloutEvent.Cause;
+import io.latchkey.server.rollout.RolloutEvent.Type;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides a rollout's next transition. A pure function: it has no state, clock or I/O. */
+final class RolloutPolicy {
+    /** A scheduled change may be unwelcome after its maintenance window. */
+    static final long LATE_MS_MAX = 10 * 60_000;
+
+    /** The number of times that a step may lose its canaries before the rollout pauses. */
+    private static final int RESTARTS_MAX = 3;
+
+    /** The same if other instances exit too, as in a deployment. */
+    private static final int RESTARTS_MAX_IN_CHURN = 10;
+
+    private final Rollout rollout;
+    private final RolloutPlan plan;
+    private final Observation seen;
+    private final Evidence evidence;
+
+    /** The instances that no user has waived. */
+    private final List<Evidence.Instance> judged;
+
+    private RolloutPolicy(Rollout rollout, Observation seen) {
+        this.rollout = rollout;
+        this.plan = rollout.spec().plan();
+        this.seen = seen;
+        this.evidence = seen.evidence();
+        Set<String> waived = Set.copyOf(rollout.canaries().waived());
+        this.judged = evidence.instances().stream()
+                .filter(each -> !waived.contains(each.name()))
+                .toList();
+    }
+
+    /** Returns null if nothing is to be done yet. */
+    static @Nullable Decision decide(Rollout rollout, Observation seen) {
+        if (!rollout.state().isInProgress()) {
+            return rollout.state().isActive() ? new RolloutPolicy(rollout, seen).whenScheduled() : null;
+        }
+        Rollout updated = rollout.withCanaries(
+                rollout.canaries().updatedBy(seen.evidence().instances()));
+        Decision decision = new RolloutPolicy(updated, seen).whenInProgress();
+        return decision != null || updated.canaries().equals(rollout.canaries()) ? decision : new Decision(updated);
+    }
+
+    /** Returns the decision to take because the server rejected the previous one. */
+    static Decision afterFailure(Rollout rollout, long nowMs, String reason) {
+        boolean scheduled = rollout.state() == RolloutState.SCHEDULED;
+        return new Decision(rollout.after(RolloutEvent.of(
+                        scheduled ? Type.CANCELLED : Type.PAUSED,
+                        nowMs,
+                        rollout.step(),
+                        scheduled ? "cannot publish" : "cannot continue")
+                .withCause(Cause.FAILED)
+                .withReason("", reason)));
+    }
+
+    private RolloutEvent event(Type type, String summary) {
+        return RolloutEvent.of(type, seen.nowMs(), rollout.step(), summary);
+    }
+
+    private Decision transition(RolloutEvent event) {
+        return new Decision(rollout.after(event));
+    }
+
+    private @Nullable Decision whenScheduled() {
+        String changed = seen.changedKey();
+        if (changed != null) {
+            return transition(event(Type.CANCELLED, changed + " changed after the change was scheduled")
+                    .withReason(changed, ""));
+        }
+        long lateMs = seen.nowMs() - Objects.requireNonNull(plan.at()).toEpochMilli();
+        if (lateMs < 0 || !seen.clockTrusted()) {
+            return null;
+        } else if (lateMs > LATE_MS_MAX) {
+            return transition(event(Type.CANCELLED, "the cluster could not start it within 10 minutes of its time"));
+        } else if (!seen.supported()) {
+            return null;
+        }
+        return transition(plan.steps().isEmpty() ? event(Type.COMPLETED, "published") : event(Type.STARTED, "started"));
+    }
+
+    private @Nullable Decision whenInProgress() {
+        String changed = seen.changedKey();
+        GrayTargeting audience = seen.audience();
+        if (changed != null) {
+            return transition(event(Type.SUPERSEDED, changed + " was published during the rollout")
+                    .withReason(changed, ""));
+        } else if (audience == null) {
+            return transition(event(Type.ABORTED, "its gray release or its namespace was deleted"));
+        }
+        Cause pausedFor =
+                rollout.state() == RolloutState.PAUSED ? rollout.latest().cause() : null;
+        Decision harm = pausedFor != null && pausedFor.isHarm() ? null : onHarm();
+        if (harm != null || rollout.state() == RolloutState.PAUSED || !seen.supported()) {
+            return harm;
+        } else if (rollout.isStepAccepted()) {
+            return advance(audience);
+        } else if (rollout.step() == 0) {
+            return evidence.connected().isEmpty() ? pauseOnceCertain() : advance(audience);
+        }
+        List<Evidence.Instance> silent = CrashAnalysis.silent(judged);
+        if (!silent.isEmpty()) {
+            return pause(describe(silent) + " did not respond", silent);
+        }
+        return rollout.isHolding() ? duringHold(audience) : beforeHold(audience);
+    }
+
+    private @Nullable Decision onHarm() {
+        List<Evidence.Instance> rejecting = judged.stream()
+                .filter(each -> each.report().status() == InstanceReport.Status.REJECTED
+                        || each.report().status() == InstanceReport.Status.UNHEALTHY)
+                .toList();
+        List<Evidence.Instance> crashed = CrashAnalysis.harmed(judged);
+        Type type = plan.pauseOnHarm() ? Type.PAUSED : Type.ROLLED_BACK;
+        RolloutEvent event;
+        if (!rejecting.isEmpty()) {
+            InstanceReport first = rejecting.get(0).report();
+            event = first.status() == InstanceReport.Status.REJECTED
+                    ? event(type, first.name() + " rejected " + first.key()).withCause(Cause.REJECTED)
+                    : event(type, first.name() + " became unhealthy").withCause(Cause.UNHEALTHY);
+            event = event.withReason(first.key(), first.reason());
+        } else if (!crashed.isEmpty()) {
+            event = event(type, describe(crashed) + " crashed").withCause(Cause.CRASHED);
+        } else {
+            return null;
+        }
+        return blame(
+                event,
+                Stream.concat(rejecting.stream(), crashed.stream()).distinct().toList());
+    }
+
+    private @Nullable Decision beforeHold(GrayTargeting audience) {
+        if (mustWait(audience)) {
+            return null;
+        }
+        CanarySelection replacements = replacements(audience);
+        if (replacements != null) {
+            return restart(replacements);
+        }
+        List<String> witnesses = names(evidence.instances().stream()
+                .filter(Evidence.Instance::isWitness)
+                .toList());
+        if (witnesses.isEmpty()) {
+            return pauseOnceCertain();
+        }
+        int total = evidence.connected().size();
+        return transition(event(Type.HOLDING, witnesses.size() + " of " + total + " applied")
+                .withInstances(witnesses, total));
+    }
+
+    private @Nullable Decision duringHold(GrayTargeting audience) {
+        Evidence.Hold hold = evidence.hold();
+        if (hold == null) {
+            return transition(event(Type.HOLD_RESTARTED, "a server failed, restarted or stalled"));
+        } else if (mustWait(audience)) {
+            return null;
+        } else if (hold.kept() == 0 || 2 * hold.kept() < hold.witnesses()) {
+            return restart(replacements(audience));
+        }
+        return hold.elapsedMs() >= plan.holdMs() && evidence.settled() ? advance(audience) : null;
+    }
+
+    /** Returns whether a canary's fate is still open, or one that is needed may be restarting. */
+    private boolean mustWait(GrayTargeting audience) {
+        return judged.stream().anyMatch(Evidence.Instance::undecided)
+                || (isDepleted(audience)
+                        && judged.stream()
+                                .anyMatch(each -> each.report().selected()
+                                        && each.presence() == Evidence.Presence.LEFT
+                                        && each.forMs() < seen.graceMs()));
+    }
+
+    private RolloutStep currentStep() {
+        return plan.steps().get(rollout.step() - 1);
+    }
+
+    private boolean isDepleted(GrayTargeting audience) {
+        List<Evidence.Instance> connected = evidence.connected();
+        long canaries =
+                connected.stream().filter(each -> each.report().selected()).count();
+        return CanarySelection.isByName(audience)
+                && 2 * canaries < currentStep().target(connected.size());
+    }
+
+    /** Returns null unless the step has lost most of its canaries and others are available. */
+    private @Nullable CanarySelection replacements(GrayTargeting audience) {
+        CanarySelection selection = isDepleted(audience) ? select(audience, currentStep()) : null;
+        return selection == null || selection.audience().equals(audience) ? null : selection;
+    }
+
+    private CanarySelection select(GrayTargeting audience, RolloutStep step) {
+        return CanarySelection.extend(
+                audience, step, evidence.connected(), Objects.hash(rollout.namespace(), rollout.number()));
+    }
+
+    private Decision restart(@Nullable CanarySelection replacements) {
+        boolean churn = judged.stream().anyMatch(each -> !each.report().selected() && each.exits() > 0);
+        if (rollout.restarts() + 1 >= (churn ? RESTARTS_MAX_IN_CHURN : RESTARTS_MAX)) {
+            return pause("the canaries keep exiting before the hold ends", List.of());
+        }
+        Rollout restarted = rollout.withRestart();
+        if (replacements == null) {
+            return new Decision(restarted.after(event(Type.HOLD_RESTARTED, "most canaries restarted or exited")));
+        }
+        RolloutEvent event = event(Type.HOLD_RESTARTED, "most canaries exited, so others were selected")
+                .withInstances(replacements.canaries(), evidence.connected().size());
+        return expose(restarted.after(event), replacements);
+    }
+
+    private Decision advance(GrayTargeting audience) {
+        if (rollout.step() == plan.steps().size()) {
+            return transition(event(Type.COMPLETED, "published to all instances"));
+        }
+        CanarySelection selection = select(audience, plan.steps().get(rollout.step()));
+        int total = evidence.connected().size();
+        String share = selection.canaries().isEmpty() && total > 0
+                ? selection.audience().percent() + "%"
+                : Integer.toString(selection.canaries().size());
+        RolloutEvent event = RolloutEvent.of(
+                        Type.STEP, seen.nowMs(), rollout.step() + 1, share + " of " + total + " selected")
+                .withInstances(selection.canaries(), total);
+        return expose(rollout.after(event), selection);
+    }
+
+    private Decision expose(Rollout next, CanarySelection selection) {
+        return new Decision(
+                next.withCanaries(next.canaries().withExposed(selection.canaries())),
+                selection.audience().equals(seen.audience()) ? null : selection.audience());
+    }
+
+    /** Pauses for lack of witnesses, unless instances may still be reconnecting or starting. */
+    private @Nullable Decision pauseOnceCertain() {
+        if (!evidence.settled() || !evidence.waitedOut()) {
+            return null;
+        }
+        List<Evidence.Instance> canaries = evidence.connected().stream()
+                .filter(each -> each.report().selected())
+                .toList();
+        return pause(
+                canaries.isEmpty()
+                        ? "no instance that subscribes to the keys is connected"
+                        : canaries.stream().noneMatch(each -> each.report().observable())
+                                ? "the selected instances use clients that cannot report their health"
+                                : "no selected instance uses the values; they need a restart or are overridden",
+                List.of());
+    }
+
+    private Decision pause(String summary, List<Evidence.Instance> suspects) {
+        return blame(event(Type.PAUSED, summary).withCause(Cause.NO_EVIDENCE), suspects);
+    }
+
+    private Decision blame(RolloutEvent event, List<Evidence.Instance> suspects) {
+        List<String> names = names(suspects);
+        return new Decision(
+                rollout.after(event.withInstances(names, evidence.connected().size()))
+                        .withCanaries(rollout.canaries().withSuspects(names)));
+    }
+
+    private static List<String> names(List<Evidence.Instance> instances) {
+        return instances.stream().map(Evidence.Instance::name).toList();
+    }
+
+    private static String describe(List<Evidence.Instance> instances) {
+        int others = instances.size() - 1;
+        return instances.get(0).name()
+                + (others == 0 ? "" : " and " + others + (others == 1 ? " other instance" : " other instances"));
+    }
+}

@@ -1,0 +1,140 @@
+package io.latchkey.server.rollout;
+
+import static io.vertx.core.http.HttpMethod.POST;
+
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.http.config.ConfigRoutes;
+import io.latchkey.server.http.config.ConfigWriteService;
+import io.latchkey.server.http.config.ReleaseBody;
+import io.latchkey.server.http.config.ReleaseRoutes;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.membership.Feature;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Submission.Note;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Endpoints for rollouts and scheduled releases. */
+public record RolloutRoutes(HttpLoopContext loop) {
+    private static final String ROLLOUTS = ConfigRoutes.NAMESPACE + "/rollouts";
+    private static final String ONE = ROLLOUTS + "/{number}";
+
+    private static final Set<String> OF_START = Stream.concat(
+                    RolloutPlan.FIELDS.stream(),
+                    Stream.of("changes", ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE))
+            .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> OF_CONTROL = Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, BodyFields.VERSION);
+
+    public List<Endpoint> endpoints() {
+        RequiredPermission write = RequiredPermission.someKeys(Action.WRITE);
+        return List.of(
+                Endpoint.read(ROLLOUTS, RequiredPermission.someKeys(), this::list),
+                Endpoint.of(POST, ROLLOUTS, write, this::start).withBody(RequestBodyType.VALUES),
+                Endpoint.read(ONE, RequiredPermission.someKeys(), this::get),
+                Endpoint.of(POST, ONE + "/pause", write, request -> control(request, UserAction.PAUSE)),
+                Endpoint.of(POST, ONE + "/resume", write, request -> control(request, UserAction.RESUME)),
+                Endpoint.of(POST, ONE + "/abort", write, request -> control(request, UserAction.ABORT)));
+    }
+
+    private RolloutJson json(ApiRequest request, DataTree tree) {
+        return new RolloutJson(new RolloutStore(tree, request.namespace()), request.caller(), loop.wallClockMs());
+    }
+
+    private void list(ApiRequest request) {
+        String namespace = request.namespace();
+        loop.readInBackground(request, tree -> {
+            RolloutJson json = json(request, tree);
+            if (json.store().newest() == 0) {
+                new ConfigTree(tree).requireNamespace(namespace);
+            }
+            JsonArray listed = ApiJson.array(json.store().all().stream().filter(json::isVisible), json::summary);
+            return ApiResponse.ok(new JsonObject().put("rollouts", listed));
+        });
+    }
+
+    private void get(ApiRequest request) {
+        int number = request.number("number", "the rollout number");
+        loop.readInBackground(request, tree -> {
+            RolloutJson json = json(request, tree);
+            if (!json.isVisible(json.store().require(number))) {
+                throw json.store().notFound(number);
+            }
+            return ApiResponse.ok(detail(request, tree, number));
+        });
+    }
+
+    private JsonObject detail(ApiRequest request, DataTree tree, int number) {
+        RolloutJson json = json(request, tree);
+        return json.detail(json.store().require(number), loop.dependencies().deliveries());
+    }
+
+    /** @throws ProblemException if the plan is invalid, or the cluster does not support rollouts */
+    static RolloutPlan requestedPlan(HttpLoopContext loop, JsonObject body) {
+        RolloutPlan plan = RolloutPlan.parse(body);
+        String timeError = plan.timeError(loop.wallClockMs());
+        if (timeError != null) {
+            throw ProblemException.badRequest(timeError);
+        }
+        loop.require(Feature.ROLLOUTS);
+        return plan;
+    }
+
+    private void start(ApiRequest request) {
+        String namespace = request.namespace();
+        loop.requireServing();
+        JsonObject body = request.json(OF_START);
+        List<KeyWrite> edits = ReleaseBody.edits(namespace, body);
+        edits.stream().map(KeyWrite::key).forEach(ReleaseBody.writePermissionCheck(request));
+        Note note = ReleaseBody.note(request, body);
+        ConfigWrite create = new RolloutWrite.Create(
+                namespace,
+                edits,
+                requestedPlan(loop, body),
+                note,
+                ReleaseBody.bypassesReview(body),
+                Reviewers.NONE,
+                loop.wallClockMs());
+        ConfigWrite write = ReleaseRoutes.withReviewBypass(request, body, create, note);
+        request.respond(new ConfigWriteService(loop).publish(request, write, note, done -> {
+            DataTree tree = done.after().tree();
+            return new ApiResponse(201, Map.of(), detail(request, tree, new RolloutStore(tree, namespace).newest()));
+        }));
+    }
+
+    private void control(ApiRequest request, UserAction action) {
+        int number = request.number("number", "the rollout number");
+        JsonObject body = request.json(OF_CONTROL);
+        Note note = ReleaseBody.note(request, body);
+        ConfigWrite write = new RolloutWrite.Control(
+                request.namespace(),
+                number,
+                action,
+                BodyFields.expectedVersion(body),
+                note,
+                loop.wallClockMs(),
+                ReleaseBody.writePermissionCheck(request));
+        new ConfigWriteService(loop)
+                .applyAndRespond(
+                        request,
+                        write,
+                        note,
+                        done -> ApiResponse.ok(detail(request, done.after().tree(), number)));
+    }
+}

@@ -1,0 +1,26 @@
+package io.latchkey.server.rollout;
+
+/** The state of a rollout. The external names are stored. */
+enum RolloutState {
+    SCHEDULED,
+    RUNNING,
+    PAUSED,
+    COMPLETED,
+    /** Ended automatically because the values caused harm. */
+    ROLLED_BACK,
+    /** Ended by a user. */
+    ABORTED,
+    /** Ended because one of its keys was published. */
+    SUPERSEDED,
+    /** Could not start at its scheduled time. */
+    CANCELLED;
+
+    boolean isActive() {
+        return this == SCHEDULED || isInProgress();
+    }
+
+    /** Returns whether the rollout has a gray release. */
+    boolean isInProgress() {
+        return this == RUNNING || this == PAUSED;
+    }
+}

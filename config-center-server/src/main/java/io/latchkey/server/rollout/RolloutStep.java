@@ -1,0 +1,39 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.delivery.GrayTargeting;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The size of one step: a number of instances, or a percentage of the connected instances. */
+record RolloutStep(int amount, boolean percentage) {
+    static final RolloutStep ALL = new RolloutStep(GrayTargeting.ALL, true);
+
+    private static final Pattern SYNTAX = Pattern.compile("([1-9]\\d{0,5})(%?)");
+
+    /** @throws IllegalArgumentException if the text is not a step */
+    static RolloutStep parse(String text) {
+        if (text.equals("all")) {
+            return ALL;
+        }
+        Matcher parts = SYNTAX.matcher(text);
+        if (parts.matches()) {
+            RolloutStep step = new RolloutStep(
+                    Integer.parseInt(parts.group(1)), !parts.group(2).isEmpty());
+            if (!step.percentage || step.amount <= GrayTargeting.ALL) {
+                return step;
+            }
+        }
+        throw new IllegalArgumentException(
+                "a step must be a number of instances, a percentage from 1% to 100%, or 'all', but is '" + text + "'");
+    }
+
+    /** Returns how many of these instances the step selects, rounding up. */
+    int target(int instances) {
+        return percentage ? (int) Math.ceil((double) instances * amount / 100) : Math.min(amount, instances);
+    }
+
+    @Override
+    public String toString() {
+        return equals(ALL) ? "all" : amount + (percentage ? "%" : "");
+    }
+}

@@ -1,0 +1,172 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.config.ConfigFailureReason;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and encodes the rollouts of a namespace. A rollout is a znode with JSON. While it is scheduled, it has one child
+ * for each of its values. Thread-safe.
+ */
+record RolloutStore(DataTree tree, String namespace) {
+    static final String ROOT = ReservedPath.ROLLOUTS;
+
+    private static final int FORMAT = 1;
+
+    String path() {
+        return ROOT + "/" + namespace;
+    }
+
+    String path(int number) {
+        return path() + "/" + number;
+    }
+
+    /** Returns the path of the scheduled value for the key at this position of the spec. */
+    String valuePath(int number, int position) {
+        return path(number) + "/" + position;
+    }
+
+    /** Returns the number of the newest rollout, or 0. Numbers are never reused. */
+    int newest() {
+        ZNode folder = tree.node(path());
+        return folder == null ? 0 : Math.toIntExact(folder.createCount());
+    }
+
+    /** Returns null if the rollout does not exist or has a later format. */
+    @Nullable
+    Rollout get(int number) {
+        ZNode node = tree.node(path(number));
+        byte[] data = node == null ? null : node.data();
+        JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
+        return json.getInteger("v", 0) == FORMAT ? decode(number, json) : null;
+    }
+
+    /** @throws ConfigWriteException if the rollout does not exist */
+    Rollout require(int number) {
+        Rollout rollout = get(number);
+        if (rollout == null) {
+            throw notFound(number);
+        }
+        return rollout;
+    }
+
+    ConfigWriteException notFound(int number) {
+        return new ConfigWriteException(
+                ConfigFailureReason.NO_KEY, "rollout " + number + " not found in namespace '" + namespace + "'");
+    }
+
+    /** Returns the retained rollouts, newest first. */
+    List<Rollout> all() {
+        ZNode folder = tree.node(path());
+        return folder == null
+                ? List.of()
+                : folder.childNames().stream()
+                        .map(Integer::valueOf)
+                        .sorted(Comparator.reverseOrder())
+                        .map(this::get)
+                        .filter(Objects::nonNull)
+                        .toList();
+    }
+
+    /** Returns the rollout's gray release, or null if it has none. */
+    @Nullable
+    GrayRelease gray(Rollout rollout) {
+        return GrayReleaseStore.read(tree, namespace).stream()
+                .filter(release -> release.number() == rollout.gray())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the values of an active rollout, or an empty list once it has ended. */
+    List<GrayRelease.Item> items(Rollout rollout) {
+        if (rollout.state() != RolloutState.SCHEDULED) {
+            GrayRelease gray = gray(rollout);
+            return gray == null ? List.of() : gray.items();
+        }
+        List<GrayRelease.Item> items = new ArrayList<>();
+        for (RolloutSpec.Key key : rollout.spec().keys()) {
+            ZNode node = Objects.requireNonNull(tree.node(valuePath(rollout.number(), items.size())));
+            items.add(new GrayRelease.Item(new ConfigKey(namespace, key.name()), node.data(), key.base()));
+        }
+        return items;
+    }
+
+    static byte[] encode(Rollout rollout) {
+        RolloutSpec spec = rollout.spec();
+        Canaries canaries = rollout.canaries();
+        JsonArray keys = ApiJson.array(
+                spec.keys(),
+                key -> new JsonObject()
+                        .put("key", key.name())
+                        .put("delete", key.delete())
+                        .put("base", key.base()));
+        JsonObject json = new JsonObject()
+                .put("v", FORMAT)
+                .put("state", EnumNames.of(rollout.state())) // For readers outside this package, like "step".
+                .put("step", rollout.step())
+                .put("keys", keys)
+                .put("plan", spec.plan().json())
+                .put("author", spec.author())
+                .put("comment", spec.comment())
+                .put("approved", spec.approved())
+                .put("gray", rollout.gray())
+                .put("release", rollout.release())
+                .put("restarts", rollout.restarts())
+                .put("exposed", new JsonArray(canaries.exposed()))
+                .put("crashed", new JsonArray(canaries.crashed()))
+                .put("suspects", new JsonArray(canaries.suspects()))
+                .put("waived", new JsonArray(canaries.waived()))
+                .put("eventCount", rollout.eventCount())
+                .put("events", ApiJson.array(rollout.events(), RolloutEvent::json));
+        return spec.reviewers().addTo(json).toBuffer().getBytes();
+    }
+
+    private Rollout decode(int number, JsonObject json) {
+        RolloutSpec spec = new RolloutSpec(
+                objects(json, "keys")
+                        .map(key -> new RolloutSpec.Key(
+                                key.getString("key"), key.getBoolean("delete"), key.getInteger("base")))
+                        .toList(),
+                RolloutPlan.parse(json.getJsonObject("plan")),
+                json.getString("author"),
+                json.getString("comment"),
+                json.getBoolean("approved"),
+                Reviewers.fromJson(json));
+        Canaries canaries = new Canaries(
+                BodyFields.texts(json, "exposed"),
+                BodyFields.texts(json, "crashed"),
+                BodyFields.texts(json, "suspects"),
+                BodyFields.texts(json, "waived"));
+        return new Rollout(
+                namespace,
+                number,
+                spec,
+                json.getInteger("gray"),
+                json.getInteger("release"),
+                json.getInteger("restarts"),
+                canaries,
+                objects(json, "events").map(RolloutEvent::parse).toList(),
+                json.getInteger("eventCount"));
+    }
+
+    private static Stream<JsonObject> objects(JsonObject json, String field) {
+        return json.getJsonArray(field).stream().map(JsonObject.class::cast);
+    }
+}

@@ -1,0 +1,300 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.config.ConfigFailureReason;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
+import io.latchkey.server.config.ReleaseMetadata;
+import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.config.ReleaseWrite;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.config.WriteCondition;
+import io.latchkey.server.config.WritePlan;
+import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.GrayTargeting;
+import io.latchkey.server.delivery.GrayWrite;
+import io.latchkey.server.http.config.ReleaseBody;
+import io.latchkey.server.security.account.AccessChange;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Changes a rollout's record together with its gray release or its keys, in one transaction. */
+sealed interface RolloutWrite extends ConfigWrite {
+    int SCHEDULED_MAX = 20;
+
+    /** The number of ended rollouts that a namespace retains. */
+    int RETAINED = 100;
+
+    @Override
+    default boolean isExpensive() {
+        return true;
+    }
+
+    private static ConfigWriteException conflict(String message) {
+        return new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, message);
+    }
+
+    private static GrayWrite.Start grayStart(Rollout rollout, List<GrayRelease.Item> items) {
+        RolloutSpec spec = rollout.spec();
+        GrayRelease gray = new GrayRelease(
+                0,
+                CanarySelection.NO_INSTANCES,
+                0,
+                spec.author(),
+                spec.comment(),
+                0,
+                0,
+                spec.approved(),
+                spec.reviewers(),
+                items,
+                rollout.number());
+        return new GrayWrite.Start(rollout.namespace(), gray, false);
+    }
+
+    /** Returns the requests that publish the values, which fail unless each key is still at its base version. */
+    private static List<Request> publication(ConfigTree center, RolloutSpec spec, List<GrayRelease.Item> items) {
+        List<KeyWrite> edits = items.stream()
+                .filter(item -> item.value() != null || center.has(item.key()))
+                .map(item -> new KeyWrite(
+                        item.key(),
+                        item.value(),
+                        center.has(item.key()) ? WriteCondition.version(item.base()) : WriteCondition.ABSENT))
+                .toList();
+        return ReleaseWrite.requests(center, edits, ReleaseBody.bytes(new Note(spec.author(), spec.comment())));
+    }
+
+    private static boolean isReviewed(ConfigTree center, String namespace) {
+        return NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null;
+    }
+
+    private static void requireApproval(ConfigTree center, String namespace, RolloutSpec spec) {
+        if (!spec.approved() && isReviewed(center, namespace)) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.REVIEW_NEEDED,
+                    "this namespace requires review; save drafts with the plan, have them approved, and publish them");
+        }
+    }
+
+    /**
+     * Starts or schedules a rollout.
+     *
+     * @param edits the values, with the conditions that must hold now
+     */
+    record Create(
+            String namespace,
+            List<KeyWrite> edits,
+            RolloutPlan schedule,
+            Note note,
+            boolean approved,
+            Reviewers reviewers,
+            long nowMs)
+            implements RolloutWrite {
+        @Override
+        public WritePlan plan(ConfigTree center) {
+            center.requireNamespace(namespace);
+            List<GrayRelease.Item> items = edits.stream()
+                    .map(edit -> new GrayRelease.Item(edit.key(), edit.value(), center.liveVersion(edit.key())))
+                    .toList();
+            RolloutSpec spec = spec(items);
+            requireApproval(center, namespace, spec);
+            // Reject now what the final release would reject.
+            ReleaseWrite.requests(center, edits, ReleaseBody.bytes(note));
+            GrayWrite.checkSize(items);
+
+            RolloutStore store = new RolloutStore(center.tree(), namespace);
+            List<Rollout> earlier = store.all();
+            Rollout rollout = Rollout.create(namespace, store.newest() + 1, spec, nowMs);
+            List<Request> ops = new ArrayList<>(center.createInternalFolders(RolloutStore.ROOT, store.path()));
+            earlier.stream()
+                    .filter(each -> !each.state().isActive())
+                    .skip(RETAINED - 1)
+                    .forEach(old -> ops.add(new Request.Delete(store.path(old.number()), Request.ANY_VERSION)));
+            if (rollout.state() == RolloutState.RUNNING) {
+                ops.addAll(grayStart(rollout, items).plan(center).requests());
+                ops.add(record(store, rollout.withGray(GrayWrite.next(center.tree(), namespace))));
+            } else {
+                requireRoom(earlier);
+                ops.add(record(store, rollout));
+                for (int i = 0; i < items.size(); i++) {
+                    GrayRelease.Item item = items.get(i);
+                    ops.add(new Request.Create(
+                            store.valuePath(rollout.number(), i),
+                            item.value(),
+                            center.readers(item.key()),
+                            CreateMode.PERSISTENT));
+                }
+            }
+            Map<ConfigKey, byte[]> values = new HashMap<>();
+            for (KeyWrite edit : edits) {
+                byte[] value = edit.value();
+                if (value != null) {
+                    values.put(edit.key(), value);
+                }
+            }
+            return new WritePlan(ops, null, values);
+        }
+
+        private RolloutSpec spec(List<GrayRelease.Item> items) {
+            List<RolloutSpec.Key> keys = items.stream()
+                    .map(item -> new RolloutSpec.Key(item.key().key(), item.value() == null, item.base()))
+                    .toList();
+            String author = note.author().isBlank() ? "anonymous" : note.author();
+            return new RolloutSpec(keys, schedule, author, note.comment(), approved, reviewers);
+        }
+
+        private void requireRoom(List<Rollout> earlier) {
+            if (earlier.stream()
+                            .filter(each -> each.state() == RolloutState.SCHEDULED)
+                            .count()
+                    >= SCHEDULED_MAX) {
+                throw conflict("namespace '" + namespace + "' has reached the limit of " + SCHEDULED_MAX
+                        + " scheduled changes; abort one first");
+            }
+        }
+
+        /** The ACL hides key names and reasons from ZooKeeper clients, which the ACLs of the keys may exclude. */
+        private static Request record(RolloutStore store, Rollout rollout) {
+            return new Request.Create(
+                    store.path(rollout.number()),
+                    RolloutStore.encode(rollout),
+                    AccessChange.SERVER_ONLY,
+                    CreateMode.PERSISTENT);
+        }
+    }
+
+    /**
+     * Commits a decision of the leader, unless the record has changed since the decision was taken.
+     *
+     * @param seen the record's {@link ConfigTree#writeCount} at that time
+     */
+    record Commit(Decision decision, int seen) implements RolloutWrite {
+        @Override
+        public WritePlan plan(ConfigTree center) {
+            Rollout next = decision.next();
+            RolloutStore store = new RolloutStore(center.tree(), next.namespace());
+            String path = store.path(next.number());
+            center.requireVersion(path, seen, next.toString());
+            Rollout before = store.require(next.number());
+            boolean completes = next.state() == RolloutState.COMPLETED;
+
+            List<Request> ops = new ArrayList<>();
+            ReleaseMetadata mark = null;
+            if (completes) {
+                List<GrayRelease.Item> items = store.items(before);
+                ops.addAll(
+                        before.state().isInProgress()
+                                ? promotion(center, store, before)
+                                : release(center, before, items));
+                // Fixing the newest release makes the number in the record correct.
+                int newest = ReleaseStore.of(center.tree(), next.namespace()).newest();
+                mark = new ReleaseMetadata(
+                        Release.ReleaseType.CHANGE, 0, newest, before.spec().approved());
+                next = next.withRelease(items.stream().allMatch(item -> item.isLive(center)) ? 0 : newest + 1);
+            } else if (before.state() == RolloutState.SCHEDULED && next.state() == RolloutState.RUNNING) {
+                requireApproval(center, next.namespace(), next.spec());
+                ops.addAll(grayStart(next, store.items(before)).plan(center).requests());
+                next = next.withGray(GrayWrite.next(center.tree(), next.namespace()));
+            } else if (!next.state().isActive() && before.state().isInProgress() && store.gray(before) != null) {
+                ops.addAll(new GrayWrite.Abort(next.namespace(), next.gray(), key -> {})
+                        .plan(center)
+                        .requests());
+            }
+            GrayTargeting audience = decision.audience();
+            if (audience != null) {
+                ops.addAll(new GrayWrite.ChangeAudience(next.namespace(), next.gray(), audience, -1, key -> {})
+                        .plan(center)
+                        .requests());
+            }
+            if (before.state() == RolloutState.SCHEDULED) {
+                for (int i = 0; i < before.spec().keys().size(); i++) {
+                    ops.add(new Request.Delete(store.valuePath(next.number(), i), Request.ANY_VERSION));
+                }
+            }
+            ops.add(new Request.SetData(path, RolloutStore.encode(next), seen - 1));
+            return new WritePlan(ops, mark, Map.of());
+        }
+
+        private static List<Request> release(ConfigTree center, Rollout rollout, List<GrayRelease.Item> items) {
+            center.requireNamespace(rollout.namespace());
+            requireApproval(center, rollout.namespace(), rollout.spec());
+            requireUnchanged(items.stream()
+                    .filter(item -> item.base() != center.liveVersion(item.key()))
+                    .map(item -> item.key().key())
+                    .findFirst()
+                    .orElse(null));
+            return publication(center, rollout.spec(), items);
+        }
+
+        private static List<Request> promotion(ConfigTree center, RolloutStore store, Rollout rollout) {
+            GrayRelease gray = store.gray(rollout);
+            requireUnchanged(gray == null ? null : GrayReleaseStore.rewrittenKey(center, gray));
+            List<Request> ops = new ArrayList<>();
+            // Publishing the old value again creates no version, so only the znode reveals it.
+            for (ConfigKey key : rollout.keys()) {
+                ZNode node = center.tree().node(key.path());
+                if (node != null) {
+                    ops.add(new Request.Check(key.path(), node.version()));
+                }
+            }
+            GrayWrite.ExpectedVersions unchanged = new GrayWrite.ExpectedVersions(Map.of(), false);
+            ops.addAll(new GrayWrite.Promote(rollout.namespace(), rollout.gray(), false, unchanged, key -> {})
+                    .plan(center)
+                    .requests());
+            return ops;
+        }
+
+        private static void requireUnchanged(@Nullable String changedKey) {
+            if (changedKey != null) {
+                throw new ConfigWriteException(ConfigFailureReason.CHANGED_SINCE, changedKey + " was published");
+            }
+        }
+    }
+
+    /**
+     * Applies a user's action to the latest state of a rollout.
+     *
+     * @param seen the event count that the user saw, or -1 for any
+     * @param allowed throws unless the key may be changed
+     */
+    record Control(
+            String namespace,
+            int number,
+            UserAction action,
+            int seen,
+            Note note,
+            long nowMs,
+            Consumer<ConfigKey> allowed)
+            implements RolloutWrite {
+        @Override
+        public WritePlan plan(ConfigTree center) {
+            RolloutStore store = new RolloutStore(center.tree(), namespace);
+            Rollout rollout = store.require(number);
+            rollout.keys().forEach(allowed);
+            if (seen >= 0 && seen != rollout.eventCount()) {
+                throw new ConfigWriteException(
+                        ConfigFailureReason.CHANGED_SINCE,
+                        rollout + " has changed (now version " + rollout.eventCount()
+                                + "); nothing was changed. Review its status and retry");
+            }
+            Rollout next = action.applyTo(rollout, note, nowMs);
+            String path = store.path(number);
+            // Even a repeated action is checked by the leader, because this server's tree may be stale.
+            return next == null
+                    ? new WritePlan(List.of(new Request.Check(path, center.writeCount(path) - 1)))
+                    : new Commit(new Decision(next), center.writeCount(path)).plan(center);
+        }
+    }
+}

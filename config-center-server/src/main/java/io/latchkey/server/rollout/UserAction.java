@@ -1,0 +1,49 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.server.config.ConfigFailureReason;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.rollout.RolloutEvent.Type;
+import io.latchkey.zab.tree.Submission.Note;
+import org.jspecify.annotations.Nullable;
+
+/** A transition that a user requests. Repeating one has no effect. */
+enum UserAction {
+    PAUSE(Type.PAUSED),
+    RESUME(Type.RESUMED),
+    ABORT(Type.ABORTED);
+
+    private final Type type;
+
+    UserAction(Type type) {
+        this.type = type;
+    }
+
+    /**
+     * Returns the rollout after this action, or null if it is already in the requested state.
+     *
+     * @throws ConfigWriteException if its state does not allow the action
+     */
+    @Nullable
+    Rollout applyTo(Rollout rollout, Note note, long nowMs) {
+        RolloutState state = rollout.state();
+        if (state == type.state) {
+            return null;
+        } else if (this == ABORT ? !state.isActive() : !state.isInProgress()) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.NOT_ACCEPTED,
+                    "cannot " + EnumNames.of(this) + " " + rollout + ": its state is " + EnumNames.of(state)
+                            + (rollout.release() == 0
+                                    ? ""
+                                    : "; to revert it, run 'latchkey rollback " + rollout.namespace() + " --release "
+                                            + rollout.release() + "'"));
+        }
+        String author = note.author().isBlank() ? "anonymous" : note.author();
+        RolloutEvent event = RolloutEvent.of(type, nowMs, rollout.step(), "requested by " + author)
+                .withAuthor(author)
+                .withReason("", note.comment());
+        return this == RESUME
+                ? rollout.after(event.withCause(rollout.latest().cause()))
+                        .withCanaries(rollout.canaries().waivingSuspects())
+                : rollout.after(event);
+    }
+}

@@ -1,0 +1,397 @@
+package io.latchkey.server.http;
+
+import static io.latchkey.server.http.HttpTestClient.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rollouts and scheduled releases on a real server, with real clients. */
+class RolloutApiTest extends AuthenticatedServerTestBase {
+    private static final String API = "/api/v1/namespaces/";
+    private static final String LONG_HOLD = "'holdMs': 3600000";
+
+    private final List<ConfigClient> clients = new ArrayList<>();
+    private String token;
+
+    @Override
+    Map<Setting<?>, String> settings() {
+        return Map.of(Settings.CLIENT_ROLLOUT_GRACE_MS, "500");
+    }
+
+    @AfterEach
+    void closeClients() {
+        clients.forEach(ConfigClient::close);
+        clients.clear();
+    }
+
+    private static JsonObject ok(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+        return response.body().isEmpty() ? new JsonObject() : json(response);
+    }
+
+    private static void rejected(HttpResponse<String> response, int status, String text) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(json(response).getString("detail")).contains(text);
+    }
+
+    private static JsonObject body(String fields) {
+        return new JsonObject("{" + fields.replace('\'', '"') + "}");
+    }
+
+    private HttpResponse<String> send(String path, String fields) {
+        return post(API + path, body(fields), admin);
+    }
+
+    private JsonObject read(String path) {
+        return ok(get(API + path, admin));
+    }
+
+    private void publish(String namespace, String key, String value) {
+        ok(server.put(API + namespace + "/keys/" + key, value, "Authorization", admin));
+    }
+
+    private HttpResponse<String> start(String namespace, String plan) {
+        return send(namespace + "/rollouts", "'changes': [{'key': 'max', 'value': '2'}], 'comment': 'more', " + plan);
+    }
+
+    private static String at(Duration fromNow) {
+        return "'at': '" + Instant.now().plus(fromNow) + "'";
+    }
+
+    /** Publishes {@code max = 1} and connects instances named after their positions. */
+    private List<ConfigView> fleet(String namespace, int size) throws Exception {
+        publish(namespace, "max", "1");
+        if (token == null) {
+            JsonObject wanted = body("'name': 'fleet', 'roles': ['admin']");
+            token = ok(post("/api/v1/access/tokens", wanted, admin)).getString("token");
+        }
+        List<ConfigView> views = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            ConfigClient client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + server.clientPort())
+                    .connectTimeout(Duration.ofMinutes(5))
+                    .sessionTimeout(Duration.ofSeconds(40))
+                    .token(token)
+                    .owner("i" + i)
+                    .build());
+            clients.add(client);
+            views.add(client.view(namespace).ready(Duration.ofMinutes(5)));
+        }
+        return views;
+    }
+
+    private JsonObject await(String rollout, Predicate<JsonObject> condition) throws TimeoutException {
+        Waiting.until(rollout, () -> condition.test(read(rollout)));
+        return read(rollout);
+    }
+
+    private JsonObject awaitState(String rollout, String state) throws TimeoutException {
+        JsonObject now = await(rollout, json -> json.getString("state").equals(state) || !json.getBoolean("active"));
+        assertThat(now.getString("state")).as(now.encode()).isEqualTo(state);
+        return now;
+    }
+
+    private JsonObject awaitHold(String rollout) throws TimeoutException {
+        return await(rollout, json -> json.containsKey("holdRemainingMs"));
+    }
+
+    private static void awaitValue(List<ConfigView> views, String value) throws TimeoutException {
+        Waiting.until("all have " + value, () -> count(views, value) == views.size());
+    }
+
+    private static long count(List<ConfigView> views, String value) {
+        return views.stream()
+                .filter(view -> view.get("max").equals(Optional.of(value)))
+                .count();
+    }
+
+    private static List<JsonObject> objects(JsonObject json, String field) {
+        return json.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
+    }
+
+    private static void rejectNewValue(List<ConfigView> views) {
+        views.forEach(view -> view.onChange(change -> {
+            if (view.get("max").equals(Optional.of("2"))) {
+                view.refuse("max", "too many");
+            }
+        }));
+    }
+
+    @Test
+    void a_healthy_change_reaches_each_step_and_becomes_a_release() throws Exception {
+        List<ConfigView> views = fleet("good", 4);
+        ok(start("good", "'steps': ['1', '50%'], 'holdMs': 1000"));
+        JsonObject done = awaitState("good/rollouts/1", "completed");
+
+        assertThat(objects(done, "events"))
+                .filteredOn(event -> event.getString("type").equals("step"))
+                .extracting(event -> event.getString("summary"))
+                .containsExactly("1 of 4 selected", "2 of 4 selected", "4 of 4 selected");
+        JsonObject release = read("good/releases/" + done.getInteger("release"));
+        assertThat(List.of(release.getString("author"), release.getString("comment")))
+                .containsExactly("ann", "more");
+        assertThat(read("good/keys/max").getString("value")).isEqualTo("2");
+        assertThat(objects(read("good/gray"), "gray")).isEmpty();
+        awaitValue(views, "2");
+        assertThat(objects(ok(get("/api/v1/access/audit?key=good&limit=1000", admin)), "records"))
+                .filteredOn(record -> record.getString("target").equals("rollout 1 of config:good"))
+                .hasSize(done.getInteger("version"))
+                .anyMatch(record -> record.getString("detail").equals("step: 2 of 4 selected")
+                        && record.getString("who").equals("server"));
+        rejected(send("good/rollouts/1/abort", ""), 409, "latchkey rollback good --release 2");
+    }
+
+    @Test
+    void a_rejection_rolls_back_and_records_the_instance_and_reason() throws Exception {
+        List<ConfigView> views = fleet("bad", 3);
+        rejectNewValue(views);
+        ok(start("bad", "'steps': ['1'], " + LONG_HOLD));
+        JsonObject outcome = awaitState("bad/rollouts/1", "rolled-back").getJsonObject("outcome");
+
+        String canary = outcome.getJsonArray("instances").getString(0);
+        assertThat(outcome.getMap())
+                .containsEntry("summary", canary + " rejected max")
+                .containsEntry("reason", "too many")
+                .containsEntry("cause", "rejected")
+                .containsEntry("step", 1);
+        awaitValue(views, "1");
+        await("bad/rollouts/1", json -> json.getJsonArray("mayStillHaveValue").isEmpty());
+        assertThat(objects(read("bad/releases"), "grayEvents").get(0).getMap())
+                .containsEntry("rollout", 1)
+                .containsEntry("comment", "rollout 1 rolled back: " + canary + " rejected max");
+        Waiting.until(
+                "the warning",
+                () -> get("/readyz?verbose", admin).body().contains("rollout 1 of namespace 'bad' was rolled back"));
+        assertThat(get("/metrics", admin).body())
+                .containsPattern("latchkey_rollouts\\{state=\"rolled-back\"} [1-9]")
+                .containsPattern("latchkey_rollouts_attention [1-9]");
+    }
+
+    @Test
+    void harm_can_freeze_a_rollout_and_a_paused_rollout_can_be_aborted() throws Exception {
+        List<ConfigView> views = fleet("frozen", 2);
+        rejectNewValue(views);
+        ok(start("frozen", "'steps': ['1'], 'onHarm': 'pause', " + LONG_HOLD));
+        assertThat(objects(awaitState("frozen/rollouts/1", "paused"), "instances"))
+                .extracting(instance -> instance.getString("state"))
+                .containsExactly("rejected", "waiting");
+        assertThat(count(views, "2")).isEqualTo(1);
+
+        assertThat(ok(send("frozen/rollouts/1/abort", "")).getString("state")).isEqualTo("aborted");
+        ok(send("frozen/rollouts/1/abort", ""));
+        awaitValue(views, "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3", "1"})
+    void an_emergency_publish_wins_even_with_the_old_value(String value) throws Exception {
+        String namespace = "urgent" + value;
+        List<ConfigView> views = fleet(namespace, 2);
+        ok(start(namespace, "'steps': ['1'], " + LONG_HOLD));
+        awaitHold(namespace + "/rollouts/1");
+        ok(send(namespace + "/rollouts/1/pause", ""));
+
+        publish(namespace, "max", value);
+        assertThat(read(namespace + "/delivery").getInteger("gray")).isZero();
+        awaitState(namespace + "/rollouts/1", "superseded");
+        awaitValue(views, value);
+    }
+
+    @Test
+    void its_gray_release_cannot_bypass_the_plan() throws Exception {
+        fleet("owned", 2);
+        ok(start("owned", "'steps': ['1'], " + LONG_HOLD));
+        rejected(send("owned/gray/1/promote", ""), 409, "controlled by rollout 1");
+        rejected(put(API + "owned/gray/1", body("'percent': 99"), admin), 409, "controlled by rollout 1");
+        rejected(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"), 409, "rollout 1");
+        rejected(send("owned/rollouts", "'steps': ['1'], 'changes': [{'key': 'min', 'value': '9'}]"), 409, "rollout 1");
+
+        ok(server.delete(API + "owned/gray/1", "Authorization", admin));
+        awaitState("owned/rollouts/1", "aborted");
+        ok(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"));
+        rejected(start("owned", "'steps': ['1']"), 409, "gray release 2");
+    }
+
+    @Test
+    void restoring_a_deleted_namespace_does_not_restore_the_values_of_its_rollout() throws Exception {
+        ok(put(API + "gone", new JsonObject(), admin));
+        ok(start("gone", "'steps': ['1']"));
+        ok(server.delete(API + "gone?withSettings", "Authorization", admin));
+        ok(put(API + "gone?withSettings", new JsonObject(), admin));
+        assertThat(objects(read("gone/gray"), "gray")).isEmpty();
+        awaitState("gone/rollouts/1", "aborted");
+    }
+
+    @Test
+    void without_instances_each_step_needs_a_resume() throws Exception {
+        publish("empty", "max", "1");
+        ok(start("empty", "'steps': ['all']"));
+        for (int step = 0; step <= 1; step++) {
+            JsonObject outcome = awaitState("empty/rollouts/1", "paused").getJsonObject("outcome");
+            assertThat(outcome.getMap()).containsEntry("cause", "no-evidence").containsEntry("step", step);
+            assertThat(read("empty/keys/max").getString("value")).isEqualTo("1");
+            ok(send("empty/rollouts/1/resume", ""));
+        }
+        awaitState("empty/rollouts/1", "completed");
+    }
+
+    @Test
+    void a_scheduled_release_is_published_at_its_time_unless_a_key_changed() throws Exception {
+        publish("later", "max", "1");
+        publish("later", "old", "1");
+        ok(start("later", at(Duration.ofDays(1))));
+        assertThat(objects(read("later/rollouts/1"), "changes")
+                        .get(0)
+                        .getJsonObject("after")
+                        .getString("value"))
+                .isEqualTo("2");
+
+        String changes = "'changes': [{'key': 'max', 'value': '5'}, {'key': 'old', 'delete': true}], ";
+        JsonObject scheduled = startSoon(time -> send("later/rollouts", changes + time));
+        JsonObject done = awaitState("later/rollouts/2", "completed");
+        JsonObject release = read("later/releases/" + done.getInteger("release"));
+        assertThat(release.getInteger("changed")).isEqualTo(2);
+        assertThat(release.getLong("timeMs"))
+                .isGreaterThanOrEqualTo(Instant.parse(scheduled.getString("at")).toEpochMilli());
+
+        assertThat(awaitState("later/rollouts/1", "cancelled")
+                        .getJsonObject("outcome")
+                        .getString("key"))
+                .isEqualTo("max");
+        assertThat(read("later/keys/max").getString("value")).isEqualTo("5");
+    }
+
+    /** On a loaded machine, the time may have passed when the request arrives. */
+    private static JsonObject startSoon(Function<String, HttpResponse<String>> request) {
+        for (Duration delay = Duration.ofSeconds(1); ; delay = delay.multipliedBy(2)) {
+            HttpResponse<String> response = request.apply(at(delay));
+            if (!response.body().contains("must be in the future")) {
+                return ok(response);
+            }
+        }
+    }
+
+    @Test
+    void a_scheduled_rollout_starts_at_its_time_or_is_cancelled_with_the_reason() throws Exception {
+        List<ConfigView> views = fleet("timed", 2);
+        startSoon(time -> start("timed", "'steps': ['1'], " + LONG_HOLD + ", " + time));
+        awaitHold("timed/rollouts/1");
+        assertThat(count(views, "2")).isEqualTo(1);
+
+        startSoon(time -> start("timed", "'steps': ['1'], " + time));
+        assertThat(awaitState("timed/rollouts/2", "cancelled")
+                        .getJsonObject("outcome")
+                        .getString("reason"))
+                .contains("rollout 1 is in progress");
+    }
+
+    private HttpResponse<String> draft(String key, String plan, String who) {
+        String query = URLEncoder.encode(body(plan).encode(), StandardCharsets.UTF_8);
+        return server.put(API + "bank/drafts/" + key + "?plan=" + query, "2", "Authorization", who);
+    }
+
+    @Test
+    void an_approval_covers_the_plan() throws Exception {
+        List<ConfigView> views = fleet("bank", 1);
+        String amy = somebody("amy", "read bank/", "write bank/");
+        ok(put(API + "bank/settings", body("'review': true"), admin));
+        rejected(start("bank", "'steps': ['1']"), 409, "requires review");
+        rejected(start("bank", at(Duration.ofHours(1))), 409, "requires review");
+
+        ok(draft("max", "'steps': ['1'], " + LONG_HOLD, amy));
+        ok(send("bank/approvals", "'drafts': [{'key': 'max', 'version': 1}]"));
+        JsonObject changed = ok(draft("max", "'steps': ['all'], 'holdMs': 1000", amy));
+        assertThat(changed.getJsonObject("plan").getInteger("holdMs")).isEqualTo(1000);
+        rejected(post(API + "bank/releases", body("'drafts': true"), amy), 409, "not approved");
+
+        ok(draft("min", "'steps': ['2']", amy));
+        ok(send("bank/approvals", "'drafts': [{'key': 'max', 'version': 2}, {'key': 'min', 'version': 1}]"));
+        rejected(post(API + "bank/releases", body("'drafts': true"), amy), 409, "different plans");
+        assertThat(ok(post(API + "bank/releases", body("'drafts': ['max']"), amy))
+                        .getInteger("rollout"))
+                .isEqualTo(1);
+        JsonObject done = awaitState("bank/rollouts/1", "completed");
+        assertThat(read("bank/releases/" + done.getInteger("release")).getJsonArray("approvedBy"))
+                .containsExactly("ann");
+        awaitValue(views, "2");
+
+        String night = "'changes': [{'key': 'max', 'value': '3'}], 'override': true, 'comment': 'outage', ";
+        rejected(post(API + "bank/rollouts", body(night + at(Duration.ofHours(1))), amy), 403, "administer");
+        startSoon(time -> send("bank/rollouts", night + time));
+        awaitState("bank/rollouts/2", "completed");
+    }
+
+    @Test
+    void enabling_review_stops_an_unapproved_rollout() throws Exception {
+        publish("strict", "max", "1");
+        ok(start("strict", "'steps': ['1']"));
+        awaitState("strict/rollouts/1", "paused");
+        ok(put(API + "strict/settings", body("'review': true"), admin));
+        for (int step = 0; step <= 1; step++) {
+            ok(send("strict/rollouts/1/resume", ""));
+            awaitState("strict/rollouts/1", "paused");
+        }
+        assertThat(read("strict/rollouts/1").getJsonObject("outcome").getString("cause"))
+                .isEqualTo("failed");
+    }
+
+    @Test
+    void controlling_a_rollout_requires_permission_on_all_its_keys() {
+        publish("split", "max", "1");
+        String changes =
+                "'changes': [{'key': 'max', 'value': '2'}, {'key': 'secret', 'value': 'hidden'}], 'steps': ['1']";
+        String bob = somebody("bob", "read split/max", "write split/max");
+        String eve = somebody("eve", "read split/other");
+        assertThat(post(API + "split/rollouts", body(changes), bob).statusCode())
+                .isEqualTo(403);
+        ok(send("split/rollouts", changes));
+
+        assertThat(ok(get(API + "split/rollouts/1", bob)).encode()).doesNotContain("secret", "hidden");
+        for (String action : List.of("pause", "resume", "abort")) {
+            assertThat(post(API + "split/rollouts/1/" + action, body(""), bob).statusCode())
+                    .isEqualTo(403);
+        }
+        assertThat(objects(ok(get(API + "split/rollouts", eve)), "rollouts")).isEmpty();
+        rejected(get(API + "split/rollouts/1", eve), 404, "not found");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    'steps': []                              | must have "steps"
+                    'steps': [1]                             | array of strings
+                    'steps': ['0']                           | but is '0'
+                    'steps': ['101%']                        | but is '101%'
+                    'steps': ['5', '2']                      | must increase
+                    'steps': ['all', '2']                    | must increase
+                    'steps': ['1'], 'holdMs': 5              | holdMs
+                    'steps': ['1'], 'onHarm': 'ignore'       | onHarm
+                    'at': 'tomorrow'                         | UTC offset
+                    'at': '2020-01-01T00:00:00Z'             | in the future
+                    'at': '+999999999-01-01T00:00:00Z'       | within a year
+                    """)
+    void an_invalid_plan_is_rejected(String plan, String message) {
+        rejected(start("orders", plan), 400, message);
+    }
+}
