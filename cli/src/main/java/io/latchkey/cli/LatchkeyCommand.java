@@ -27,6 +27,7 @@ import io.latchkey.cli.config.PutCommand;
 import io.latchkey.cli.config.ReleasesCommand;
 import io.latchkey.cli.config.RmCommand;
 import io.latchkey.cli.config.RollbackCommand;
+import io.latchkey.cli.config.RolloutCommand;
 import io.latchkey.cli.config.SearchCommand;
 import io.latchkey.cli.config.ShowReleaseCommand;
 import io.latchkey.cli.config.WatchCommand;
@@ -185,6 +186,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         configuration.put("rollback", RollbackCommand::new);
         configuration.put("drafts", DraftsCommand::new);
         configuration.put("gray", GrayCommand::new);
+        configuration.put("rollout", RolloutCommand::new);
         configuration.put("namespace", NamespaceCommand::new);
         configuration.put("encrypt", EncryptCommand::new);
         configuration.put("formats", FormatsCommand::new);

@@ -20,7 +20,8 @@ class CommandVersionChecksTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
             export zookeeper, get, gray list, history, inspect diff, inspect list, inspect show, inspect verify, locks, ls,
-            release, releases, roles list, search, services, status, sync, tokens list, users list, watch, webhooks list
+            release, releases, roles list, rollout list, rollout status, search, services, status, sync, tokens list,
+            users list, watch, webhooks list
             """;
 
     private static final String CHANGES = """
@@ -36,6 +37,10 @@ class CommandVersionChecksTest {
             drafts publish: the versions of the keys from which the drafts were made
             drafts discard: none, since it names the draft
             gray start: the versions of the keys, remembered for its end
+            rollout start: the versions of the keys, remembered for its end
+            rollout pause: none, since it changes no value
+            rollout resume: none, since it shows nothing before
+            rollout abort: none, since all instances revert to the published values
             gray widen: none, since it shows nobody before
             gray promote: the versions when the gray release began
             gray abort: none, since all have again what is published

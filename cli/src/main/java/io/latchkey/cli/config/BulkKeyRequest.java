@@ -42,6 +42,11 @@ public final class BulkKeyRequest {
         }
     }
 
+    /** Makes the last change conditional on a version of its key, or on its absence if the version is 0. */
+    void requireVersion(long version) {
+        ((ObjectNode) changes.get(changes.size() - 1)).put("ifVersion", version);
+    }
+
     void delete(String key) {
         changes.addObject().put("key", key).put("delete", true);
     }
@@ -49,6 +54,11 @@ public final class BulkKeyRequest {
     JsonNode sendGray(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
         signed.set("changes", changes);
         return client.sendJson("POST", folder.namespaceApiPath() + "/gray", check.headers(), signed);
+    }
+
+    JsonNode sendRollout(ApiClient client, ObjectNode planned, ForceOption check) throws InterruptedException {
+        planned.set("changes", changes);
+        return client.sendJson("POST", folder.namespaceApiPath() + "/rollouts", check.headers(), planned);
     }
 
     JsonNode send(ApiClient client, ObjectNode signed, ForceOption check) throws InterruptedException {
@@ -66,7 +76,11 @@ public final class BulkKeyRequest {
     public static String outcome(JsonNode response) {
         String namespace = response.path("namespace").asText();
         int changed = response.path("changed").asInt();
-        if (response.has("gray")) {
+        if (response.has("rollout")) {
+            String rollout = response.path("rollout").asText();
+            return namespace + " rollout " + rollout + " created; follow it with: latchkey rollout status " + namespace
+                    + " " + rollout + " --follow";
+        } else if (response.has("gray")) {
             String gray = response.path("gray").asText();
             return namespace + " gray release " + gray
                     + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;

@@ -44,6 +44,10 @@ final class DeliveryWait {
                     + " if the change is still unconfirmed after TIME, or if no instance has confirmed it.")
     private boolean strict;
 
+    boolean isRequested() {
+        return timeout != null;
+    }
+
     boolean isStrictWithoutWait() {
         return strict && timeout == null;
     }

@@ -48,7 +48,9 @@ public final class DraftsCommand extends CommandGroup {
                 "  latchkey drafts save orders/app.yaml -f app.yaml",
                 "  latchkey drafts save orders/old --delete",
                 "  latchkey drafts save orders/pool.max 50 --if-version 1  only if the draft is at version 1",
-                "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release"
+                "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release",
+                "  latchkey drafts save orders/pool.max 50 --steps 1,all   publish it as a rollout",
+                "  latchkey drafts save orders/pool.max 50 --at 8h         publish it at a time"
             })
     static final class SaveDraft extends ApiCommand {
         @Mixin
@@ -59,6 +61,9 @@ public final class DraftsCommand extends CommandGroup {
 
         @Mixin
         private final AudienceOptions first = new AudienceOptions();
+
+        @Mixin
+        private final RolloutPlanOptions plan = new RolloutPlanOptions();
 
         @Override
         protected CommandResult execute() throws InterruptedException {
@@ -80,6 +85,13 @@ public final class DraftsCommand extends CommandGroup {
             String audience = first.areGiven() ? first.addTo(ApiClient.object()).toString() : "";
             String query =
                     (deletion ? "&deletion" : "") + (audience.isEmpty() ? "" : "&first=" + KeyName.encode(audience));
+            if (plan.areGiven() && first.areGiven()) {
+                throw usageError("a draft cannot have both gray release rules and --steps or --at");
+            } else if (plan.areGiven()) {
+                query += "&plan="
+                        + KeyName.encode(
+                                plan.addTo(ApiClient.object(), List.of()).toString());
+            }
             return query.replaceFirst("&", "?");
         }
     }
@@ -93,7 +105,10 @@ public final class DraftsCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts");
             Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
-                    .with("GRAY RULE", draft -> ListGrayCommand.audience(draft.path("first")))
+                    .with(
+                            "GRAY RULE",
+                            draft -> ListGrayCommand.audience(draft.path("first"))
+                                    + RolloutReport.plan(draft.path("plan")))
                     .with("STATE", ListDrafts::state);
             return new CommandResult(answer, table.rows(answer.path("drafts")));
         }
@@ -148,11 +163,15 @@ public final class DraftsCommand extends CommandGroup {
 
         private static List<String> difference(JsonNode draft) {
             String key = draft.path("key").asText();
-            return ValueFormatter.diff(
+            List<String> lines = new ArrayList<>(ValueFormatter.diff(
                     key + " version " + draft.path("live").asText(),
                     draft.path("before"),
                     key + " draft " + draft.path("version").asText(),
-                    draft.path("after"));
+                    draft.path("after")));
+            if (draft.has("plan")) { // An approval covers the plan, so the reviewer must see it.
+                lines.add("plan: " + RolloutReport.plan(draft.path("plan")));
+            }
+            return lines;
         }
     }
 
@@ -195,7 +214,7 @@ public final class DraftsCommand extends CommandGroup {
             description = {
                 "Publish drafts atomically as one release.",
                 "Drafts with a gray rule start a gray release instead; 'latchkey gray promote' publishes it to all"
-                        + " instances."
+                        + " instances. Drafts saved with --steps or --at start or schedule a rollout."
             },
             footer = {
                 "  latchkey drafts publish orders -m 'Black Friday'  all drafts",

@@ -44,6 +44,10 @@ final class PlannedChange {
     @Option(names = "--delete", description = "Delete the key instead of setting a value.")
     private boolean delete;
 
+    boolean isFromStandardInput() {
+        return value == null && !delete && (file == null || file.toString().equals("-"));
+    }
+
     KeyName key() {
         return KeyName.parse(key);
     }

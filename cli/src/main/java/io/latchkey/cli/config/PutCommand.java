@@ -7,6 +7,7 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey put jvm/flags -- -mx512m               a value that starts with -",
             "  kubectl get cm app -o yaml | latchkey put orders/app.yaml",
             "  latchkey put orders/pool.max 40 --wait 10s      wait until all instances have applied it",
+            "  latchkey put orders/pool.max 40 --at 8h         publish it in eight hours",
             "  latchkey put orders/pool.max 40 --if-version 3  only if the current version is 3",
             "  latchkey put orders/pool.max 40 --if-version 0  only if the key does not exist"
         })
@@ -66,6 +68,13 @@ public final class PutCommand extends ApiCommand {
             description = "Bypass review. Requires --comment and the administer permission on the namespace.")
     private boolean override;
 
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            converter = RolloutPlanOptions.TimeConverter.class,
+            description = RolloutPlanOptions.AT_HELP)
+    private @Nullable Instant at;
+
     @Override
     protected CommandResult execute() throws InterruptedException {
         if (value != null && !files.isEmpty()) {
@@ -74,13 +83,16 @@ public final class PutCommand extends ApiCommand {
         if (delivery.isStrictWithoutWait()) {
             throw usageError("--strict requires --wait");
         }
+        if (at != null && delivery.isRequested()) {
+            throw usageError("--at cannot be combined with --wait");
+        }
         if (files.size() > 1 || (!files.isEmpty() && isFolder())) {
             return putAll();
         }
         Path file = files.isEmpty() ? null : files.get(0);
         KeyName name = KeyName.parse(key);
-        if (override) {
-            return putBypassingReview(name, file);
+        if (override || at != null) {
+            return putAsRelease(name, file);
         }
         byte[] bytes = bytes(file);
         Map<String, String> headers = new TreeMap<>(signature.headers());
@@ -111,12 +123,15 @@ public final class PutCommand extends ApiCommand {
         return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
     }
 
-    private CommandResult putBypassingReview(KeyName name, @Nullable Path file) throws InterruptedException {
-        if (signature.ifVersion != null) {
+    private CommandResult putAsRelease(KeyName name, @Nullable Path file) throws InterruptedException {
+        if (override && signature.ifVersion != null) {
             throw usageError("--override cannot be combined with --if-version");
         }
         BulkKeyRequest release = new BulkKeyRequest(new KeyName(name.namespace(), ""));
         release.put(name.key(), bytes(file));
+        if (signature.ifVersion != null) {
+            release.requireVersion(signature.ifVersion);
+        }
         return send(release);
     }
 
@@ -134,6 +149,15 @@ public final class PutCommand extends ApiCommand {
     }
 
     private CommandResult send(BulkKeyRequest release) throws InterruptedException {
+        if (at != null) {
+            JsonNode scheduled =
+                    release.sendRollout(client(), signature.body(override).put("at", at.toString()), check);
+            ForceOption.printWarnings(scheduled, this::printNote);
+            return new CommandResult(
+                    scheduled,
+                    RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
+                            + RolloutReport.arguments(scheduled));
+        }
         JsonNode answer = release.send(client(), signature.body(override), check);
         ForceOption.printWarnings(answer, this::printNote);
         print(new CommandResult(answer, BulkKeyRequest.outcome(answer)));

@@ -19,6 +19,12 @@ public final class ExitCode {
     public static final int LOST = 7;
     /** {@code access explain} found that access is denied. */
     public static final int NOT_ALLOWED = 8;
+
+    /** The rollout was rolled back, aborted, superseded or cancelled. */
+    public static final int ROLLOUT_ENDED = 9;
+
+    /** The rollout is paused and needs a decision. */
+    public static final int ROLLOUT_PAUSED = 10;
     /** The shell's exit code for Ctrl-C. */
     public static final int INTERRUPTED = 130;
 

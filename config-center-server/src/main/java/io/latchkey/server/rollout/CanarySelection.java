@@ -70,7 +70,7 @@ record CanarySelection(GrayTargeting audience, List<String> canaries) {
         for (Evidence.Instance each : connected) {
             if (each.report().selected()) {
                 earlier.add(each.name());
-                perApplication.merge(each.report().application(), 1, Integer::sum);
+                perApplication.merge(each.report().group(), 1, Integer::sum);
             } else if (!each.name().isBlank()) {
                 candidates.add(each);
             }
@@ -81,7 +81,7 @@ record CanarySelection(GrayTargeting audience, List<String> canaries) {
                         .thenComparingLong(Evidence.Instance::forMs));
         Map<String, Integer> rank = new HashMap<>();
         candidates.forEach(
-                each -> rank.put(each.name(), perApplication.merge(each.report().application(), 1, Integer::sum)));
+                each -> rank.put(each.name(), perApplication.merge(each.report().group(), 1, Integer::sum)));
         candidates.sort(
                 Comparator.comparing((Evidence.Instance each) -> !each.report().observable())
                         .thenComparing(each -> rank.getOrDefault(each.name(), 0)));

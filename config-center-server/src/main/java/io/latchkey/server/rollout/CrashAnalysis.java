@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Decides whether the canaries crash more often than the other instances, which are the control group. */
 final class CrashAnalysis {
     /** A problem matters once it affects one in this many canaries of an application. */
-    private static final int CANARIES_PER_PROBLEM = 10;
+    static final int CANARIES_PER_PROBLEM = 10;
 
     private static final double SIGNIFICANCE = 0.01;
 
@@ -39,7 +39,7 @@ final class CrashAnalysis {
                 instances.stream().filter(each -> each.report().observable()).toList();
         List<List<Evidence.Instance>> groups = new ArrayList<>(List.of(observable));
         groups.addAll(observable.stream()
-                .collect(Collectors.groupingBy(each -> each.report().application(), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(each -> each.report().group(), TreeMap::new, Collectors.toList()))
                 .values());
         return groups;
     }

@@ -9,13 +9,18 @@ import org.jspecify.annotations.Nullable;
  * @param settled whether a grace period has elapsed since the last cluster fault
  * @param waitedOut whether a grace period has elapsed since the rollout's latest transition
  * @param hold the running hold, or null if there is none or a cluster fault has interrupted it
+ * @param repeatedExits the exits of canaries that started or were selected after the step began. A deployment replaces
+ *     each process once, whereas a harmful value also stops the replacements
+ * @param controlExits the exits of other instances during the step
  */
 record Evidence(
         List<Instance> instances,
         boolean settled,
         boolean waitedOut,
-        @Nullable Hold hold) {
-    static final Evidence NONE = new Evidence(List.of(), false, false, null);
+        @Nullable Hold hold,
+        int repeatedExits,
+        int controlExits) {
+    static final Evidence NONE = new Evidence(List.of(), false, false, null, 0, 0);
 
     enum Presence {
         CONNECTED,
@@ -52,11 +57,11 @@ record Evidence(
         }
     }
 
-    /**
-     * @param witnesses the instances that used the values when the hold started
-     * @param kept how many of them have run with the values ever since
-     */
-    record Hold(long elapsedMs, int witnesses, int kept) {}
+    /** @param witnesses the instances that used the values when the hold started */
+    record Hold(long elapsedMs, List<Witness> witnesses) {}
+
+    /** @param kept whether it has run with the values throughout the hold */
+    record Witness(String group, boolean kept) {}
 
     Evidence {
         instances = List.copyOf(instances);

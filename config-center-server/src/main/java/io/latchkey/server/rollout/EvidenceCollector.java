@@ -1,11 +1,11 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.delivery.SubscriberPresence;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -35,8 +35,13 @@ final class EvidenceCollector {
     private long observedMs;
     private long transitionMs;
 
-    /** The process number of each witness of the running hold; null if there is no valid hold. */
-    private @Nullable Map<String, Integer> witnesses;
+    private int repeatedExits;
+    private int controlExits;
+
+    /** The witnesses of the running hold; null if there is no valid hold. */
+    private @Nullable List<WitnessProcess> witnesses;
+
+    private record WitnessProcess(Track track, int process) {}
 
     /** @param graceMs how long an instance may be disconnected before it counts as crashed */
     EvidenceCollector(long graceMs) {
@@ -52,8 +57,11 @@ final class EvidenceCollector {
     Evidence observe(Rollout rollout, List<InstanceReport> reports, long nowMs, long faultMs) {
         boolean first = eventCount == 0;
         boolean settled = nowMs - faultMs >= graceMs;
-        if (rollout.step() != step) {
+        boolean newStep = rollout.step() != step;
+        if (newStep) {
             step = rollout.step();
+            repeatedExits = 0;
+            controlExits = 0;
             tracks.values().forEach(Track::resetCounts);
         }
         Map<String, InstanceReport> byName = new HashMap<>();
@@ -61,11 +69,14 @@ final class EvidenceCollector {
         Set<String> exposed = Set.copyOf(rollout.canaries().exposed());
         for (String name : exposed) {
             InstanceReport report = byName.getOrDefault(name, InstanceReport.unknown(name));
-            tracks.computeIfAbsent(name, absent -> Track.ofEarlierCanary(report, nowMs));
+            tracks.computeIfAbsent(name, absent -> new Track(report, nowMs).resumed(nowMs));
         }
         reports.forEach(report -> tracks.computeIfAbsent(report.name(), absent -> new Track(report, nowMs)));
-        tracks.forEach((name, track) -> track.update(byName.get(name), nowMs, graceMs, settled && !first));
+        tracks.forEach((name, track) -> track.update(byName.get(name), nowMs, settled && !first));
         tracks.keySet().removeIf(name -> !byName.containsKey(name) && !exposed.contains(name));
+        if (newStep) {
+            tracks.values().forEach(track -> track.original = track.isRunning() && track.report.selected());
+        }
 
         if (rollout.eventCount() != eventCount) {
             eventCount = rollout.eventCount();
@@ -81,36 +92,39 @@ final class EvidenceCollector {
         long cutoffMs =
                 transitionMs + (rollout.isHolding() ? rollout.spec().plan().holdMs() : graceMs);
         List<Evidence.Instance> instances = tracks.values().stream()
-                .map(track -> track.evidence(nowMs, cutoffMs, timeoutMs))
+                .map(track -> track.evidence(nowMs, cutoffMs))
                 .toList();
-        return new Evidence(instances, settled, nowMs - transitionMs >= graceMs, hold(instances, nowMs));
+        return new Evidence(
+                instances,
+                settled,
+                nowMs - transitionMs >= graceMs,
+                hold(nowMs, cutoffMs),
+                repeatedExits,
+                controlExits);
     }
 
-    private Map<String, Integer> currentWitnesses() {
-        Map<String, Integer> found = new HashMap<>();
-        tracks.forEach((name, track) -> {
-            if (track.report.observable() && track.report.status() == InstanceReport.Status.APPLIED) {
-                found.put(name, track.process);
-            }
-        });
-        return found;
+    private List<WitnessProcess> currentWitnesses() {
+        return tracks.values().stream()
+                .filter(track -> track.report.observable() && track.report.status() == InstanceReport.Status.APPLIED)
+                .map(track -> new WitnessProcess(track, track.process))
+                .toList();
     }
 
-    private Evidence.@Nullable Hold hold(List<Evidence.Instance> instances, long nowMs) {
-        Map<String, Integer> atStart = witnesses;
-        if (atStart == null) {
+    private Evidence.@Nullable Hold hold(long nowMs, long cutoffMs) {
+        if (witnesses == null) {
             return null;
         }
-        long kept = instances.stream()
-                .filter(each -> each.isWitness() || each.undecided())
-                .filter(each -> Objects.equals(
-                        atStart.get(each.name()), Objects.requireNonNull(tracks.get(each.name())).process))
-                .count();
-        return new Evidence.Hold(nowMs - transitionMs, atStart.size(), (int) kept);
+        List<Evidence.Witness> all = new ArrayList<>();
+        for (WitnessProcess witness : witnesses) {
+            Evidence.Instance now = witness.track().evidence(nowMs, cutoffMs);
+            boolean kept = witness.track().process == witness.process() && (now.isWitness() || now.undecided());
+            all.add(new Evidence.Witness(now.report().group(), kept));
+        }
+        return new Evidence.Hold(nowMs - transitionMs, all);
     }
 
     /** The history of one instance name, across the processes that have used it. */
-    private static final class Track {
+    private final class Track {
         private InstanceReport report;
         private Evidence.Presence presence = Evidence.Presence.LEFT;
         private long sinceMs;
@@ -133,6 +147,9 @@ final class EvidenceCollector {
         /** Whether the process was selected when it was last connected. */
         private boolean canary;
 
+        /** Whether the process was a canary when the step began. */
+        private boolean original;
+
         private final ExitCounts asCanary = new ExitCounts();
         private final ExitCounts asControl = new ExitCounts();
 
@@ -141,13 +158,12 @@ final class EvidenceCollector {
             this.sinceMs = nowMs;
         }
 
-        /** Starts the track of an instance that received the values before this server became the leader. */
-        static Track ofEarlierCanary(InstanceReport report, long nowMs) {
-            Track track = new Track(report, nowMs);
+        /** Marks the instance as one that may have received the values before this server became the leader. */
+        Track resumed(long nowMs) {
             if (!report.isConnected()) {
-                track.start(report.clients().keySet(), nowMs);
+                start(report.clients().keySet(), nowMs);
             }
-            return track;
+            return this;
         }
 
         void resetCounts() {
@@ -163,7 +179,7 @@ final class EvidenceCollector {
          * @param now null if no server has a record of the instance
          * @param reliable whether no cluster fault is recent
          */
-        void update(@Nullable InstanceReport now, long nowMs, long graceMs, boolean reliable) {
+        void update(@Nullable InstanceReport now, long nowMs, boolean reliable) {
             report = now != null
                     ? now
                     : new InstanceReport(
@@ -176,7 +192,7 @@ final class EvidenceCollector {
                             "",
                             Map.of());
             if (isRunning()) {
-                follow(nowMs, graceMs, reliable);
+                follow(nowMs, reliable);
             }
             if (!isRunning()) {
                 Set<Long> connected = clientsThat(id -> presenceOf(id) == SubscriberPresence.CONNECTED);
@@ -184,7 +200,7 @@ final class EvidenceCollector {
                 Set<Long> next = connected.isEmpty() && reliable ? clientsThat(id -> !seen.contains(id)) : connected;
                 if (!next.isEmpty()) {
                     start(next, nowMs);
-                    follow(nowMs, graceMs, reliable);
+                    follow(nowMs, reliable);
                 }
             }
             if (presence != Evidence.Presence.LOST) {
@@ -212,7 +228,7 @@ final class EvidenceCollector {
             presence = Evidence.Presence.CONNECTED;
         }
 
-        private void follow(long nowMs, long graceMs, boolean reliable) {
+        private void follow(long nowMs, boolean reliable) {
             if (clients.stream().anyMatch(id -> presenceOf(id) == SubscriberPresence.CONNECTED)) {
                 presence = Evidence.Presence.CONNECTED;
                 canary = report.selected();
@@ -236,13 +252,16 @@ final class EvidenceCollector {
         private void end(Evidence.Presence how, long nowMs) {
             if (report.observable() && !clients.isEmpty()) {
                 (canary ? asCanary : asControl).add(how == Evidence.Presence.CRASHED);
+                repeatedExits += canary && !original ? 1 : 0;
+                controlExits += canary ? 0 : 1;
             }
             presence = how;
+            original = false;
             sinceMs = nowMs;
             process++;
         }
 
-        Evidence.Instance evidence(long nowMs, long cutoffMs, long timeoutMs) {
+        Evidence.Instance evidence(long nowMs, long cutoffMs) {
             boolean lost = presence == Evidence.Presence.LOST;
             long awaitedSinceMs = !report.observable() ? NEVER : lost && canary ? sinceMs : pendingSinceMs;
             boolean awaited = awaitedSinceMs != NEVER;

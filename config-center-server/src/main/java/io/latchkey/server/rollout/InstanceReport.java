@@ -58,6 +58,11 @@ record InstanceReport(
         return new InstanceReport(name, "", true, true, Status.OFFLINE, "", "", Map.of());
     }
 
+    /** Returns its application, or an empty string if it has none, in which case clients send the instance name. */
+    String group() {
+        return application.equals(name) ? "" : application;
+    }
+
     boolean isConnected() {
         return clients.containsValue(SubscriberPresence.CONNECTED);
     }

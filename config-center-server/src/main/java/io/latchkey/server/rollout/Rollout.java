@@ -11,7 +11,6 @@ import java.util.List;
  * @param number the sequence number within the namespace
  * @param gray the number of its gray release, or 0 if it has not had one
  * @param release the number of the release that completed it, or 0
- * @param restarts how often the canaries of the current step had to be replaced
  * @param events the latest transitions, oldest first; never empty
  * @param eventCount the number of all transitions
  */
@@ -21,7 +20,6 @@ record Rollout(
         RolloutSpec spec,
         int gray,
         int release,
-        int restarts,
         Canaries canaries,
         List<RolloutEvent> events,
         int eventCount) {
@@ -37,8 +35,7 @@ record Rollout(
         RolloutEvent first = at == null
                 ? RolloutEvent.of(RolloutEvent.Type.STARTED, nowMs, 0, "started")
                 : RolloutEvent.of(RolloutEvent.Type.SCHEDULED, nowMs, 0, "scheduled for " + at);
-        return new Rollout(
-                namespace, number, spec, 0, 0, 0, Canaries.NONE, List.of(first.withAuthor(spec.author())), 1);
+        return new Rollout(namespace, number, spec, 0, 0, Canaries.NONE, List.of(first.withAuthor(spec.author())), 1);
     }
 
     RolloutEvent latest() {
@@ -71,32 +68,19 @@ record Rollout(
         List<RolloutEvent> all = new ArrayList<>(events);
         all.add(event);
         Canaries next = event.type() == RolloutEvent.Type.COMPLETED ? Canaries.NONE : canaries;
-        return new Rollout(
-                namespace,
-                number,
-                spec,
-                gray,
-                release,
-                event.step() == step() ? restarts : 0,
-                next,
-                all,
-                eventCount + 1);
+        return new Rollout(namespace, number, spec, gray, release, next, all, eventCount + 1);
     }
 
     Rollout withCanaries(Canaries next) {
-        return new Rollout(namespace, number, spec, gray, release, restarts, next, events, eventCount);
-    }
-
-    Rollout withRestart() {
-        return new Rollout(namespace, number, spec, gray, release, restarts + 1, canaries, events, eventCount);
+        return new Rollout(namespace, number, spec, gray, release, next, events, eventCount);
     }
 
     Rollout withGray(int grayNumber) {
-        return new Rollout(namespace, number, spec, grayNumber, release, restarts, canaries, events, eventCount);
+        return new Rollout(namespace, number, spec, grayNumber, release, canaries, events, eventCount);
     }
 
     Rollout withRelease(int releaseNumber) {
-        return new Rollout(namespace, number, spec, gray, releaseNumber, restarts, canaries, events, eventCount);
+        return new Rollout(namespace, number, spec, gray, releaseNumber, canaries, events, eventCount);
     }
 
     List<ConfigKey> keys() {

@@ -6,6 +6,7 @@ import io.latchkey.server.rollout.RolloutEvent.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,11 @@ final class RolloutPolicy {
     /** A scheduled change may be unwelcome after its maintenance window. */
     static final long LATE_MS_MAX = 10 * 60_000;
 
-    /** The number of times that a step may lose its canaries before the rollout pauses. */
-    private static final int RESTARTS_MAX = 3;
+    /** This many replacements that exit too, while no other instance does, are attributed to the values. */
+    private static final int REPEATED_EXITS_OF_HARM = 2;
 
-    /** The same if other instances exit too, as in a deployment. */
-    private static final int RESTARTS_MAX_IN_CHURN = 10;
+    /** If other instances exit too, or there are none, this many pause a step with few canaries. */
+    private static final int REPEATED_EXITS_OF_PAUSE = 3;
 
     private final Rollout rollout;
     private final RolloutPlan plan;
@@ -119,7 +120,7 @@ final class RolloutPolicy {
                         || each.report().status() == InstanceReport.Status.UNHEALTHY)
                 .toList();
         List<Evidence.Instance> crashed = CrashAnalysis.harmed(judged);
-        Type type = plan.pauseOnHarm() ? Type.PAUSED : Type.ROLLED_BACK;
+        Type type = harmType();
         RolloutEvent event;
         if (!rejecting.isEmpty()) {
             InstanceReport first = rejecting.get(0).report();
@@ -137,13 +138,17 @@ final class RolloutPolicy {
                 Stream.concat(rejecting.stream(), crashed.stream()).distinct().toList());
     }
 
+    private Type harmType() {
+        return plan.pauseOnHarm() ? Type.PAUSED : Type.ROLLED_BACK;
+    }
+
     private @Nullable Decision beforeHold(GrayTargeting audience) {
-        if (mustWait(audience)) {
+        if (judged.stream().anyMatch(Evidence.Instance::undecided)) {
             return null;
-        }
-        CanarySelection replacements = replacements(audience);
-        if (replacements != null) {
-            return restart(replacements);
+        } else if (2 * connectedCanaries()
+                        < currentStep().target(evidence.connected().size())
+                && replacements(audience) != null) {
+            return restart(audience);
         }
         List<String> witnesses = names(evidence.instances().stream()
                 .filter(Evidence.Instance::isWitness)
@@ -160,39 +165,38 @@ final class RolloutPolicy {
         Evidence.Hold hold = evidence.hold();
         if (hold == null) {
             return transition(event(Type.HOLD_RESTARTED, "a server failed, restarted or stalled"));
-        } else if (mustWait(audience)) {
+        } else if (judged.stream().anyMatch(Evidence.Instance::undecided)) {
             return null;
-        } else if (hold.kept() == 0 || 2 * hold.kept() < hold.witnesses()) {
-            return restart(replacements(audience));
         }
-        return hold.elapsedMs() >= plan.holdMs() && evidence.settled() ? advance(audience) : null;
+        long kept = hold.witnesses().stream().filter(Evidence.Witness::kept).count();
+        boolean elapsed = hold.elapsedMs() >= plan.holdMs() && evidence.settled();
+        if (kept == 0 || 2 * kept < hold.witnesses().size() || (elapsed && isEroded(hold))) {
+            return restart(audience);
+        }
+        return elapsed ? advance(audience) : null;
     }
 
-    /** Returns whether a canary's fate is still open, or one that is needed may be restarting. */
-    private boolean mustWait(GrayTargeting audience) {
-        return judged.stream().anyMatch(Evidence.Instance::undecided)
-                || (isDepleted(audience)
-                        && judged.stream()
-                                .anyMatch(each -> each.report().selected()
-                                        && each.presence() == Evidence.Presence.LEFT
-                                        && each.forMs() < seen.graceMs()));
+    /** Returns whether an application lost enough canaries to matter. An exit can look clean although a value caused it. */
+    private static boolean isEroded(Evidence.Hold hold) {
+        return hold.witnesses().stream().collect(Collectors.groupingBy(Evidence.Witness::group)).values().stream()
+                .anyMatch(group ->
+                        group.stream().filter(each -> !each.kept()).count() * CrashAnalysis.CANARIES_PER_PROBLEM
+                                >= group.size());
     }
 
     private RolloutStep currentStep() {
         return plan.steps().get(rollout.step() - 1);
     }
 
-    private boolean isDepleted(GrayTargeting audience) {
-        List<Evidence.Instance> connected = evidence.connected();
-        long canaries =
-                connected.stream().filter(each -> each.report().selected()).count();
-        return CanarySelection.isByName(audience)
-                && 2 * canaries < currentStep().target(connected.size());
+    private long connectedCanaries() {
+        return evidence.connected().stream()
+                .filter(each -> each.report().selected())
+                .count();
     }
 
-    /** Returns null unless the step has lost most of its canaries and others are available. */
+    /** Returns null unless the step lacks canaries and others are available. */
     private @Nullable CanarySelection replacements(GrayTargeting audience) {
-        CanarySelection selection = isDepleted(audience) ? select(audience, currentStep()) : null;
+        CanarySelection selection = CanarySelection.isByName(audience) ? select(audience, currentStep()) : null;
         return selection == null || selection.audience().equals(audience) ? null : selection;
     }
 
@@ -201,18 +205,33 @@ final class RolloutPolicy {
                 audience, step, evidence.connected(), Objects.hash(rollout.namespace(), rollout.number()));
     }
 
-    private Decision restart(@Nullable CanarySelection replacements) {
-        boolean churn = judged.stream().anyMatch(each -> !each.report().selected() && each.exits() > 0);
-        if (rollout.restarts() + 1 >= (churn ? RESTARTS_MAX_IN_CHURN : RESTARTS_MAX)) {
+    /** Restarts the step after canaries have exited. Returns null while one of them may still be restarting. */
+    private @Nullable Decision restart(GrayTargeting audience) {
+        List<Evidence.Instance> exited = judged.stream()
+                .filter(each -> each.report().selected() && each.exits() > 0)
+                .toList();
+        boolean quietControls = evidence.controlExits() == 0
+                && evidence.connected().stream()
+                        .anyMatch(each ->
+                                each.report().observable() && !each.report().selected());
+        if (quietControls && evidence.repeatedExits() >= REPEATED_EXITS_OF_HARM && !exited.isEmpty()) {
+            return blame(
+                    event(harmType(), describe(exited) + " exited after receiving the values")
+                            .withCause(Cause.CRASHED),
+                    exited);
+        } else if (evidence.repeatedExits() >= Math.max(REPEATED_EXITS_OF_PAUSE, 2 * connectedCanaries())) {
             return pause("the canaries keep exiting before the hold ends", List.of());
         }
-        Rollout restarted = rollout.withRestart();
+        CanarySelection replacements = replacements(audience);
         if (replacements == null) {
-            return new Decision(restarted.after(event(Type.HOLD_RESTARTED, "most canaries restarted or exited")));
+            return transition(event(Type.HOLD_RESTARTED, "canaries restarted or exited"));
+        } else if (exited.stream()
+                .anyMatch(each -> each.presence() == Evidence.Presence.LEFT && each.forMs() < seen.graceMs())) {
+            return null;
         }
-        RolloutEvent event = event(Type.HOLD_RESTARTED, "most canaries exited, so others were selected")
+        RolloutEvent event = event(Type.HOLD_RESTARTED, "replacement canaries were selected")
                 .withInstances(replacements.canaries(), evidence.connected().size());
-        return expose(restarted.after(event), replacements);
+        return expose(rollout.after(event), replacements);
     }
 
     private Decision advance(GrayTargeting audience) {

@@ -128,7 +128,6 @@ record RolloutStore(DataTree tree, String namespace) {
                 .put("approved", spec.approved())
                 .put("gray", rollout.gray())
                 .put("release", rollout.release())
-                .put("restarts", rollout.restarts())
                 .put("exposed", new JsonArray(canaries.exposed()))
                 .put("crashed", new JsonArray(canaries.crashed()))
                 .put("suspects", new JsonArray(canaries.suspects()))
@@ -160,7 +159,6 @@ record RolloutStore(DataTree tree, String namespace) {
                 spec,
                 json.getInteger("gray"),
                 json.getInteger("release"),
-                json.getInteger("restarts"),
                 canaries,
                 objects(json, "events").map(RolloutEvent::parse).toList(),
                 json.getInteger("eventCount"));

@@ -238,8 +238,8 @@ class RolloutApiTest extends AuthenticatedServerTestBase {
     void restoring_a_deleted_namespace_does_not_restore_the_values_of_its_rollout() throws Exception {
         ok(put(API + "gone", new JsonObject(), admin));
         ok(start("gone", "'steps': ['1']"));
-        ok(server.delete(API + "gone?withSettings", "Authorization", admin));
-        ok(put(API + "gone?withSettings", new JsonObject(), admin));
+        ok(server.delete(API + "gone?withSettings=true", "Authorization", admin));
+        ok(put(API + "gone?withSettings=true", new JsonObject(), admin));
         assertThat(objects(read("gone/gray"), "gray")).isEmpty();
         awaitState("gone/rollouts/1", "aborted");
     }

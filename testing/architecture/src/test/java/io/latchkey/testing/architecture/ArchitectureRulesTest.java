@@ -452,7 +452,7 @@ class ArchitectureRulesTest {
             .that()
             .resideInAPackage(COMMANDS)
             .and()
-            .haveNameNotMatching(".*\\.(Elect|Audit|Backup)Command")
+            .haveNameNotMatching(".*\\.((Elect|Audit|Backup)Command|RolloutPlanOptions.TimeConverter)")
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

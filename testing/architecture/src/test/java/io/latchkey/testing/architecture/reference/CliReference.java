@@ -28,17 +28,21 @@ final class CliReference {
     /** An option that this many commands share is described once. */
     private static final int COMMON = 20;
 
-    private static final Map<Integer, String> EXIT_CODES = Map.of(
-            ExitCode.OK, "Success.",
-            ExitCode.FAILED, "The server rejected the request, or a local error occurred.",
-            ExitCode.USAGE, "Usage error.",
-            ExitCode.NOT_FOUND, "The namespace, key, version or other object does not exist.",
-            ExitCode.CONFLICT, "Conflict, such as a version mismatch or a concurrent update.",
-            ExitCode.UNAVAILABLE, "No server is reachable, or the cluster has no leader.",
-            ExitCode.NOT_GRANTED, "The lock was not acquired.",
-            ExitCode.LOST, "The lock or leadership was lost while the command ran.",
-            ExitCode.NOT_ALLOWED, "`access explain`: access is denied. `access status`: anonymous access is allowed.",
-            ExitCode.INTERRUPTED, "Interrupted.");
+    private static final Map<Integer, String> EXIT_CODES = Map.ofEntries(
+            Map.entry(ExitCode.OK, "Success."),
+            Map.entry(ExitCode.FAILED, "The server rejected the request, or a local error occurred."),
+            Map.entry(ExitCode.USAGE, "Usage error."),
+            Map.entry(ExitCode.NOT_FOUND, "The namespace, key, version or other object does not exist."),
+            Map.entry(ExitCode.CONFLICT, "Conflict, such as a version mismatch or a concurrent update."),
+            Map.entry(ExitCode.UNAVAILABLE, "No server is reachable, or the cluster has no leader."),
+            Map.entry(ExitCode.NOT_GRANTED, "The lock was not acquired."),
+            Map.entry(ExitCode.LOST, "The lock or leadership was lost while the command ran."),
+            Map.entry(
+                    ExitCode.NOT_ALLOWED,
+                    "`access explain`: access is denied. `access status`: anonymous access is allowed."),
+            Map.entry(ExitCode.ROLLOUT_ENDED, "The rollout was rolled back, aborted, superseded or cancelled."),
+            Map.entry(ExitCode.ROLLOUT_PAUSED, "The rollout is paused."),
+            Map.entry(ExitCode.INTERRUPTED, "Interrupted."));
 
     private CliReference() {}
 

@@ -1,0 +1,305 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandGroup;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rollout",
+        description = "Publish a change in steps, with automatic rollback.",
+        subcommands = {
+            RolloutCommand.Start.class,
+            RolloutCommand.Status.class,
+            RolloutCommand.ListRollouts.class,
+            RolloutCommand.Pause.class,
+            RolloutCommand.Resume.class,
+            RolloutCommand.Abort.class
+        },
+        footer = {
+            "  latchkey rollout start orders/pool.max 50 --steps 1,25%%,all --hold 5m",
+            "  latchkey rollout status orders",
+            "  latchkey rollout abort orders     revert to the published values"
+        })
+public final class RolloutCommand extends CommandGroup {
+    private static final String OUTCOME_CODES = "Exit codes: 0 completed or in progress, 9 ended without completing,"
+            + " 10 paused, 1 failure, 2 usage error, 3 not found, 4 conflict, 5 no server reachable.";
+
+    private static String path(String namespace) {
+        return KeyName.parsePrefix(namespace).namespaceApiPath() + "/rollouts";
+    }
+
+    /** Identifies a rollout. */
+    private static final class Target {
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "NUMBER",
+                description = "Rollout number. Default: the one in progress, otherwise the newest.")
+        private @Nullable Integer number;
+
+        String apiPath(ApiClient client) throws InterruptedException {
+            if (number != null) {
+                return path(namespace) + "/" + number;
+            }
+            JsonNode all =
+                    client.get(path(namespace) + "?consistency=linearizable").path("rollouts");
+            if (all.isEmpty()) {
+                throw new CliException(ExitCode.NOT_FOUND, "namespace '" + namespace + "' has no rollouts");
+            }
+            JsonNode chosen = all.valueStream()
+                    .filter(each -> each.path("active").asBoolean() && each.has("gray"))
+                    .findFirst()
+                    .orElse(all.get(0));
+            return path(namespace) + "/" + chosen.path("number").asText();
+        }
+    }
+
+    /** A command that can print a rollout's progress until it pauses or ends. */
+    private abstract static class Following extends ApiCommand {
+        private static final long POLL_MS = 500;
+
+        /** The rollout survives an outage, so the command outlasts one too. */
+        private static final long OUTAGE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+        /** How long to wait for the instances to confirm a rollback before naming them. */
+        private static final int CONFIRMATION_POLLS = 6;
+
+        final CommandResult report(JsonNode first, boolean follow) throws InterruptedException {
+            JsonNode rollout = first;
+            RolloutReport report = new RolloutReport();
+            PrintWriter out = humanOutput();
+            out.println(RolloutReport.heading(rollout));
+            report.progress(rollout).forEach(out::println);
+            out.flush();
+            if (rollout.path("active").asBoolean()) {
+                RolloutReport.blindSpots(rollout).forEach(this::printNote);
+            }
+            while (follow && rollout.path("active").asBoolean() && !rollout.has("outcome")) {
+                rollout = poll(rollout);
+                report.progress(rollout).forEach(out::println);
+                out.flush();
+            }
+            for (int i = 0;
+                    follow
+                            && i < CONFIRMATION_POLLS
+                            && !rollout.path("mayStillHaveValue").isEmpty();
+                    i++) {
+                rollout = poll(rollout);
+            }
+            List<String> lines = new ArrayList<>(RolloutReport.current(rollout));
+            lines.addAll(RolloutReport.advice(rollout));
+            return new CommandResult(rollout, lines).with(RolloutReport.exitCode(rollout));
+        }
+
+        private JsonNode poll(JsonNode rollout) throws InterruptedException {
+            String path = path(rollout.path("namespace").asText()) + "/"
+                    + rollout.path("number").asText() + "?consistency=linearizable";
+            long start = System.nanoTime();
+            while (true) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+                try {
+                    return client().get(path);
+                } catch (CliException e) {
+                    if (e.exitCode() != ExitCode.UNAVAILABLE) {
+                        throw e;
+                    } else if (System.nanoTime() - start > OUTAGE_NANOS) {
+                        throw new CliException(
+                                e.exitCode(),
+                                e.getMessage()
+                                        + ". The rollout continues when the cluster recovers; run 'latchkey rollout"
+                                        + " status " + RolloutReport.arguments(rollout) + " --follow'");
+                    }
+                }
+            }
+        }
+    }
+
+    @Command(
+            name = "start",
+            description = {
+                "Start a rollout and print its progress until it ends or pauses.",
+                "The servers run the rollout, so it continues if this command exits. The default steps are 1,25%%,all."
+            },
+            footer = {
+                "  latchkey rollout start orders/pool.max 50 --steps 1,25%%,all --hold 5m -m 'larger pool'",
+                "  latchkey rollout start orders/pool.max 50 --set pool.min=10    several keys",
+                "  latchkey rollout start orders/app.yaml -f app.yaml --at 2h     start in two hours",
+                "",
+                OUTCOME_CODES
+            })
+    static final class Start extends Following {
+        @Mixin
+        private final PlannedChange value = new PlannedChange();
+
+        @Option(
+                names = "--set",
+                paramLabel = "KEY=VALUE",
+                description = "Another key of the namespace, without the namespace. Repeatable.")
+        private Map<String, String> more = new LinkedHashMap<>();
+
+        @Mixin
+        private final RolloutPlanOptions plan = new RolloutPlanOptions();
+
+        @Mixin
+        private final ReleaseOptions signature = new ReleaseOptions();
+
+        @Mixin
+        private final ForceOption check = new ForceOption();
+
+        @Option(names = "--detach", description = "Exit once the rollout has started. Implied by --at.")
+        private boolean detach;
+
+        @Override
+        protected CommandResult execute() throws InterruptedException {
+            KeyName name = value.key();
+            ObjectNode body = plan.addTo(signature.body(), List.of("1", "25%", "all"));
+            BulkKeyRequest request = new BulkKeyRequest(KeyName.parsePrefix(name.namespace()));
+            byte[] bytes = value.read(context().stdin());
+            if (bytes == null) {
+                request.delete(name.key());
+            } else if (bytes.length == 0 && value.isFromStandardInput()) {
+                throw usageError("no value given and standard input is empty; to roll out an empty value, pass ''");
+            } else {
+                request.put(name.key(), bytes);
+            }
+            more.forEach((key, text) -> request.put(key, text.getBytes(StandardCharsets.UTF_8)));
+            JsonNode started = request.sendRollout(client(), body, check);
+            ForceOption.printWarnings(started, this::printNote);
+            return report(started, !detach && !started.has("at"));
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = "Show the progress or the outcome of a rollout.",
+            footer = {
+                "  latchkey rollout status orders",
+                "  latchkey rollout status orders 3 --follow",
+                "",
+                OUTCOME_CODES
+            })
+    static final class Status extends Following {
+        @Mixin
+        private final Target target = new Target();
+
+        @Option(names = "--follow", description = "Print the progress until the rollout ends or pauses.")
+        private boolean follow;
+
+        @Override
+        protected CommandResult execute() throws InterruptedException {
+            return report(client().get(target.apiPath(client()) + "?consistency=linearizable"), follow);
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List the rollouts and scheduled releases of a namespace, newest first.",
+            footer = "  latchkey rollout list orders")
+    static final class ListRollouts extends ApiCommand {
+        @Parameters(paramLabel = "NAMESPACE", description = "Namespace name.")
+        private String namespace = "";
+
+        @Override
+        protected CommandResult execute() throws InterruptedException {
+            JsonNode response = client().get(path(namespace));
+            Table table = Table.of("NUMBER, STATE, TIME=timeMs, AUTHOR, KEYS, PLAN, OUTCOME")
+                    .with("KEYS", RolloutReport::keys)
+                    .with("PLAN", RolloutReport::plan)
+                    .with("OUTCOME", rollout -> rollout.at("/outcome/summary").asText());
+            return new CommandResult(response, table.rows(response.path("rollouts")));
+        }
+    }
+
+    private abstract static class Control extends ApiCommand {
+        private final String action;
+
+        @Mixin
+        private final Target target = new Target();
+
+        @Option(
+                names = "--author",
+                paramLabel = "NAME",
+                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
+        private String author = "";
+
+        @Option(
+                names = {"-m", "--comment"},
+                paramLabel = "TEXT",
+                description = "Comment to record with the rollout.")
+        private String comment = "";
+
+        Control(String action) {
+            this.action = action;
+        }
+
+        @Override
+        protected final CommandResult execute() throws InterruptedException {
+            JsonNode rollout = client().sendJson(
+                            "POST",
+                            target.apiPath(client()) + "/" + action,
+                            ReleaseOptions.body(author, comment, false));
+            String next = rollout.path("mayStillHaveValue").isEmpty()
+                    ? ""
+                    : "; its instances revert to the published values, see: latchkey rollout status "
+                            + RolloutReport.arguments(rollout);
+            return new CommandResult(
+                    rollout,
+                    RolloutReport.name(rollout) + " " + rollout.path("state").asText() + next);
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = "Pause a rollout at its current step.%nHarm to its instances still causes a rollback.",
+            footer = "  latchkey rollout pause orders -m 'checking latency'")
+    static final class Pause extends Control {
+        Pause() {
+            super("pause");
+        }
+    }
+
+    @Command(
+            name = "resume",
+            description = {
+                "Resume a paused rollout.",
+                "After a manual pause, the hold restarts. After an automatic pause, this accepts the current step."
+            },
+            footer = "  latchkey rollout resume orders")
+    static final class Resume extends Control {
+        Resume() {
+            super("resume");
+        }
+    }
+
+    @Command(
+            name = "abort",
+            description = "Abort a rollout or a scheduled release, and revert to the published values.",
+            footer = "  latchkey rollout abort orders -m 'error rate is up'")
+    static final class Abort extends Control {
+        Abort() {
+            super("abort");
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a rollout's plan, progress and instances. */
+final class RolloutReport {
+    private static final int NAMES_MAX = 3;
+
+    /** The latest hold of the current step, or null. */
+    private @Nullable JsonNode hold;
+
+    /** The number of the rollout's events that have been described. */
+    private int described;
+
+    /** Returns one line for each step or transition since the previous call. */
+    List<String> progress(JsonNode rollout) {
+        JsonNode events = rollout.path("events");
+        int version = rollout.path("version").asInt();
+        List<String> lines = new ArrayList<>();
+        for (int i = Math.max(0, events.size() - (version - described)); i < events.size(); i++) {
+            describe(rollout, events.get(i), lines);
+        }
+        described = Math.max(described, version);
+        return lines.stream().map(Table::printable).toList();
+    }
+
+    private void describe(JsonNode rollout, JsonNode event, List<String> lines) {
+        String type = event.path("type").asText();
+        if (hold != null && (type.equals("step") || type.equals("completed"))) {
+            lines.add(stepLine(rollout, hold) + "   healthy for " + duration(rollout.path("holdMs")));
+        }
+        hold = type.equals("holding") ? event : null;
+        String summary = event.path("summary").asText();
+        switch (type) {
+            case "scheduled", "started", "holding" -> {
+                // The heading and the line at the end of the hold cover these.
+            }
+            case "step" -> lines.add(stepLine(rollout, event));
+            case "hold-restarted" -> lines.add(step(rollout, event) + "   hold restarted: " + summary + names(event));
+            case "completed" ->
+                lines.add("completed: " + summary
+                        + (rollout.has("release")
+                                ? " as release " + rollout.path("release").asText()
+                                : ""));
+            default ->
+                lines.add(type.replace('-', ' ') + ": " + summary
+                        + (event.has("reason") ? ": " + event.path("reason").asText() : ""));
+        }
+    }
+
+    private static String step(JsonNode rollout, JsonNode event) {
+        return "step " + event.path("step").asText() + "/"
+                + rollout.path("steps").size();
+    }
+
+    private static String stepLine(JsonNode rollout, JsonNode event) {
+        return step(rollout, event) + "   " + event.path("summary").asText() + names(event);
+    }
+
+    private static String names(JsonNode event) {
+        int count = event.path("count").asInt();
+        return count == 0 || count > NAMES_MAX ? "" : " (" + Table.joined(event.path("instances")) + ")";
+    }
+
+    private static String duration(JsonNode millis) {
+        return DurationConverter.format(millis.asLong()).replaceFirst("(?<=[a-z])0[a-z]$", "");
+    }
+
+    /** Describes a plan, or returns an empty string for a missing node. */
+    static String plan(JsonNode plan) {
+        List<String> parts = new ArrayList<>();
+        if (!plan.path("steps").isEmpty()) {
+            parts.add("steps " + Table.joined(plan.path("steps")).replace(" ", ""));
+            parts.add("hold " + duration(plan.path("holdMs")));
+        }
+        if (plan.path("onHarm").asText().equals("pause")) {
+            parts.add("pause on harm");
+        }
+        if (plan.has("at")) {
+            parts.add("at " + plan.path("at").asText());
+        }
+        return String.join(", ", parts);
+    }
+
+    static String keys(JsonNode rollout) {
+        return Table.abbreviate(Table.texts(rollout.path("keys"), "key"));
+    }
+
+    static String name(JsonNode rollout) {
+        return rollout.path("namespace").asText() + " rollout "
+                + rollout.path("number").asText();
+    }
+
+    /** Returns the arguments that identify the rollout on a command line. */
+    static String arguments(JsonNode rollout) {
+        return KeyName.shellQuote(rollout.path("namespace").asText()) + " "
+                + rollout.path("number").asText();
+    }
+
+    static String heading(JsonNode rollout) {
+        return Table.printable(name(rollout) + " "
+                + rollout.path("state").asText().replace('-', ' ') + ": " + keys(rollout) + " (" + plan(rollout) + ")");
+    }
+
+    /** Describes the current step and the selected instances that have not applied the values. */
+    static List<String> current(JsonNode rollout) {
+        List<String> lines = new ArrayList<>();
+        if (rollout.path("state").asText().equals("running")
+                && rollout.path("step").asInt() > 0) {
+            lines.add(step(rollout, rollout) + "   " + rollout.path("applied").asText() + " of "
+                    + rollout.path("total").asText() + " applied   "
+                    + (rollout.has("holdRemainingMs")
+                            ? "hold ends in " + duration(rollout.path("holdRemainingMs"))
+                            : "waiting for instances"));
+        }
+        for (JsonNode instance : rollout.path("instances")) {
+            String state = instance.path("state").asText();
+            if (instance.path("selected").asBoolean() && !state.equals("applied")) {
+                lines.add("  " + instance.path("instance").asText() + ": " + state
+                        + (instance.has("reason")
+                                ? ": " + instance.path("reason").asText()
+                                : ""));
+            }
+        }
+        return lines.stream().map(Table::printable).toList();
+    }
+
+    /** Returns warnings about the instances that the rollout cannot observe. */
+    static List<String> blindSpots(JsonNode rollout) {
+        List<String> lines = new ArrayList<>();
+        if (rollout.path("steps").isEmpty()) {
+            return lines;
+        }
+        if (!rollout.path("unobservable").isEmpty()) {
+            lines.add(Table.printable("WARNING: these instances cannot report a rejection or a crash: "
+                    + Table.joined(rollout.path("unobservable"))));
+        }
+        if (rollout.path("anonymous").asInt() > 0) {
+            lines.add("WARNING: unnamed subscribers, which receive the values only on completion: "
+                    + rollout.path("anonymous").asText());
+        }
+        return lines;
+    }
+
+    /** Returns what remains to be known or done after a pause or a rollback. */
+    static List<String> advice(JsonNode rollout) {
+        if (rollout.path("state").asText().equals("paused")) {
+            return List.of("the selected instances keep the values; run 'latchkey rollout abort " + arguments(rollout)
+                    + "', or 'latchkey rollout resume " + arguments(rollout) + "' to "
+                    + (rollout.path("outcome").has("cause") ? "accept this step" : "restart the hold"));
+        }
+        return rollout.path("mayStillHaveValue").isEmpty()
+                ? List.of()
+                : List.of(Table.printable(
+                        "may still have the values: " + Table.joined(rollout.path("mayStillHaveValue"))));
+    }
+
+    static int exitCode(JsonNode rollout) {
+        return switch (rollout.path("state").asText()) {
+            case "scheduled", "running", "completed" -> ExitCode.OK;
+            case "paused" -> ExitCode.ROLLOUT_PAUSED;
+            default -> ExitCode.ROLLOUT_ENDED;
+        };
+    }
+}
