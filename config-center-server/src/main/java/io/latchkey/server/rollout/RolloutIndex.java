@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the rollouts of all namespaces, and decodes only the records that have changed. Thread-safe. */
@@ -17,6 +18,7 @@ public final class RolloutIndex {
     /** How long a rollback or a cancellation is listed as a warning. */
     private static final long ALERT_MS = TimeUnit.HOURS.toMillis(1);
 
+    private final ReentrantLock lock = new ReentrantLock();
     private @Nullable ZNode root;
     private Map<String, Entry> entries = Map.of();
 
@@ -31,8 +33,17 @@ public final class RolloutIndex {
         }
     }
 
+    Collection<Entry> entries(DataTree tree) {
+        lock.lock();
+        try {
+            return refresh(tree);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
-    synchronized Collection<Entry> entries(DataTree tree) {
+    private Collection<Entry> refresh(DataTree tree) {
         ZNode now = tree.node(RolloutStore.ROOT);
         if (now != root) {
             Map<String, Entry> next = new TreeMap<>();
