@@ -209,7 +209,7 @@ public final class FaultProxy implements AutoCloseable {
     private void acceptAll() {
         while (!listener.isClosed()) {
             try {
-                connect(listener.accept());
+                forward(listener.accept(), new byte[0]);
             } catch (IOException e) {
                 // the server is down, or the proxy is closing: the client sees a closed connection
                 continue;
@@ -217,8 +217,15 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** Nothing passes before {@link #cut} knows of the connection, else that would miss one that is in use. */
-    private void connect(Socket client) throws IOException {
+    /**
+     * Forwards a connection, which another listener may have accepted. The connection is registered before any data
+     * passes, so that {@link #cut} cannot miss it.
+     *
+     * @param alreadyRead the bytes that the caller has consumed; must be empty unless this proxy is {@link
+     *     #forAnyProtocol}
+     * @throws IOException if the server is down, in which case the connection is closed
+     */
+    public void forward(Socket client, byte[] alreadyRead) throws IOException {
         Pair pair;
         try {
             pair = new Pair(client, new Socket(InetAddress.getLoopbackAddress(), serverPort));
@@ -230,7 +237,7 @@ public final class FaultProxy implements AutoCloseable {
         if (refusing) { // looked at after it is in the list: who refuses and then cuts leaves none
             pair.close();
         } else {
-            pair.start();
+            pair.start(alreadyRead);
         }
     }
 
@@ -275,14 +282,18 @@ public final class FaultProxy implements AutoCloseable {
             server.setTcpNoDelay(true);
         }
 
-        void start() {
-            daemon("proxy-up", framed ? () -> pump(client, server, true) : () -> copy(client, server));
-            daemon("proxy-down", framed ? () -> pump(server, client, false) : () -> copy(server, client));
+        void start(byte[] alreadyRead) {
+            daemon("proxy-up", framed ? () -> pump(client, server, true) : () -> copy(alreadyRead, client, server));
+            daemon("proxy-down", framed ? () -> pump(server, client, false) : () -> copy(new byte[0], server, client));
         }
 
-        private void copy(Socket from, Socket to) {
+        private void copy(byte[] alreadyRead, Socket from, Socket to) {
             byte[] buffer = new byte[16 << 10];
             try {
+                if (alreadyRead.length > 0) {
+                    passOrWait();
+                    to.getOutputStream().write(alreadyRead);
+                }
                 for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
                     passOrWait();
                     to.getOutputStream().write(buffer, 0, count);

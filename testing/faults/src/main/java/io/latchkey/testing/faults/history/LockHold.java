@@ -1,0 +1,8 @@
+package io.latchkey.testing.faults.history;
+
+/**
+ * An interval during which a client's lease on an exclusive lock was valid.
+ *
+ * @param lost whether the lease became invalid before the client released it
+ */
+public record LockHold(String client, String lock, long token, long start, long end, boolean lost) implements Entry {}

@@ -1,0 +1,88 @@
+package io.latchkey.testing.faults.injection;
+
+import io.latchkey.testing.faults.cluster.Network;
+import io.latchkey.testing.faults.cluster.ProcessCluster;
+import io.latchkey.testing.faults.history.FaultSpan;
+import io.latchkey.testing.faults.history.History;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Applies episodes to a cluster, and records them in the history. */
+public final class FaultInjector {
+    private record Injected(Fault fault, List<Integer> servers, String detail, long time) {}
+
+    private final ProcessCluster cluster;
+    private final History history;
+    private final PrintWriter out;
+
+    public FaultInjector(ProcessCluster cluster, History history, PrintWriter out) {
+        this.cluster = cluster;
+        this.history = history;
+        this.out = out;
+    }
+
+    /** Injects the faults, waits for their durations, and repairs the cluster. Does not wait for its recovery. */
+    public void run(Episode episode) throws IOException, InterruptedException {
+        List<Injected> injected = new ArrayList<>();
+        for (Episode.Step step : episode.steps()) {
+            Injected one = inject(step.fault(), new Random(step.seed()));
+            injected.add(one);
+            out.printf("  %9s  %s: %s%n", History.format(one.time), one.fault, one.detail);
+            TimeUnit.NANOSECONDS.sleep(step.duration().toNanos());
+        }
+        long end = history.now();
+        for (Injected one : injected) {
+            history.add(new FaultSpan(
+                    one.fault.toString(), one.fault.kind().toString(), one.servers, one.detail, one.time, end));
+        }
+        cluster.repair();
+    }
+
+    private Injected inject(Fault fault, Random random) throws IOException, InterruptedException {
+        List<Integer> shuffled = new ArrayList<>(cluster.ids());
+        Collections.shuffle(shuffled, random);
+        int minority = shuffled.size() / 2;
+        List<Integer> targets = sorted(
+                switch (fault) {
+                    // An earlier fault of the episode may have left the cluster without a leader.
+                    case KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER, POWER_LEADER ->
+                        List.of(cluster.leader().orElse(shuffled.get(0)));
+                    case KILL_MINORITY, PAUSE_MINORITY, ISOLATE_MINORITY, BRIDGE -> shuffled.subList(0, minority);
+                    case KILL_MAJORITY -> shuffled.subList(0, minority + 1);
+                    case KILL_ALL, POWER_ALL -> shuffled;
+                });
+        long time = history.now();
+        String detail = names(targets);
+        switch (fault.kind()) {
+            case KILL -> cluster.kill(targets);
+            case PAUSE -> cluster.pause(targets);
+            case POWER -> cluster.losePower(targets);
+            case PARTITION -> {
+                List<Integer> others = new ArrayList<>(shuffled);
+                others.removeAll(targets);
+                if (fault == Fault.BRIDGE) {
+                    others.remove(0);
+                }
+                boolean reset = random.nextInt(3) == 0;
+                cluster.network().partition(targets, others, reset ? Network.Mode.RESET : Network.Mode.BLACK_HOLE);
+                detail += " from " + names(sorted(others)) + (reset ? " (connections reset)" : " (black hole)");
+            }
+        }
+        return new Injected(fault, targets, detail, time);
+    }
+
+    private static List<Integer> sorted(List<Integer> servers) {
+        return servers.stream().sorted().toList();
+    }
+
+    private static String names(List<Integer> servers) {
+        return (servers.size() == 1 ? "server " : "servers ")
+                + servers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,2 @@
+/** Test support that other modules share. */
+package io.latchkey.zab.testing;
