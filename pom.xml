@@ -52,6 +52,7 @@
     <module>testing/delivery</module>
     <module>testing/discovery</module>
     <module>testing/faults</module>
+    <module>testing/schedules</module>
     <module>benchmarks</module>
   </modules>
 
