@@ -7,6 +7,7 @@ declare module 'node:test' {
 declare module 'node:assert/strict' {
   const assert: Record<'equal' | 'notEqual' | 'deepEqual', (actual: unknown, expected: unknown) => void> & {
     ok(value: unknown, message?: string): void;
+    throws(action: () => unknown): void;
     rejects(promise: Promise<unknown>): Promise<void>;
   };
   export default assert;

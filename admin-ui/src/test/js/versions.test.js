@@ -27,6 +27,7 @@ const VERSIONED = {
   discardDraft: [() => api.discardDraft('ns', 'key', 7), match],
   approve: [() => api.approve('ns', [{ key: 'key', version: 7 }]), () => `"${sent.body.drafts[0].version}"`],
   changeAudience: [() => api.changeAudience('ns', 1, 7, { percent: 10 }), () => `"${sent.body.version}"`],
+  resumeRollout: [() => api.resumeRollout('ns', 1, 7, 'ann'), () => `"${sent.body.version}"`],
   saveSettings: [() => api.saveSettings('ns', { version: 7 }), () => `"${sent.body.version}"`],
   putUser: [() => api.putUser('ann', { version: 7 }), () => `"${sent.body.version}"`],
   putRole: [() => api.putRole('team', [], 7), () => `"${sent.body.version}"`],
@@ -40,6 +41,9 @@ const VERSIONED = {
 const EXEMPT = {
   publishRelease: 'ifVersion of each change, version of each draft',
   startGray: 'ifVersion of each change',
+  startRollout: 'ifVersion of each change',
+  pauseRollout: 'safe at any step',
+  abortRollout: 'reverts to whatever is published',
   promoteGray: 'versions of the keys',
   restore: 'versions of the keys',
   undoRelease: 'the release records the versions that it created',

@@ -6,4 +6,5 @@ export * from './api/remote-clusters.js';
 export * from './api/config.js';
 export * from './api/locks.js';
 export * from './api/releases.js';
+export * from './api/rollouts.js';
 export * from './api/services.js';

@@ -82,11 +82,11 @@ export const draft = (ns, key) => call('GET', draftPath(ns, key));
  * @param {string} ns
  * @param {string} key
  * @param {Content|null} content null to propose deleting the key
- * @param {{base: number, over: number, first?: object, author: string, comment: string}} request `over`: version of the draft to replace,
- *   or 0; `first`: audience of the gray release, if any
+ * @param {{base: number, over: number, first?: object, plan?: object, author: string, comment: string}} request `over`: version of the draft to replace,
+ *   or 0; `first`: audience of the gray release, if any; `plan`: rollout plan, if any
  */
-export const saveDraft = (ns, key, content, { base, over, first, author, comment }) =>
-  call('PUT', `${draftPath(ns, key)}${query({ base, first: first && JSON.stringify(first), deletion: content ? undefined : 'true' })}`,
+export const saveDraft = (ns, key, content, { base, over, first, plan, author, comment }) =>
+  call('PUT', `${draftPath(ns, key)}${query({ base, first: first && JSON.stringify(first), plan: plan && JSON.stringify(plan), deletion: content ? undefined : 'true' })}`,
     { headers: { ...contentTypeHeader(content ?? ABSENT), ...versionHeaders(over), ...authorHeaders(author, comment) }, body: toBytes(content ?? ABSENT) });
 export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: versionHeaders(version) });
 /** @param {{key: string, version: number}[]} seen */

@@ -1,10 +1,11 @@
-// Selects the recipients of a change: all instances, or a gray release audience.
+// Selects the recipients of a change: all instances, a rollout, or a gray release audience.
 import { html } from '../../vendor/ui.js';
 import { formatNumber, t } from '../i18n.js';
 import { audienceOf, describeAudience, hasRule, NOTHING_CHOSEN } from '../logic/audience.js';
 import { byApplication, labelsOf } from '../logic/delivery.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { Recipients } from './recipients.js';
+import { ScheduleFields, StepFields } from './rollout-plan.js';
 
 const Checkbox = ({ label, checked, some = false, onChange, children }) => html`<label class="choice"><input type="checkbox" aria-label=${label} checked=${checked}
   ref=${element => { if (element) element.indeterminate = some && !checked; }} onChange=${e => onChange(e.target.checked)} />${children}</label>`;
@@ -55,13 +56,24 @@ export function GrayTargets({ choice, recipients, onChange }) {
   </div>`;
 }
 
-/** Chooses between all instances and a gray release. @param choice null for all instances */
-export function AudiencePicker({ choice, recipients, onChange }) {
+/**
+ * Chooses between all instances, a rollout and a gray release. Only the first two can be scheduled.
+ * @param choice the gray release audience, or null
+ * @param onChange absent if gray releases are not offered
+ */
+export function AudiencePicker({ choice = null, planForm, recipients, onChange, onPlanForm }) {
+  const select = (audience, stepped) => () => {
+    onChange?.(audience);
+    onPlanForm({ ...planForm, stepped, scheduled: planForm.scheduled && !audience });
+  };
   return html`<fieldset class="part"><legend class="unseen">${t('audience.to')}</legend>
     <div class="row">
-      <label class="choice"><input type="radio" name="to" checked=${!choice} onChange=${() => onChange(null)} />${t('audience.all')}</label>
-      <label class="choice"><input type="radio" name="to" id="some" checked=${Boolean(choice)} onChange=${() => onChange(NOTHING_CHOSEN)} />${t('audience.some')}</label>
+      <label class="choice"><input type="radio" name="to" checked=${!choice && !planForm.stepped} onChange=${select(null, false)} />${t('audience.all')}</label>
+      <label class="choice"><input type="radio" name="to" id="stepped" checked=${planForm.stepped} onChange=${select(null, true)} />${t('rollout.choose')}</label>
+      ${onChange && html`<label class="choice"><input type="radio" name="to" id="some" checked=${Boolean(choice)} onChange=${select(NOTHING_CHOSEN, false)} />${t('audience.some')}</label>`}
     </div>
-    ${choice ? html`<${GrayTargets} choice=${choice} recipients=${recipients} onChange=${onChange} />` : html`<${Recipients} of=${recipients} />`}
+    ${planForm.stepped && html`<${StepFields} form=${planForm} unobserved=${recipients.known && !recipients.subscribers.length} onChange=${onPlanForm} />`}
+    ${choice ? html`<${GrayTargets} choice=${choice} recipients=${recipients} onChange=${onChange} />`
+      : html`<${Recipients} of=${recipients} /><${ScheduleFields} form=${planForm} onChange=${onPlanForm} />`}
   </fieldset>`;
 }

@@ -7,19 +7,22 @@ import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { stepOf } from '../logic/plan.js';
+import { hasPlan, NO_PLAN, planOf } from '../logic/rollout.js';
 import { author, toast } from '../state.js';
+import { AudiencePicker } from './audience-picker.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { colorOf, namespaceOf } from './namespaces.js';
-import { PlanTable, usePublishSteps } from './plan-table.js';
-import { AllRecipients } from './recipients.js';
+import { PlanTable, toChanges, usePublishSteps } from './plan-table.js';
+import { Recipients, useRecipients } from './recipients.js';
+import { rolloutName, startLabel } from './rollout-summary.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 
 /** Saves each step as a draft. A retry skips the drafts that were already saved. */
 function useSaveDrafts() {
   const saved = useRef(/** @type {WeakSet<Step>} */ (new WeakSet()));
-  return async (/** @type {string} */ ns, /** @type {{author: string, comment: string}} */ signed, /** @type {Step[]} */ steps) => {
+  return async (/** @type {string} */ ns, /** @type {{author: string, comment: string, plan?: object}} */ signed, /** @type {Step[]} */ steps) => {
     for (const step of steps.filter(one => !saved.current.has(one))) {
       await api.saveDraft(ns, step.key, step.after, { base: step.before?.version ?? 0, over: 0, ...signed }); // version 0 never replaces an existing draft
       saved.current.add(step);
@@ -37,6 +40,10 @@ export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, on
   /** The first conflicting key and the authors of the concurrent changes. */
   const [late, setLate] = useState({ key: '', authors: '' });
   const [comment, setComment] = useState(why);
+  const [planForm, setPlanForm] = useState(NO_PLAN);
+  const recipients = useRecipients(to, steps.map(step => step.key));
+  /** A restore has its own endpoint, and the progress of a rollout in another cluster could not be shown. */
+  const mayPlan = !send && !to.includes('/');
   const review = Boolean(namespaceOf(to)?.review);
   const publish = usePublishSteps(send);
   const propose = useSaveDrafts();
@@ -53,8 +60,15 @@ export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, on
   };
   const { submit, busy, error } = useSubmit(async () => {
     const proposes = review || asDraft.current;
+    const signed = { author: author.value, comment };
+    const plan = planOf(planForm);
     try {
-      await (proposes ? propose : publish)(to, { author: author.value, comment }, steps);
+      if (proposes) await propose(to, { ...signed, plan }, steps);
+      else if (!plan) await publish(to, signed, steps);
+      else {
+        toast(t('rollout.created', { name: rolloutName(await api.startRollout(to, { ...plan, ...signed, changes: toChanges(steps) })), ns: to }));
+        return;
+      }
     } catch (e) {
       if (e.body?.keys) await lookAgain(e.body.keys);
       else setLate({ ...late, authors: '' });
@@ -71,7 +85,7 @@ export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, on
   return html`<${Dialog} title=${title} onClose=${onClose}><form onSubmit=${submit}>
     <p><strong class="ns" data-color=${colorOf(to)}>${t('carry.text', { to, changed: count('changed'), fresh: count('new'), gone: count('gone') })}</strong></p>
     <${PlanTable} key=${late.key} steps=${steps} label=${title} open=${late.key || (steps.length === 1 ? steps[0].key : '')} />
-    <${AllRecipients} ns=${to} keys=${steps.map(step => step.key)} />
+    ${mayPlan ? html`<${AudiencePicker} planForm=${planForm} recipients=${recipients} onPlanForm=${setPlanForm} />` : html`<${Recipients} of=${recipients} />`}
     <${ConflictMarkerWarning} contents=${steps.map(step => step.after ?? ABSENT)} />
     ${review && html`<p class="banner plain">${t('publish.review')}</p>`}
     ${error && (late.authors ? html`<div class="banner warn" role="alert">${t('carry.late', { authors: late.authors })}</div>`
@@ -79,6 +93,7 @@ export function ChangesDialog({ to, title, steps: wanted, why, send, onClose, on
     <${AuthorCommentFields} comment=${comment} onComment=${setComment} />
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
       ${!review && html`<button type="button" name="draft" disabled=${busy} onClick=${saveDrafts}>${t('publish.draft')}</button>`}
-      <button id="carry-now" class="primary" type="submit" disabled=${busy || !steps.length}>${t(review ? 'publish.propose' : 'publish.now', { ns: to })}</button></div>
+      <button id="carry-now" class="primary" type="submit" disabled=${busy || !steps.length}>
+        ${review ? t('publish.propose') : hasPlan(planForm) ? startLabel(planForm.scheduled, to) : t('publish.now', { ns: to })}</button></div>
   </form></${Dialog}>`;
 }

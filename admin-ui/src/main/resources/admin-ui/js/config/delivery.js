@@ -122,7 +122,7 @@ const Gray = ({ client }) => html`${client.grayValues
   : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
 
 /** Why an instance does not use a value. The reason often quotes the value, so it is masked in the same way. */
-function Reason({ name, text }) {
+export function Reason({ name, text }) {
   const [revealed, reveal] = useReveal(name);
   const [masked] = maskSecrets(name, [text]);
   return html`${escapeInvisible(revealed ? text : masked)}${masked !== text && reveal}`;

@@ -16,6 +16,7 @@ import { author, link, route, setQuery, toast } from '../state.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { Recipients, useRecipients } from './recipients.js';
+import { describePlan, rolloutName, startLabel } from './rollout-summary.js';
 
 const valueOf = side => (side.value === null ? ABSENT : side);
 
@@ -34,13 +35,16 @@ function DraftDiff({ ns, name, version, onSeen }) {
 
 const GrayBadge = ({ draft }) => draft.first && html`<span class="badge warn"><${Icon} name="gray" />${describeAudience(draft.first)}</span> `;
 
+const PlanBadge = ({ draft }) => draft.plan && html`<span class="badge warn rollout-plan">${describePlan(draft.plan)}</span> `;
+
 /** Confirms an action on drafts. `kind` is approve, publish or discard. */
 function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
   const [comment, setComment] = useState(drafts.length === 1 ? drafts[0].comment : '');
   const keys = drafts.map(draft => draft.key);
   const [seen, setSeen] = useState(/** @type {Record<string, any>} */ ({}));
   const goesOut = kind !== 'discard';
-  const rules = new Set(drafts.map(draft => JSON.stringify(draft.first)));
+  const rules = new Set(drafts.map(draft => JSON.stringify([draft.first, draft.plan])));
+  const plan = goesOut && rules.size === 1 ? drafts[0].plan : undefined;
   const recipients = useRecipients(ns, keys, { audience: goesOut && rules.size === 1 ? drafts[0].first : null });
   const blocked = kind === 'publish' && (rules.size > 1 || !recipients.ready);
   const act = {
@@ -48,16 +52,21 @@ function DraftsDialog({ ns, kind, drafts, onClose, onDone }) {
     publish: () => api.publishRelease(ns, { author: author.value, comment, drafts: drafts.map(({ key, version }) => ({ key, version })) }),
     discard: () => Promise.all(drafts.map(draft => api.discardDraft(ns, draft.key, draft.version))),
   }[kind];
-  const { submit, busy, error } = useSubmit(async () => { await act(); toast(t(`drafts.done.${kind}`, { n: formatNumber(keys.length) })); }, onDone);
+  const { submit, busy, error } = useSubmit(async () => {
+    const rollout = (await act())?.rollout;
+    toast(rollout ? t('rollout.created', { name: rolloutName({ number: rollout, steps: plan?.steps ?? [] }), ns }) : t(`drafts.done.${kind}`, { n: formatNumber(keys.length) }));
+  }, onDone);
   return html`<${Dialog} title=${t(`drafts.ask.${kind}`, { n: formatNumber(keys.length), ns })} onClose=${onClose}><form onSubmit=${submit}>
-    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${escapeInvisible(draft.key)} <${GrayBadge} draft=${draft} /></h3><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version}
+    ${drafts.map(draft => html`<section key=${draft.key} class="part"><h3 class="mono">${escapeInvisible(draft.key)} <${GrayBadge} draft=${draft} />${!plan && html`<${PlanBadge} draft=${draft} />`}</h3><${DraftDiff} ns=${ns} name=${draft.key} version=${draft.version}
       onSeen=${after => setSeen(old => ({ ...old, [draft.key]: after }))} /></section>`)}
+    ${plan && html`<p class="banner plain" id="draft-plan"><strong>${t('rollout.plan')}</strong> <span>${describePlan(plan)}</span></p>`}
     ${goesOut && (rules.size === 1 ? html`<${Recipients} of=${recipients} />` : html`<p class="banner warn">${t('drafts.mixed')}</p>`)}
     ${goesOut && html`<${ConflictMarkerWarning} contents=${Object.values(seen)} />`}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${kind === 'publish' && html`<${AuthorCommentFields} comment=${comment} onComment=${setComment} />`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
-      <button class=${kind === 'discard' ? 'danger' : 'primary'} type="submit" disabled=${busy || blocked || (goesOut && keys.some(key => !seen[key]))}>${t(`drafts.${kind}`)}</button></div></form></${Dialog}>`;
+      <button class=${kind === 'discard' ? 'danger' : 'primary'} type="submit" disabled=${busy || blocked || (goesOut && keys.some(key => !seen[key]))}>
+        ${kind === 'publish' && plan ? startLabel(Boolean(plan.at), ns) : t(`drafts.${kind}`)}</button></div></form></${Dialog}>`;
 }
 
 /** @param {{ns: string, nsState: import('./namespaces.js').NamespaceState, review: boolean}} props */
@@ -89,7 +98,7 @@ export function Drafts({ ns, nsState, review }) {
         <th scope="row" class="long"><a class="mono" href=${`${link('config', ns, draft.key)}${draft.kind === 'PUT' ? '?take=1' : ''}`}>${escapeInvisible(draft.key)}</a>${
           draft.kind === 'DELETE' && html` <span class="badge bad flat">${t('kind.DELETE')}</span>`}</th>
         <td>${draft.author}</td><td><${Age} ms=${draft.timeMs} /></td><td>${draft.comment}</td>
-        <td><${GrayBadge} draft=${draft} />
+        <td><${GrayBadge} draft=${draft} /><${PlanBadge} draft=${draft} />
           ${draft.outdated ? html`<span class="badge bad">${t('drafts.outdated', { n: draft.live })}</span>`
             : draft.approvedBy ? html`<span class="badge ok">${t('drafts.approved', { by: draft.approvedBy })}</span>`
               : review ? html`<span class="badge warn">${t(draft.byProgram ? 'drafts.waits.program' : 'drafts.waits', { n: draft.approvalsMissing })}</span>` : '–'}</td>

@@ -20,8 +20,11 @@ import { DeliveryProgress, InstanceTable, StateCounts } from './delivery.js';
 import { AllRecipients, InstanceNames, useRecipients } from './recipients.js';
 import { isVersionConflict } from './version-conflict.js';
 
+/** A longer list may scroll, so it must be reachable with the keyboard. */
+const CHANGES_UNSCROLLED = 3;
+
 /** The changes of a gray release as `published → gray`, or the reverse for an abort. */
-const ChangeList = ({ changes, reverse }) => (changes ? html`<ul class="changes">${changes.map(({ key, before, after }) => html`<li key=${key}>
+export const ChangeList = ({ changes, reverse }) => (changes ? html`<ul class="changes" tabindex=${changes.length > CHANGES_UNSCROLLED ? 0 : undefined}>${changes.map(({ key, before, after }) => html`<li key=${key}>
   <span class="mono">${escapeInvisible(key)}</span>: <${ValueChange} name=${key} before=${contentOf(reverse ? after : before)} after=${contentOf(reverse ? before : after)} /></li>`)}</ul>`
   : html`<${Skeleton} rows=${1} />`);
 

@@ -17,9 +17,11 @@ import { lineEnd } from '../logic/content.js';
 import { ABSENT, draftOf, isEdited, isText, withContent } from '../logic/draft.js';
 import { formatOf, schemaOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { formOf, NO_PLAN } from '../logic/rollout.js';
 import { link, route, setQuery, toast, unsavedWork } from '../state.js';
+import { ActiveRollouts } from './active-rollouts.js';
 import { KeySummary } from './key-summary.js';
-import { flagsOf, loadNamespaces, NamespaceLink, namespaceOf } from './namespaces.js';
+import { flagsOf, loadNamespaces, NamespaceLink, namespaceOf, rolloutsOf } from './namespaces.js';
 import { OtherEditors } from './other-editors.js';
 import { useFindings } from './validation.js';
 import { ValueEditor } from './value-editor.js';
@@ -82,9 +84,10 @@ export function KeyView({ ns, name, nsState }) {
   const editor = useRef(/** @type {any} */ (null));
   const { draft, put, type, own } = useDraft(newest, dialog !== null, editor);
   const dirty = draft !== null && isEdited(draft);
-  // The comment and audience are stored here so that they survive closing the publish dialog to resolve conflicts.
+  // The comment, audience and plan are stored here so that they survive closing the publish dialog to resolve conflicts.
   const [comment, setComment] = useState('');
   const [choice, setChoice] = useState(/** @type {import('../logic/audience.js').Choice|null} */ (null));
+  const [planForm, setPlanForm] = useState(NO_PLAN);
   /** The saved draft that was loaded into the editor, if any. */
   const [saved, setSaved] = useState(/** @type {any} */ (null));
   const findings = useFindings(ns, name, dirty ? draft : null);
@@ -95,6 +98,7 @@ export function KeyView({ ns, name, nsState }) {
   };
   const publishGray = () => {
     setChoice(choice ?? NOTHING_CHOSEN);
+    setPlanForm(NO_PLAN);
     setDialog('publish');
   };
   useLeaveGuard(name, dirty ? draft : null);
@@ -103,6 +107,7 @@ export function KeyView({ ns, name, nsState }) {
     if (dirty) return;
     setComment('');
     setChoice(null);
+    setPlanForm(NO_PLAN);
     setSaved(null);
   }, [dirty]);
   /** The `edit` parameter focuses the editor. */
@@ -123,6 +128,7 @@ export function KeyView({ ns, name, nsState }) {
     setSaved(loaded.saved);
     setComment(loaded.saved.comment);
     setChoice(loaded.saved.first ? choiceOf(loaded.saved.first) : null);
+    setPlanForm(formOf(loaded.saved.plan));
   };
   useEffect(() => {
     if (!taken) return;
@@ -175,7 +181,8 @@ export function KeyView({ ns, name, nsState }) {
       <a href=${`${link('config', ns)}?tab=drafts&look=${encodeURIComponent(name)}`}>${t('key.proposed.see')}</a>
       ${write.allowed && proposed.kind === 'PUT' && html`<button type="button" id="take-draft" onClick=${() => setQuery({ take: '1' }, true)}>${t('key.proposed.take')}</button>`}
       <${Age} ms=${proposed.timeMs} /></div>`}
-    ${gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh}
+    <${ActiveRollouts} ns=${ns} rollouts=${rolloutsOf(nsState, name)} mayWrite=${write.allowed} onChanged=${nsState.refresh} />
+    ${gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh}
       onEnded=${() => setQuery({ tab: 'delivery' })} />`)}
     ${dirty && newest.version !== draft.base.version && html`<div class="banner warn" role="alert">
       ${newest.version ? t('key.behind', { n: newest.version }) : t('key.behind.deleted')}
@@ -194,7 +201,7 @@ export function KeyView({ ns, name, nsState }) {
     </div>
     ${dialog === 'publish' && html`<${PublishDialog} ns=${ns} name=${name} draft=${draft} newest=${newest} findings=${findings} nsState=${nsState}
       review=${Boolean(namespaceOf(ns)?.review)} onDraft=${put} comment=${comment} onComment=${setComment}
-      choice=${choice} onChoice=${setChoice} saved=${saved} onSaved=${setSaved} onClose=${close} onPublished=${published} />`}
+      choice=${choice} onChoice=${setChoice} planForm=${planForm} onPlanForm=${setPlanForm} saved=${saved} onSaved=${setSaved} onClose=${close} onPublished=${published} />`}
     ${dialog === 'remove' && html`<${DeleteDialog} ns=${ns} name=${name} shown=${draft.base} newest=${newest}
       onClose=${close} onRemoved=${removed} />`}`;
 }

@@ -10,6 +10,7 @@ import { usePermission } from '../hooks/permission.js';
 import { formatNumber, t } from '../i18n.js';
 import { toKey } from '../logic/keys.js';
 import { link, route, toast } from '../state.js';
+import { ActiveRollouts } from './active-rollouts.js';
 import { KeyTable } from './key-table.js';
 import { colorOf, loadNamespaces, namespaces } from './namespaces.js';
 import { RowEditsBar, useRowEdits } from './row-edits.js';
@@ -59,7 +60,8 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
         { name: t('namespace.remove'), icon: 'delete', danger: true, act: () => setDialog('remove') },
       ]} />`}
     </div>
-    ${nsState.gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
+    <${ActiveRollouts} ns=${ns} rollouts=${nsState.rollouts} mayWrite=${write} onChanged=${nsState.refresh} />
+    ${nsState.gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
     <div class="fill" role="tabpanel" id=${`panel-${shown}`} aria-labelledby=${`tab-${shown}`}>
       ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} gray=${nsState.gray} mayWrite=${write} />`}
@@ -70,7 +72,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
       ${shown === 'compare' && html`<${CompareNamespaces} ns=${ns} />`}
       ${shown === 'deleted' && html`<${DeletedKeys} ns=${ns} mayWrite=${write} />`}
     </div>
-    <${RowEditsBar} ns=${ns} edits=${edits} />
+    <${RowEditsBar} ns=${ns} edits=${edits} onPublished=${nsState.refresh} />
     ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}

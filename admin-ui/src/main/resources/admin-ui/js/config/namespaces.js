@@ -42,14 +42,14 @@ export const rememberNamespace = name => localStorage.setItem(STORED, name);
 
 const POLL_S = 5;
 
-/** Polls the drafts, gray releases and formats of a namespace. `refresh` reloads them immediately. */
+/** Polls the drafts, gray releases, active rollouts and formats of a namespace. `refresh` reloads them immediately. */
 export function useNamespaceState(ns) {
   const ask = async () => {
-    const [{ drafts }, { gray }, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.formats(ns)]);
-    return { drafts, gray, formats };
+    const [{ drafts }, { gray }, rollouts, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.rollouts(ns), api.formats(ns)]);
+    return { drafts, gray, rollouts: rollouts.filter(rollout => rollout.active), formats };
   };
   const { answer, refresh } = usePolled(ns ? ask : null, POLL_S, [ns]);
-  return { drafts: answer?.drafts ?? [], gray: answer?.gray ?? [], formats: answer?.formats ?? null, refresh };
+  return { drafts: answer?.drafts ?? [], gray: answer?.gray ?? [], rollouts: answer?.rollouts ?? [], formats: answer?.formats ?? null, refresh };
 }
 
 /** @typedef {ReturnType<typeof useNamespaceState>} NamespaceState */
@@ -59,3 +59,6 @@ export const flagsOf = (nsState, key) => ({
   draft: nsState.drafts.find(draft => draft.key === key),
   gray: nsState.gray.filter(release => release.keys.some(one => one.key === key)),
 });
+
+/** Returns the active rollouts that include a key. @param {NamespaceState} nsState @param {string} key */
+export const rolloutsOf = (nsState, key) => nsState.rollouts.filter(rollout => rollout.keys.some(one => one.key === key));

@@ -13,9 +13,11 @@ const PAGE = 500;
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 
+/** Converts steps to changes that are conditional on the displayed versions. @param {Step[]} steps */
+export const toChanges = steps => steps.map(({ key, before, after }) => ({ ...api.toChange(key, after), ifVersion: before?.version ?? 0 }));
+
 /** @param {string} ns @param {{author: string, comment: string}} signed @param {Step[]} steps */
-const publish = (ns, signed, steps) =>
-  api.publishRelease(ns, { ...signed, changes: steps.map(({ key, before, after }) => ({ ...api.toChange(key, after), ifVersion: before?.version ?? 0 })) });
+const publish = (ns, signed, steps) => api.publishRelease(ns, { ...signed, changes: toChanges(steps) });
 
 /** Publishes steps in as few releases as possible. A retry skips the steps that were already published. */
 export function usePublishSteps(send = publish) {

@@ -11,6 +11,7 @@ import { t } from '../i18n.js';
 import { audienceOf } from '../logic/audience.js';
 import { draftOf, isText } from '../logic/draft.js';
 import { formatOf } from '../logic/formats.js';
+import { hasPlan, planOf } from '../logic/rollout.js';
 import { author, setQuery, toast } from '../state.js';
 import { AudiencePicker } from './audience-picker.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
@@ -18,8 +19,10 @@ import { ConflictMarkerWarning } from './conflict-marker-warning.js';
 import { ConflictResolver, versionLabel } from './conflict.js';
 import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 import { GrayReleasePanel } from './gray-release.js';
-import { flagsOf } from './namespaces.js';
+import { flagsOf, rolloutsOf } from './namespaces.js';
 import { useRecipients } from './recipients.js';
+import { rolloutName, startLabel } from './rollout-summary.js';
+import { RolloutPanel } from './rollout.js';
 import { FindingList } from './validation.js';
 import { catchVersionConflict } from './version-conflict.js';
 
@@ -45,13 +48,24 @@ const GrayStarted = ({ ns, gray, nsState, onClose }) => html`<div class="part" i
   <div class="actions"><button type="button" onClick=${onClose}>${t('close')}</button></div>
 </div>`;
 
+/** A rollout that was just started or scheduled. It continues after the dialog is closed. */
+function RolloutStarted({ ns, rollout, nsState, onClose }) {
+  const end = useRef(/** @type {any} */ (null));
+  useEffect(() => end.current.focus({ preventScroll: true }), []); // so that Enter closes the dialog
+  return html`<div class="fill" id="arriving">
+    <${RolloutPanel} ns=${ns} summary=${rollout} onChanged=${nsState.refresh} />
+    <div class="actions"><span class="quiet">${t('rollout.continues')}</span><button type="button" id="arrived" ref=${end} onClick=${onClose}>${t('close')}</button></div>
+  </div>`;
+}
+
 /**
  * @param review whether the namespace requires approval
  * @param choice the gray release audience; null for all instances
+ * @param planForm the steps and the start time
  * @param saved the saved draft that the edit is based on, which publishing removes
  * @param onPublished called with the response after publishing to all instances
  */
-export function PublishDialog({ ns, name, draft, newest, comment, findings, nsState, review, choice, saved, onChoice, onSaved, onDraft, onComment, onClose, onPublished }) {
+export function PublishDialog({ ns, name, draft, newest, comment, findings, nsState, review, choice, planForm, saved, onChoice, onPlanForm, onSaved, onDraft, onComment, onClose, onPublished }) {
   /** A concurrent version that the user has not resolved yet. */
   const [theirs, setTheirs] = useState(newest.version === draft.base.version ? null : newest);
   const [sent, setSent] = useState(/** @type {any} */ (null));
@@ -75,10 +89,11 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
   };
 
   const signed = { author: author.value, comment };
-  const storeDraft = () => api.saveDraft(ns, name, draft, { base: draft.base.version, over: proposed ? (fromDraft ? saved : proposed).version : 0, first, ...signed })
+  const storeDraft = () => api.saveDraft(ns, name, draft, { base: draft.base.version, over: proposed ? (fromDraft ? saved : proposed).version : 0, first, plan: planOf(planForm), ...signed })
     .catch(e => { nsState.refresh(); throw e; }); // another user may have saved a draft
   const release = async content => {
     const done = await api.publishRelease(ns, { ...signed, ...content, override });
+    if (done.rollout) return { rollout: await api.rollout(ns, done.rollout) };
     return done.gray ? { gray: await api.grayRelease(ns, done.gray) } : { ...done, version: done.changes?.[0].version ?? draft.base.version };
   };
   const act = async () => {
@@ -94,6 +109,7 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
     }
     const changes = [{ ...api.toChange(name, draft), ifVersion: draft.base.version }];
     return catchVersionConflict(ns, name, async () => {
+      if (hasPlan(planForm)) return { rollout: await api.startRollout(ns, { ...planOf(planForm), ...signed, changes, override }) };
       if (first) return { gray: await api.startGray(ns, { ...first, ...signed, changes, override }) };
       return override ? release({ changes }) : api.publish(ns, name, draft, draft.base.version, author.value, comment);
     });
@@ -105,8 +121,8 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
       toast(t(review ? 'publish.proposed' : 'publish.drafted'));
       onDraft(draftOf(draft.base)); // the draft now holds the edited value
       onClose();
-    } else if (answer.gray) {
-      onDraft(draftOf(draft.base)); // the gray release now holds the edited value
+    } else if (answer.gray || answer.rollout) {
+      onDraft(draftOf(draft.base)); // the gray release or rollout now holds the edited value
       setSent(answer);
     } else {
       onPublished(answer);
@@ -121,6 +137,9 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
     else onClose();
   };
   const title = t(sent ? 'publish.arrives' : 'publish.title', { name: `${ns}/${name}` });
+  if (sent?.rollout) {
+    return html`<${Dialog} title=${title} onClose=${onClose}><${RolloutStarted} ns=${ns} rollout=${sent.rollout} nsState=${nsState} onClose=${onClose} /></${Dialog}>`;
+  }
   if (sent) {
     return html`<${Dialog} title=${title} onClose=${onClose}>${sent.gray
       ? html`<${GrayStarted} ns=${ns} gray=${sent.gray} nsState=${nsState} onClose=${onClose} />`
@@ -137,7 +156,9 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
       ${!busy && newest.version !== draft.base.version && html`
         <div class="banner warn" role="alert">${t('publish.meanwhile', { n: newest.version })}</div>`}
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-      <${AudiencePicker} choice=${choice} recipients=${recipients} onChange=${onChoice} />
+      <${AudiencePicker} choice=${choice} planForm=${planForm} recipients=${recipients} onChange=${onChoice} onPlanForm=${onPlanForm} />
+      ${rolloutsOf(nsState, name).filter(rollout => rollout.state === 'scheduled')
+        .map(rollout => html`<p key=${rollout.number} class="banner warn">${t('rollout.cancels', { name: rolloutName(rollout) })}</p>`)}
       <${AuthorCommentFields} comment=${comment} onComment=${onComment} required=${override} />
       ${proposed && html`<p class="banner plain" id="over">${t(fromDraft ? 'publish.fromDraft' : 'publish.over', { author: proposed.author })} <${Age} ms=${proposed.timeMs} /></p>`}
       ${review && html`<p class="banner plain">${t('publish.review')}${mayOverride && html`<label class="choice">
@@ -146,7 +167,7 @@ export function PublishDialog({ ns, name, draft, newest, comment, findings, nsSt
         <button type="button" onClick=${onClose}>${t('cancel')}</button>
         ${!proposes && html`<button type="button" name="draft" disabled=${busy || !recipients.ready} onClick=${saveDraft}>${t('publish.draft')}</button>`}
         <button id="publish-now" class="primary" type="submit" disabled=${busy || !recipients.ready}>
-          ${t(proposes ? 'publish.propose' : first ? 'publish.first' : 'publish.now', { ns })}</button>
+          ${proposes ? t('publish.propose') : hasPlan(planForm) ? startLabel(planForm.scheduled, ns) : t(first ? 'publish.first' : 'publish.now', { ns })}</button>
       </div>
     </form>`}
   </${Dialog}>`;

@@ -61,7 +61,7 @@ export function useRecipients(ns, keys, { audience = null, except = 0 } = {}) {
   const known = Boolean(answer) && (!needsDryRun || Boolean(dryRun.ids));
   return {
     keys, audience, subscribers, gray, known,
-    clients: audience ? subscribers.filter(matches) : recipientsOf(subscribers, keys, gray),
+    clients: audience ? subscribers.filter(matches) : recipientsOf(subscribers, keys, gray.filter(release => !release.rollout)),
     error: dryRun.error ?? (answer ? null : error),
     ready: !audience || (known && !isBlank(audience)),
   };
@@ -70,11 +70,11 @@ export function useRecipients(ns, keys, { audience = null, except = 0 } = {}) {
 export const InstanceNames = ({ clients }) => clients.length > 0 && html`<div class="instance-names" tabindex="0" role="group" aria-label=${t('delivery.clients')}>
   ${byApplication(clients).map(([application, names]) => html`<div key=${application}><strong>${application || '–'}:</strong> ${escapeInvisible(names.join(', '))}</div>`)}</div>`;
 
-/** Warns that a gray release continues to override some of the keys. */
+/** Warns that a gray release continues to override some of the keys, or that publishing them ends a rollout. */
 export function ActiveGrayWarning({ release, keys = release.keys.map(one => one.key) }) {
   const shared = release.keys.map(one => one.key).filter(key => keys.includes(key));
-  return html`<p class="banner warn gray-remains">${t('recipients.gray', {
-    n: release.number, audience: describeAudience(release), keys: shared.slice(0, KEYS_SHOWN).join(', ') + (shared.length > KEYS_SHOWN ? ', …' : ''),
+  return html`<p class="banner warn gray-remains">${t(release.rollout ? 'recipients.rollout' : 'recipients.gray', {
+    n: release.rollout ?? release.number, audience: describeAudience(release), keys: shared.slice(0, KEYS_SHOWN).join(', ') + (shared.length > KEYS_SHOWN ? ', …' : ''),
   })}</p>`;
 }
 
@@ -97,7 +97,7 @@ export function Recipients({ of, withNames = true }) {
     ${of.audience ? html`<${GrayMatches} of=${of} withNames=${withNames} />`
       : html`<p role="status">${of.subscribers.length ? t('recipients.count', { n: formatNumber(of.clients.length), all: formatNumber(of.subscribers.length) }) : t('delivery.nobody')}</p>
         <${InstanceNames} clients=${of.clients} />`}
-    ${of.gray.map(release => (of.audience ? html`<p key=${release.number} class="banner warn">${t('recipients.overlap', { n: release.number, audience: describeAudience(release) })}</p>`
+    ${of.gray.map(release => (of.audience && !release.rollout ? html`<p key=${release.number} class="banner warn">${t('recipients.overlap', { n: release.number, audience: describeAudience(release) })}</p>`
       : html`<${ActiveGrayWarning} key=${release.number} release=${release} keys=${of.keys} />`))}
   </div>`;
 }

@@ -9,12 +9,15 @@ import { usePolled, useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { withRollouts } from '../logic/rollout.js';
 import { author, link, route, setQuery, toast } from '../state.js';
 import { AuthorCommentFields } from './author-comment-fields.js';
 import { versionLabel } from './conflict.js';
 import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 import { GrayEvent, withGrayEvents } from './gray-events.js';
 import { AllRecipients } from './recipients.js';
+import { RolloutEvent, rolloutName, RolloutState } from './rollout-summary.js';
+import { RolloutPanel } from './rollout.js';
 
 const SHOWN = 50;
 const POLL_S = 5;
@@ -90,19 +93,41 @@ const Keys = ({ ns, keys, total }) => html`${keys.slice(0, 3).map(key => html`<a
 const GrayRow = ({ ns, event }) => html`<tr><td></td><td><${Age} ms=${event.timeMs} /></td><td>${event.author}</td>
   <td class="long"><${Keys} ns=${ns} keys=${event.keys} total=${event.changed} /></td><td><${GrayEvent} event=${event} />${event.comment && ` · ${event.comment}`}</td><td></td></tr>`;
 
+/** An active rollout is not expandable, because the page already shows its progress. */
+function RolloutRow({ ns, rollout, timeMs, onChanged }) {
+  const open = !rollout.active && route.value.query.get('rollout') === String(rollout.number);
+  const name = rolloutName(rollout);
+  return html`<tr class="rollout-row"><td></td><td><${Age} ms=${timeMs} /></td><td>${rollout.author}<${Reviewed} release=${rollout} /></td>
+      <td class="long"><${Keys} ns=${ns} keys=${rollout.keys.map(one => one.key)} total=${rollout.keys.length} /></td>
+      <td>${name} <${RolloutState} state=${rollout.state} />${rollout.comment && ` · ${rollout.comment}`}
+        ${rollout.outcome && rollout.state !== 'completed' && html`<div class="quiet"><${RolloutEvent} event=${rollout.outcome} /></div>`}</td>
+      <td class="row-actions">${!rollout.active && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('rollout.details')} ${name}`}
+        onClick=${() => setQuery({ rollout: open ? '' : rollout.number }, true)}>${t('rollout.details')}</button>`}</td></tr>
+    ${open && html`<tr><td colspan="6"><${RolloutPanel} expanded ns=${ns} summary=${rollout} onChanged=${onChanged} /></td></tr>`}`;
+}
+
+async function loadPage(ns, before) {
+  const [page, rollouts] = await Promise.all([api.releases(ns, SHOWN, before), api.rollouts(ns)]);
+  return { ...page, rollouts };
+}
+
 export function Releases({ ns, mayWrite }) {
-  const [before, setBefore] = useState(/** @type {number[]} */ ([]));
-  const { answer, error, refresh } = usePolled(() => api.releases(ns, SHOWN, before.at(-1)), POLL_S, [ns, before.at(-1)]);
+  /** For each page after the first, the release number and the time at which it begins. */
+  const [before, setBefore] = useState(/** @type {{number: number, timeMs: number}[]} */ ([]));
+  const { answer, error, refresh } = usePolled(() => loadPage(ns, before.at(-1)?.number), POLL_S, [ns, before.at(-1)]);
   const open = Number(route.value.query.get('release'));
   const [undoing, setUndoing] = useState(0);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} />`;
-  const rows = withGrayEvents(answer.releases, answer.grayEvents ?? []);
+  const fromMs = answer.next ? answer.releases.at(-1)?.timeMs ?? 0 : 0;
+  const rows = withRollouts(withGrayEvents(answer.releases, answer.grayEvents ?? []), answer.rollouts, { fromMs, toMs: before.at(-1)?.timeMs ?? Infinity });
   if (!rows.length) return html`<p class="empty">${t('releases.none')}</p>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.releases')}><table id="releases">
     <thead><tr><th scope="col" class="num">${t('releases.number')}</th><th scope="col">${t('releases.when')}</th><th scope="col">${t('releases.who')}</th>
       <th scope="col">${t('releases.keys')}</th><th scope="col">${t('releases.why')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
-    <tbody>${rows.map(release => (release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
+    <tbody>${rows.map(release => (release.summary
+      ? html`<${RolloutRow} key=${`rollout ${release.summary.number}`} ns=${ns} rollout=${release.summary} timeMs=${release.timeMs} onChanged=${refresh} />`
+      : release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
         <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} /></td>
         <td>${release.kind !== 'CHANGE' && html`<span class="badge flat">${t(`release.${release.kind}`)}</span> `}${release.comment}</td>
@@ -114,5 +139,5 @@ export function Releases({ ns, mayWrite }) {
   ${undoing > 0 && html`<${RollbackLoader} key=${undoing} ns=${ns} n=${undoing} onClose=${() => setUndoing(0)} onDone=${() => { setUndoing(0); refresh(); }} />`}
   ${(before.length > 0 || answer.next) && html`<div class="row">
     <button type="button" disabled=${!before.length} onClick=${() => setBefore(before.slice(0, -1))}>${t('page.previous')}</button>
-    <button type="button" disabled=${!answer.next} onClick=${() => setBefore([...before, answer.next])}>${t('page.next')}</button></div>`}`;
+    <button type="button" disabled=${!answer.next} onClick=${() => setBefore([...before, { number: answer.next, timeMs: fromMs }])}>${t('page.next')}</button></div>`}`;
 }

@@ -25,7 +25,7 @@ export function useRowEdits(ns) {
 }
 
 /** Publishes all edits as one release, or discards them. */
-export function RowEditsBar({ ns, edits }) {
+export function RowEditsBar({ ns, edits, onPublished }) {
   const [open, setOpen] = useState(false);
   useSaveShortcut(() => setOpen(edits.steps.size > 0));
   if (!edits.steps.size) return null;
@@ -34,7 +34,7 @@ export function RowEditsBar({ ns, edits }) {
       <button type="button" id="discard-edits" onClick=${edits.clear}>${t('key.revert')}</button>
       <button type="button" id="publish-edits" class="primary" title="Ctrl-S" onClick=${() => setOpen(true)}>${t('key.publish', { ns })}</button></div>
     ${open && html`<${ChangesDialog} to=${ns} title=${t('edits.title', { n, ns })} why="" steps=${[...edits.steps.values()]}
-      onClose=${() => setOpen(false)} onDone=${() => { setOpen(false); edits.clear(); }} />`}`;
+      onClose=${() => setOpen(false)} onDone=${() => { setOpen(false); edits.clear(); onPublished(); }} />`}`;
 }
 
 /** Records each keystroke as an edit, so that nothing depends on how the field loses the focus. Escape restores the initial text. */

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -88,6 +89,18 @@ final class ConcurrentEditor {
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString("{\"password\":\"" + password + "\",\"roles\":[\"admin\"]}")));
         assertThat(answer.statusCode()).isEqualTo(200);
+    }
+
+    /** Sends JSON as a user, to a path relative to {@code /api/v1/}. */
+    void putAs(String user, String password, String path, String json) throws IOException, InterruptedException {
+        String credentials =
+                Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        HttpResponse<byte[]> response =
+                ask(HttpRequest.newBuilder(URI.create(namespaces).resolve("../" + path))
+                        .header("Authorization", "Basic " + credentials)
+                        .header("Content-Type", "application/json")
+                        .PUT(BodyPublishers.ofString(json)));
+        assertThat(response.statusCode()).isEqualTo(200);
     }
 
     byte[] bytes(String namespace, String key) throws IOException, InterruptedException {

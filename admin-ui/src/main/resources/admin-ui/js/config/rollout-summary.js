@@ -1,0 +1,45 @@
+// Descriptions of rollout plans, states and events.
+import { html } from '../../vendor/ui.js';
+import { formatNumber, formatZonedTime, t } from '../i18n.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { UNIT_MS, unitOf } from '../logic/rollout.js';
+import { Reason } from './delivery.js';
+
+/** @typedef {import('../logic/rollout.js').Plan} Plan */
+
+const TONES = { running: 'ok', completed: 'ok', scheduled: '', paused: 'warn', 'rolled-back': 'bad' };
+/** The events and causes for which only the server's untranslated summary has the details. */
+const EXPLAINED = new Set(['no-evidence', 'failed', 'cancelled', 'superseded', 'hold-restarted']);
+
+export const stepLabel = step => (step === 'all' ? t('audience.all') : step.endsWith('%') ? step : t('rollout.count', { n: formatNumber(Number(step)) }));
+
+export const rolloutName = ({ number, steps }) => t(steps.length ? 'rollout.name' : 'rollout.name.scheduled', { n: number });
+
+/** States the hold exactly, because a reviewer approves it. */
+const holdLabel = ms => t(`rollout.duration.${unitOf(ms)}`, { n: formatNumber(ms / UNIT_MS[unitOf(ms)]) });
+
+/** @param {Plan} plan @param withSteps false if the steps are shown separately */
+export const describePlan = ({ steps = [], holdMs = 0, onHarm, at }, withSteps = true) => [
+  at && t('rollout.plan.at', { time: formatZonedTime(Date.parse(at)) }),
+  withSteps && steps.map(stepLabel).join(' → '),
+  steps.length > 0 && t('rollout.plan.hold', { time: holdLabel(holdMs) }),
+  steps.length > 0 && t(`rollout.plan.${onHarm}`),
+].filter(Boolean).join(' · ');
+
+/** The label of the button that submits a plan. @param {boolean} scheduled @param {string} ns */
+export const startLabel = (scheduled, ns) => t(scheduled ? 'rollout.schedule' : 'rollout.start', { ns });
+
+export const toneOf = state => TONES[state] ?? 'warn';
+
+export const RolloutState = ({ state }) => html`<span class="badge ${toneOf(state)}">${t(`rollout.state.${state}`)}</span>`;
+
+/** What happened, to which instances, and why. */
+export function RolloutEvent({ event }) {
+  const { type, cause, key = '', instances = [], reason } = event;
+  const harm = cause && type !== 'resumed';
+  const values = { step: event.step, n: formatNumber(event.count ?? 0), all: formatNumber(event.total ?? 0), key, names: instances.join(', '), author: event.author };
+  return html`<span>${t(harm && type === 'paused' ? 'rollout.event.halted' : `rollout.event.${type}`, values)}${harm && ` ${t(`rollout.cause.${cause}`, values)}`}${
+    type === 'step' && instances.length > 0 && ` ${escapeInvisible(values.names)}${event.count > instances.length ? ', …' : ''}`}${
+    EXPLAINED.has(harm ? cause : type) && html` <span lang="en">(${escapeInvisible(event.summary)})</span>`}${
+    reason && html` “<${Reason} name=${key} text=${reason} />”`}</span>`;
+}

@@ -1,0 +1,146 @@
+// The progress or outcome of a rollout or scheduled release, with its controls.
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { Age } from '../components/age.js';
+import { ConfirmDialog } from '../components/confirm-dialog.js';
+import { Icon } from '../components/icon.js';
+import { usePolled, useSubmit } from '../hooks/requests.js';
+import { formatNumber, formatRecent, t } from '../i18n.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { naturalSortKey } from '../logic/keys.js';
+import { formatCountdown } from '../logic/rollout.js';
+import { author, link } from '../state.js';
+import { Reason } from './delivery.js';
+import { ChangeList } from './gray-release.js';
+import { InstanceNames } from './recipients.js';
+import { describePlan, RolloutEvent, rolloutName, RolloutState, stepLabel, toneOf } from './rollout-summary.js';
+
+const RUNNING_POLL_S = 1;
+const IDLE_POLL_S = 3;
+const INSTANCES_SHOWN = 200;
+const NAMES_SHOWN = 20;
+
+/** The icon and the delivery state whose color each instance state uses, problems first. */
+const STATES = {
+  rejected: ['refused', 'refused'], unhealthy: ['error', 'refused'], offline: ['offline', 'offline'], unused: ['warning', 'unconfirmed'],
+  pending: ['pending', 'pending'], applied: ['applied', 'applied'], waiting: ['wait', 'pending'],
+};
+const ORDER = Object.keys(STATES);
+
+const listNames = names => names.slice(0, NAMES_SHOWN).join(', ') + (names.length > NAMES_SHOWN ? `, +${formatNumber(names.length - NAMES_SHOWN)}` : '');
+
+/** Polls a rollout. Until the first response, it returns the summary, so that the controls never depend on that response. */
+function useRollout(ns, summary, onChanged) {
+  const [state, setState] = useState(summary.state);
+  const { answer, error, refresh } = usePolled(() => api.rollout(ns, summary.number), state === 'running' ? RUNNING_POLL_S : IDLE_POLL_S, [ns, summary.number]);
+  const rollout = answer ?? summary;
+  useEffect(() => {
+    if (rollout.state === state) return;
+    setState(rollout.state);
+    refresh(); // applies the new polling interval
+    onChanged();
+  }, [rollout.state]);
+  return { rollout, error, refresh };
+}
+
+function Steps({ rollout: { steps, step, state, active } }) {
+  const statusOf = n => (n < step || state === 'completed' ? 'done' : n > step ? 'ahead' : active ? 'current' : 'stopped');
+  const icons = { done: 'applied', current: 'right', stopped: 'close' };
+  return html`<ol class="steps" aria-label=${t('rollout.steps')}>${steps.map((text, i) => {
+    const status = statusOf(i + 1);
+    return html`<li key=${i} class=${status} aria-current=${status === 'current' ? 'step' : undefined}>${icons[status] && html`<${Icon} name=${icons[status]} />`}${stepLabel(text)}${
+      status !== 'current' && html`<span class="unseen">: ${t(`rollout.step.${status}`)}</span>`}</li>`;
+  })}</ol>`;
+}
+
+function Progress({ rollout: { state, selected, applied, total, holdRemainingMs } }) {
+  return html`<p class="row"><strong>${t('rollout.progress', { n: formatNumber(applied), selected: formatNumber(selected), all: formatNumber(total) })}</strong>
+    ${state === 'running' && (holdRemainingMs === undefined ? html`<span class="quiet">${t('rollout.waiting')}</span>`
+      : html`<span class="countdown" role="timer">${t('rollout.remaining', { time: formatCountdown(holdRemainingMs) })}</span>`)}</p>`;
+}
+
+function Instances({ instances }) {
+  const shown = [...instances]
+    .sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)).slice(0, INSTANCES_SHOWN);
+  return html`<ul class="rollout-instances" tabindex="0" aria-label=${t('delivery.clients')}>${shown.map(({ application, instance, state, key = '', reason }) => {
+    const [icon, color] = STATES[state] ?? STATES.pending;
+    return html`<li key=${`${application} ${instance}`} title=${application}><span>${escapeInvisible(instance)}</span> <span class="state ${color}"><${Icon} name=${icon} />${t(`rollout.instance.${state}`)}</span>
+      ${reason && html` <span class="small"><${Reason} name=${key} text=${reason} /></span>`}</li>`;
+  })}</ul>
+  ${instances.length > shown.length && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(shown.length), total: formatNumber(instances.length) })}</p>`}`;
+}
+
+/** The clients that the rollout cannot observe, and those that have not confirmed a rollback. */
+const Caveats = ({ rollout: { active, unobservable = [], anonymous = 0, mayStillHaveValue = [] } }) => html`
+  ${active && unobservable.length > 0 && html`<p class="quiet">${t('rollout.unobservable', { names: listNames(unobservable) })}</p>`}
+  ${active && anonymous > 0 && html`<p class="quiet">${t('rollout.anonymous', { n: formatNumber(anonymous) })}</p>`}
+  ${mayStillHaveValue.length > 0 && html`<p class="banner warn">${t('rollout.stale', { names: listNames(mayStillHaveValue) })}</p>`}`;
+
+const EventLog = ({ events }) => html`<ol class="rollout-events" tabindex="0" aria-label=${t('rollout.events')}>${events.map((event, i) => html`<li key=${i}>
+  <span class="quiet">${formatRecent(event.timeMs)}</span> <${RolloutEvent} event=${event} /></li>`).reverse()}</ol>`;
+
+function Controls({ ns, rollout, onDone }) {
+  const [aborting, setAborting] = useState(false);
+  /** The automatically paused rollout, as it was when the user chose to resume it. */
+  const [accepting, setAccepting] = useState(/** @type {any} */ (null));
+  const resume = seen => api.resumeRollout(ns, seen.number, seen.version, author.value);
+  const paused = rollout.state === 'paused';
+  const toggle = useSubmit(() => (paused ? resume(rollout) : api.pauseRollout(ns, rollout.number, author.value)), onDone);
+  const close = () => { setAborting(false); setAccepting(null); };
+  const done = () => { close(); onDone(); };
+  const name = rolloutName(rollout);
+  // Resuming after an automatic pause overrides the failed check, so it requires confirmation.
+  const onToggle = paused && rollout.outcome?.cause ? () => setAccepting(rollout) : toggle.submit;
+  return html`${toggle.error && html`<span class="banner bad" role="alert">${toggle.error.message}</span>`}
+    ${rollout.state !== 'scheduled' && html`<button type="button" name="pause" aria-disabled=${String(toggle.busy)} onClick=${onToggle}>${t(paused ? 'rollout.resume' : 'rollout.pause')}</button>`}
+    <button type="button" name="abort" class="danger" onClick=${() => setAborting(true)}>${t('rollout.abort')}</button>
+    ${aborting && html`<${ConfirmDialog} danger title=${t('rollout.abort.title', { name })} go=${t('rollout.abort')} onClose=${close} onDone=${done}
+      act=${() => api.abortRollout(ns, rollout.number, author.value)} text=${t(rollout.state === 'scheduled' ? 'rollout.abort.scheduled' : 'gray.abort.text')}>
+      ${rollout.changes && html`<${ChangeList} changes=${rollout.changes} reverse=${rollout.state !== 'scheduled'} />`}
+      <${InstanceNames} clients=${(rollout.instances ?? []).filter(one => one.selected)} /></${ConfirmDialog}>`}
+    ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t('rollout.accept')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
+      text=${t(accepting.step === accepting.steps.length ? 'rollout.accept.last' : 'rollout.accept.text')}>
+      <p class="banner warn"><${RolloutEvent} event=${accepting.outcome} /></p></${ConfirmDialog}>`}`;
+}
+
+/** When a rollout ends, its buttons disappear. If the focus was in the panel, it moves to the header instead of the document. */
+function useFocusAfterEnd(active) {
+  const header = useRef(/** @type {any} */ (null));
+  const used = useRef(false);
+  useEffect(() => {
+    if (!active && used.current && document.activeElement === document.body) header.current.focus();
+  }, [active]);
+  return { ref: header, onFocusIn: () => { used.current = true; } };
+}
+
+/**
+ * @param summary the rollout as it was listed
+ * @param onChanged called when its state changes
+ * @param onDismiss offered after the rollout has ended
+ * @param expanded whether the event log is initially open
+ */
+export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, onChanged, onDismiss }) {
+  const { rollout, error, refresh } = useRollout(ns, summary, onChanged);
+  const { state, active, steps, outcome } = rollout;
+  const name = rolloutName(rollout);
+  const started = active && state !== 'scheduled';
+  return html`<div class="rollout" data-state=${state}>
+    <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${useFocusAfterEnd(active)}>
+      <span class="row" role="status"><strong>${name}</strong> <${RolloutState} state=${state} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
+      <span class="spacer"></span>
+      ${active && mayWrite && html`<${Controls} ns=${ns} rollout=${rollout} onDone=${refresh} />`}
+      ${!active && onDismiss && html`<button type="button" name="dismiss" onClick=${onDismiss}>${t('close')}</button>`}
+    </div>
+    <div class="rollout-body">
+      ${error && html`<p class="banner bad" role="alert">${t('rollout.outdated', { reason: error.message })}</p>`}
+      ${outcome && html`<p class="banner ${toneOf(state)} outcome" role="status"><${RolloutEvent} event=${outcome} />
+        ${rollout.release > 0 && html`<a href=${`${link('config', ns)}?tab=releases&release=${rollout.release}`}>${t('rollout.release', { n: rollout.release })}</a>`}</p>`}
+      ${rollout.changes?.length ? html`<${ChangeList} changes=${rollout.changes} />` : html`<p class="mono">${escapeInvisible(listNames(rollout.keys.map(one => one.key)))}</p>`}
+      <p class="quiet">${describePlan(rollout, false)} · ${rollout.author} · <${Age} ms=${rollout.timeMs} />${rollout.comment && ` · “${rollout.comment}”`}</p>
+      ${steps.length > 0 && html`<${Steps} rollout=${rollout} />`}
+      ${started && rollout.instances && html`<${Progress} rollout=${rollout} />${rollout.instances.length > 0 && html`<${Instances} instances=${rollout.instances} />`}`}
+      <${Caveats} rollout=${rollout} />
+      ${rollout.events && html`<details open=${expanded}><summary>${t('rollout.events')}</summary><${EventLog} events=${rollout.events} /></details>`}
+    </div>
+  </div>`;
+}
