@@ -84,7 +84,7 @@ public final class WebhooksCommand extends CommandGroup {
                 split = ",",
                 hideParamSyntax = true,
                 paramLabel = "TYPE[,TYPE...]",
-                description = "Event type, such as release.published, or category: release, gray or review."
+                description = "Event type, such as release.published, or category: release, gray, review or rollout."
                         + " Repeatable. Default: all events.")
         private List<String> events = List.of();
 

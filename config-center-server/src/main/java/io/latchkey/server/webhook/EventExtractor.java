@@ -37,7 +37,8 @@ record EventExtractor(DataTree before, DataTree after, List<Change> changes, Con
     static boolean isSource(String path) {
         return path.startsWith(ConfigKey.ROOT)
                 || path.startsWith(ReservedPath.GRAY_RELEASES)
-                || path.startsWith(DRAFTS);
+                || path.startsWith(DRAFTS)
+                || path.startsWith(ReservedPath.ROLLOUTS);
     }
 
     List<WebhookEvent> events() {
@@ -49,6 +50,7 @@ record EventExtractor(DataTree before, DataTree after, List<Change> changes, Con
                     .forEach(event -> events.add(gray(namespace, event)));
         }
         events.addAll(reviews());
+        events.addAll(RolloutEvents.of(before, changes));
         return events;
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The types of events that a webhook can subscribe to. The external names are stored and sent to receivers. */
 public enum EventType {
@@ -14,7 +15,17 @@ public enum EventType {
     GRAY_PROMOTED,
     GRAY_ABORTED,
     REVIEW_REQUESTED,
-    REVIEW_APPROVED;
+    REVIEW_APPROVED,
+    ROLLOUT_SCHEDULED,
+    ROLLOUT_STARTED,
+    ROLLOUT_STEP,
+    ROLLOUT_PAUSED,
+    ROLLOUT_RESUMED,
+    ROLLOUT_COMPLETED,
+    ROLLOUT_ROLLED_BACK,
+    ROLLOUT_ABORTED,
+    ROLLOUT_SUPERSEDED,
+    ROLLOUT_CANCELLED;
 
     private final String externalName = name().toLowerCase(Locale.ROOT).replaceFirst("_", ".");
     private final String category = externalName.substring(0, externalName.indexOf('.'));
@@ -27,6 +38,13 @@ public enum EventType {
     /** Returns whether the filter is the name of this type or of its category, such as {@code release}. */
     boolean matches(String filter) {
         return filter.equals(externalName) || filter.equals(category);
+    }
+
+    static @Nullable EventType of(String externalName) {
+        return Arrays.stream(values())
+                .filter(type -> type.externalName.equals(externalName))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns every valid filter. */

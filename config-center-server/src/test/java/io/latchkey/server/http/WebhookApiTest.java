@@ -5,6 +5,9 @@ import static io.latchkey.server.http.HttpTestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.EmbeddedNodes;
@@ -21,6 +24,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -147,6 +152,46 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
         assertThat(expect("chat", "review.approved", "db/approval").data().getString("author"))
                 .isEqualTo("ann");
         expect("chat", "release.published", "db/approval");
+    }
+
+    @Test
+    void a_rollback_names_the_instance_but_not_its_reason() throws Exception {
+        try (HttpTestServer open = new HttpTestServer();
+                ConfigClient client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + open.clientPort())
+                        .connectTimeout(Waiting.BOUND)
+                        .sessionTimeout(Waiting.BOUND)
+                        .owner("pod-1")
+                        .build())) {
+            open.publish("orders", "a", "1");
+            ConfigView view = client.view("orders").ready(Waiting.BOUND);
+            open.post(WEBHOOKS, definition("chat").put("events", List.of("rollout")));
+            open.post(
+                    NAMESPACES + "orders/rollouts",
+                    changes("a").put("steps", List.of("1")).put("holdMs", 3_600_000));
+            Waiting.until(
+                    "the canary has the value", () -> view.getString("a", "").equals(VALUE));
+
+            view.refuse("a", VALUE + " is too large");
+
+            expect("chat", "rollout.started", "a");
+            expect("chat", "rollout.step", "a");
+            JsonObject rollback = expect("chat", "rollout.rolled_back", "a").data();
+            assertThat(rollback.getString("cause")).isEqualTo("rejected");
+            assertThat(rollback.getJsonArray("instances")).containsExactly("pod-1");
+        }
+    }
+
+    @Test
+    void a_scheduled_release_reports_its_cancellation() throws Exception {
+        publish("scheduled", "a");
+        add(definition("chat").put("events", List.of("rollout")));
+        String at = Instant.now().plus(Duration.ofDays(1)).toString();
+        done(HttpMethod.POST, NAMESPACES + "scheduled/rollouts", changes("b").put("at", at), admin);
+        publish("scheduled", "b");
+
+        assertThat(expect("chat", "rollout.scheduled", "b").data().getInteger("rollout"))
+                .isEqualTo(1);
+        expect("chat", "rollout.cancelled", "b");
     }
 
     @Test
