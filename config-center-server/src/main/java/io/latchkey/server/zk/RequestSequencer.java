@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>No request is accepted while an authentication or a value is being checked, while a request waits for capacity
  *       in the engine, or while too many are outstanding.
  *   <li>Requests are submitted in arrival order. Syncs and membership changes hold back later writes, because they
- *       complete some time after a commit and the reads in between must not see those writes.
+ *       complete some time after a commit and the reads in between must not see those writes. A ping also completes
+ *       later, but holds back writes only if a read is queued behind it.
  *   <li>Responses are sent in the same order: a local request when it reaches the head of the queue, a write when it is
  *       committed, and a sync when it completes.
  * </ul>
@@ -55,6 +56,8 @@ final class RequestSequencer {
     private int checkingBytes;
     /** The number of requests that hold back later writes. */
     private int writeBarriers;
+    /** The number of pings that the leader has not confirmed yet. */
+    private int pendingPings;
 
     RequestSequencer(RequestProcessor processor, ZkLoop loop, ReadRequestHandler local, ConnectionStats stats) {
         this.processor = processor;
@@ -164,7 +167,13 @@ final class RequestSequencer {
         }
         if (one.request() instanceof ClientRequest.Ping) {
             loop.reportHeartbeat(processor);
-            return loop.view().sync(one); // A ping holds back nothing.
+            boolean taken = loop.view().sync(one);
+            pendingPings += taken ? 1 : 0;
+            return taken;
+        }
+        if (one.request() instanceof ClientRequest.Local && pendingPings > 0) {
+            one.delayedByPing = true;
+            writeBarriers++;
         }
         return !(one.request() instanceof ClientRequest.Sync) || trySubmitSync(one);
     }
@@ -215,6 +224,7 @@ final class RequestSequencer {
             return head.synced && tryRecheckLock(head);
         }
         if (head.request() instanceof ClientRequest.Local r) {
+            writeBarriers -= head.delayedByPing ? 1 : 0;
             processor.perform(r, head.xid);
         } else if (head.request() instanceof ClientRequest.Ordered r && committed != null) {
             if (r.op() == OpCode.RECONFIG) {
@@ -310,6 +320,8 @@ final class RequestSequencer {
         private boolean synced;
         /** Whether it is waiting for a sync that decides whether it needs to be submitted. */
         private boolean awaitingRecheck;
+        /** Whether it is a local request that holds back later writes until it has been served. */
+        private boolean delayedByPing;
 
         QueuedRequest(int xid, ClientRequest request, int bytes, boolean valuesLookedAt) {
             this.xid = xid;
@@ -336,8 +348,11 @@ final class RequestSequencer {
         @Override
         public void onSynced() {
             synced = true;
-            boolean held = !awaitingRecheck && !(request instanceof ClientRequest.Ping);
-            writeBarriers -= held ? 1 : 0;
+            if (request instanceof ClientRequest.Ping) {
+                pendingPings--;
+            } else if (!awaitingRecheck) {
+                writeBarriers--;
+            }
             onResponseReady();
         }
     }

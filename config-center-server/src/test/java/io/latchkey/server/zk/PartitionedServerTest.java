@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,38 @@ class PartitionedServerTest {
             assertThat(client.read().xid()).isEqualTo(-2);
             assertThat(client.read().xid()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void a_read_that_waits_behind_a_ping_does_not_see_a_later_write() throws Exception {
+        List<CutOff> made = new ArrayList<>();
+        try (TestNode node = TestNode.start(engine -> {
+                    CutOff server = new CutOff(engine);
+                    made.add(server);
+                    return server;
+                });
+                RawClient client = RawClient.opened(node.port());
+                RawClient other = RawClient.opened(node.port())) {
+            CutOff server = made.get(0);
+            client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
+            client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/later", false)));
+            client.sendFrame(RawClient.request(2, OpCode.CREATE.type(), create("/later")));
+            Waiting.until("the ping asks the leader", () -> !server.syncs.isEmpty());
+            for (int xid = 1; xid <= 3; xid++) { // Lets the pipelined write commit, if it has been submitted.
+                other.sendFrame(RawClient.request(xid, OpCode.CREATE.type(), create("/other" + xid)));
+                assertThat(other.read().err()).isZero();
+            }
+
+            assertThat(server.real().sync(server.syncs.remove())).isTrue();
+
+            assertThat(client.read().xid()).isEqualTo(-2);
+            assertThat(client.read().err()).as("the read").isEqualTo(ErrorCode.NO_NODE.code());
+            assertThat(client.read().err()).as("the write").isZero();
+        }
+    }
+
+    private static CreateRequest create(String path) {
+        return new CreateRequest(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0);
     }
 
     @Test
