@@ -111,7 +111,8 @@ public final class ConfigClient implements AutoCloseable {
      * @param key a namespace and a name, such as {@code orders/pool.max}
      * @param value at most 1,000,000 bytes in UTF-8
      * @return a {@code CompletionStage} that completes on the client's executor with the new version, or fails with
-     *     {@link ServiceUnavailableException} (not written) or {@link OutcomeUnknownException} (possibly written)
+     *     {@link ServiceUnavailableException} (not written) or {@link OutcomeUnknownException} (possibly written, or
+     *     written with an unknown version)
      */
     public CompletionStage<Integer> publish(String key, String value) {
         return core.callbacks().publish(PublishOperation.put(core, key(key), value, PublishOptions.always()));

@@ -322,7 +322,9 @@ public final class PublishOperation {
          */
         private void findVersion(String revisions, int version, long zxid, CompletableFuture<Integer> result) {
             read(revisions + "/" + version, result, outcome -> {
-                if (!outcome.ok() || outcome.get().czxid() <= zxid) {
+                if (!outcome.ok()) {
+                    versionUnknown(result, "later changes have evicted it from the history");
+                } else if (outcome.get().czxid() <= zxid) {
                     result.complete(version);
                 } else {
                     findVersion(revisions, version - 1, zxid, result);
@@ -335,15 +337,18 @@ public final class PublishOperation {
                 if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                     then.accept(outcome);
                 } else if (outcome.code() == ResultCode.UNAVAILABLE) {
-                    versionUnknown(result, outcome.code()); // The request timeout for a connection has elapsed.
+                    versionUnknown(
+                            result, outcome.code().toString()); // The request timeout for a connection has elapsed.
                 } else {
                     core.retryIfTransient(
-                            outcome.code(), () -> read(path, result, then), code -> versionUnknown(result, code));
+                            outcome.code(),
+                            () -> read(path, result, then),
+                            code -> versionUnknown(result, code.toString()));
                 }
             });
         }
 
-        private void versionUnknown(CompletableFuture<Integer> result, ResultCode reason) {
+        private void versionUnknown(CompletableFuture<Integer> result, String reason) {
             result.completeExceptionally(new OutcomeUnknownException(
                     "key " + key.key() + ": the write was applied, but its new version could not be read: " + reason));
         }
