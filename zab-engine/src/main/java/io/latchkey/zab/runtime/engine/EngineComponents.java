@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 /**
  * The engine's components, created at startup.
  *
+ * @param startId a random value that identifies this run of the server
  * @param repairedTxns the number of lost journal transactions recovered from peers
  */
 record EngineComponents(
@@ -22,7 +23,7 @@ record EngineComponents(
         Inbox inbox,
         LogWriter log,
         PeerTransport peers,
-        PendingSubmissions pendingSubmissions,
+        long startId,
         Primary primary,
         SnapshotManager snapshots,
         PastDivergences past,

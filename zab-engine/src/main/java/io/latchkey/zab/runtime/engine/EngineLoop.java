@@ -1,7 +1,5 @@
 package io.latchkey.zab.runtime.engine;
 
-import io.latchkey.zab.codec.SubmissionFormat;
-import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Effects;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Phase;
@@ -12,9 +10,6 @@ import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.StateDivergenceException;
-import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.dispatch.DeferredTurn;
 import io.latchkey.zab.runtime.dispatch.Inbox;
@@ -22,12 +17,10 @@ import io.latchkey.zab.runtime.dispatch.PeerFrameQueue;
 import io.latchkey.zab.runtime.dispatch.TurnBudget;
 import io.latchkey.zab.runtime.dispatch.TurnInput;
 import io.latchkey.zab.runtime.leader.LowDiskLeadershipTransfer;
-import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.log.JournalBatch;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.KeepAlive;
 import io.latchkey.zab.runtime.peers.LinkReader;
-import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.PeerLinks;
 import io.latchkey.zab.runtime.peers.ReceivedSnapshot;
@@ -36,11 +29,6 @@ import io.latchkey.zab.runtime.recovery.ProposalFetchHandler;
 import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.DataTree.Applied;
-import io.latchkey.zab.tree.InconsistentStateException;
-import io.latchkey.zab.tree.Preparer;
-import io.latchkey.zab.tree.Submission;
-import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -51,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the engine's turns sequentially. Each turn drains the {@link Inbox}, steps the core for each item, and drains
- * the outbox once to the log, the peers and the subscribers. Owns the core, the committed and speculative trees, and
- * the session deadlines. The {@code turns} package describes which thread runs a turn.
+ * the outbox once to the log, the peers and the subscribers. The {@code dispatch} package describes which thread
+ * runs a turn.
  */
 final class EngineLoop implements Effects, LinkReader.Handler {
     private static final Logger log = LoggerFactory.getLogger(EngineLoop.class);
@@ -73,17 +61,10 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final LogWriter logWriter;
     private final KeepAlive keepAlive;
     private final PeerLinks links;
-    private final SubmissionRouter submissions;
-    private final SyncRequests syncs;
-    private final ElectionGrace electionGrace;
-    private final IdleReporter idleReporter;
-    private final Primary primary;
-    final BatchPublisher publisher;
+    final Replica replica;
     private final SnapshotManager snapshots;
     private final long logLagBytesMax;
-    private final long inFlightMax;
     private final DeferredTurn clockTurn = new DeferredTurn(); // Confined to the ticker thread.
-    private DataTree tree;
     private final EngineMetrics metrics;
     private final EngineStatusHolder statusHolder;
     private final EmptyDiskLogger emptyDiskLogger;
@@ -98,23 +79,15 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         journal = new JournalBatch(logWriter);
         keepAlive = new KeepAlive(parts.peers(), parts.config().zab());
         links = links(parts);
-        submissions = new SubmissionRouter(parts, links);
-        electionGrace = new ElectionGrace(parts.config().electionGraceTicks());
-        primary = parts.primary();
+        replica = new Replica(
+                parts.config(), zab, tree, parts.primary(), inbox, links, parts.startId(), this::onStateChange);
         snapshots = parts.snapshots();
         logLagBytesMax = 2 * parts.config().pendingBytesMax();
-        inFlightMax = 2L
-                * parts.config().pendingMax()
-                * parts.config().zab().quorum().ids().size();
-        this.tree = tree;
-        publisher = new BatchPublisher(tree, ServerState.isolated(self, zab.acceptedEpoch()));
-        idleReporter = new IdleReporter(links, submissions, publisher);
-        lowDiskTransfer = new LowDiskLeadershipTransfer(primary);
+        lowDiskTransfer = new LowDiskLeadershipTransfer(parts.primary());
         emptyDiskLogger = new EmptyDiskLogger(parts.config().tickMs());
         roleChangeLogger = new RoleChangeLogger(parts.config().tickMs());
-        syncs = new SyncRequests(parts, links, submissions, publisher, inFlightMax);
-        metrics = new EngineMetrics(parts);
-        statusHolder = new EngineStatusHolder(parts, metrics, publisher.state());
+        metrics = new EngineMetrics(parts, replica.pendingSubmissions);
+        statusHolder = new EngineStatusHolder(parts, metrics, replica.state());
         inbox.init(this::runBorrowedTurn, () -> logWriter.queuedBytes() > logLagBytesMax);
     }
 
@@ -203,36 +176,17 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         if (input.snapshot != null) {
             snapshots.onEnded(input.snapshot);
         }
-        if (!input.subscribers.isEmpty() || !input.unsubscribers.isEmpty()) {
-            input.subscribers.forEach(publisher::add);
-            // After the additions, since a subscriber may have been added and removed in the same turn.
-            input.unsubscribers.forEach(publisher::remove);
-        }
+        replica.updateSubscribers(input);
         for (int i = 0; i < input.peerInputs.size(); i++) {
             receive(input.peerInputs.get(i));
         }
-        submit(input.submissions);
-        if (budget.isSpent() || (input.tick && primary.hasDueWork() && !budget.tryChargeUnbounded())) {
+        if (!replica.route(input, budget)) {
             return;
         }
-        submissions.touch(input.touches, publisher.state());
-        syncs.enqueue(input.syncs);
         if (input.tick) {
             tick();
         }
         input.clear();
-    }
-
-    private void submit(List<TurnInput.QueuedSubmission> waiting) {
-        int done = 0;
-        while (done < waiting.size()
-                && budget.tryCharge(
-                        waiting.get(done).submission(), waiting.get(done).bytes(), tree)) {
-            submissions.submit(waiting.get(done++), publisher.state());
-        }
-        if (done > 0) {
-            waiting.subList(0, done).clear();
-        }
     }
 
     /** Performs the effects of the steps, as far as the budget allows. */
@@ -241,14 +195,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         if (budget.isSpent()) {
             return;
         }
-        syncs.completeUpTo(tree.zxid());
-        idleReporter.onTurnEnd();
+        replica.endTurn();
         links.flush(); // First, because more work follows on the peers than here.
         journal.flush();
-        submissions.releaseCapacity(); // First, so that a client that receives its response has capacity for its next
-        // request.
-        publisher.flush();
-        snapshots.maintain(tree);
+        replica.publish();
+        snapshots.maintain(replica.tree());
     }
 
     private void drain() {
@@ -257,39 +208,31 @@ final class EngineLoop implements Effects, LinkReader.Handler {
             if (budget.isSpent()) {
                 return;
             }
-            submissions.resend(publisher.state());
-            syncs.sendRequest();
+            replica.sendWaiting();
         } while (!zab.outbox().isEmpty());
     }
 
     private void end() {
         inbox.close();
         links.close();
-        submissions.end();
-        primary.resign();
         ServerState apart = ServerState.isolated(self, zab.acceptedEpoch());
         statusHolder.update(apart);
-        publisher.stateChanged(apart);
+        replica.stop(apart);
         inbox.take(input);
-        input.subscribers.forEach(publisher::add);
+        input.subscribers.forEach(replica.publisher::add);
     }
 
     private void tick() {
         links.onTick();
         zab.onTick();
-        zab.limitHistory(Math.max(HISTORY_BYTES_MIN, tree.dataBytes() / 2));
-        primary.onTick();
-        primary.reconfigureIfDue();
-        if (electionGrace.onTick()) {
-            changeState(publisher.state().withElectionGrace(false));
-        }
+        zab.limitHistory(Math.max(HISTORY_BYTES_MIN, replica.tree().dataBytes() / 2));
+        replica.onTick();
         snapshots.onTick();
         emptyDiskLogger.onTick(zab);
-        roleChangeLogger.onTick(publisher.state(), zab);
+        roleChangeLogger.onTick(replica.state(), zab);
         lowDiskTransfer.onTick(logWriter.disk());
         logWriter.onTick();
-        idleReporter.onTick();
-        statusHolder.onTick(publisher.state());
+        statusHolder.onTick(replica.state());
     }
 
     private void receive(TurnInput.PeerInput mail) {
@@ -331,30 +274,22 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void onForwarded(int from, PeerFrame.Forwarded forwarded) {
-        Submission submission = SubmissionFormat.decode(forwarded.frame(), PeerCodec.FORWARDED_HEADER_BYTES);
-        if (!budget.tryCharge(submission, forwarded.frame().length, tree)) {
-            return; // The frame will be read again.
-        }
-        if (primary.pending() >= inFlightMax) { // Only if a peer ignores its own limit.
-            links.reset(from, "the peer exceeded the limit of pending forwarded requests");
-        } else if (forwarded.epoch() == publisher.state().epoch()) { // Otherwise the sender has lost this leader.
-            primary.submitForwarded(from, forwarded, submission);
-        }
+        replica.onForwarded(from, forwarded, budget);
     }
 
     @Override
     public void onSyncRequest(int from, PeerFrame.SyncRequest requested) {
-        syncs.onRequest(from, requested);
+        replica.onSyncRequest(from, requested);
     }
 
     @Override
     public void onSyncResponse(PeerFrame.SyncResponse answered) {
-        syncs.onResponse(answered);
+        replica.onSyncResponse(answered);
     }
 
     @Override
     public void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest requested) {
-        boolean serves = publisher.state().inBroadcast();
+        boolean serves = replica.state().inBroadcast();
         if (requested.from() > zab.history().floor()) {
             links.sendProposalsResponse(from, ProposalFetchHandler.respond(requested, zab.history(), serves));
             return;
@@ -376,7 +311,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void onTouched(int from, long[] sessionIds) {
-        primary.touch(sessionIds);
+        replica.onTouched(sessionIds);
     }
 
     @Override
@@ -393,7 +328,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void sendSnapshot(int to, long followerSession) {
-        links.sendSnapshot(to, followerSession, tree);
+        links.sendSnapshot(to, followerSession, replica.tree());
     }
 
     @Override
@@ -423,33 +358,14 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void deliver(Proposal committed) {
         links.flush(); // Let the peers proceed while this thread applies the transaction.
         journal.flush(); // Likewise for the disk.
-        long zxid = committed.zxid();
-        Preparer.Prepared own = primary.takeCommitted(zxid);
-        TxnRecord txn = own == null ? TxnFormat.decode(committed.bytes(), committed.offset(), submissions) : own.txn();
-        Applied applied = own == null ? apply(zxid, txn) : own.applied();
-        tree = applied.tree();
-        primary.onCommitted(txn.timeMs(), applied);
+        replica.deliver(committed);
         snapshots.onCommitted(committed.txnBytes());
-        metrics.applied(zxid);
-        ReplyTo replyTo = submissions.takeCommitted(txn);
-        publisher.committed(
-                new Committed(zxid, txn, tree, applied.result(), applied.changes(), replyTo), committed.txnBytes());
-    }
-
-    private Applied apply(long zxid, TxnRecord txn) {
-        try {
-            return tree.apply(zxid, txn);
-        } catch (InconsistentStateException e) {
-            throw StateDivergenceException.at(zxid, txn, tree, e);
-        }
+        metrics.applied(committed.zxid());
     }
 
     @Override
     public void restore(long zxid, SnapshotHandle image) {
-        electionGrace.end(); // It is unknown which submissions the snapshot includes, and how watched nodes changed.
-        changeState(publisher.state().withElectionGrace(false));
-        tree = ((ReceivedSnapshot) image).tree();
-        publisher.restored(tree);
+        replica.restore(((ReceivedSnapshot) image).tree());
     }
 
     @Override
@@ -460,32 +376,17 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void confirmed(long round) {
-        syncs.confirmed(round);
+        replica.confirmed(round);
     }
 
     @Override
     public void roleChanged(Role role, Phase phase, long epoch, int leader) {
-        changeState(
-                electionGrace.stateForClients(publisher.state(), new ServerState(self, role, phase, epoch, leader)));
+        replica.roleChanged(role, phase, epoch, leader);
     }
 
-    private void changeState(ServerState now) {
-        ServerState was = publisher.state();
-        if (was.equals(now)) {
-            return;
-        }
-        if (was.inBroadcast()) {
-            primary.resign();
-        }
-        if (now.leading()) {
-            primary.lead(tree, now.epoch());
-        }
-        submissions.stateChanged(now);
+    private void onStateChange(ServerState was, ServerState now) {
         metrics.stateChanged(was, now);
-        syncs.stateChanged(was, now);
-        idleReporter.stateChanged();
-        statusHolder.update(now); // First, so that subscribers already see the new state in the status.
-        publisher.stateChanged(now);
+        statusHolder.update(now);
         roleChangeLogger.onChange(was, now);
     }
 }

@@ -26,10 +26,10 @@ final class EngineMetrics {
     private long leaders;
     private final long repairedTxns;
 
-    EngineMetrics(EngineComponents parts) {
+    EngineMetrics(EngineComponents parts, PendingSubmissions submissions) {
         nanoClock = parts.nanoClock();
         syncs = parts.log().syncs();
-        submissions = parts.pendingSubmissions();
+        this.submissions = submissions;
         repairedTxns = parts.repairedTxns();
     }
 

@@ -228,7 +228,7 @@ public final class ReplicatedServer implements ZabServer {
                         inbox,
                         writer,
                         environment.peers(),
-                        new PendingSubmissions(inbox, new SecureRandom().nextLong() >>> 2),
+                        new SecureRandom().nextLong() >>> 2,
                         primary,
                         new SnapshotManager(config, zab, writer, snapshots, storage.snapshots()),
                         environment.past(),
@@ -271,7 +271,7 @@ public final class ReplicatedServer implements ZabServer {
         }
         if (!inbox.subscribe(subscriber)) {
             EngineLoop engine = loop;
-            DataTree tree = engine == null ? DataTree.empty() : engine.publisher.tree();
+            DataTree tree = engine == null ? DataTree.empty() : engine.replica.publisher.tree();
             subscriber.onBatch(new Batch(tree, List.of(), status().state()));
         }
     }
@@ -281,7 +281,7 @@ public final class ReplicatedServer implements ZabServer {
         inbox.unsubscribe(subscriber);
         EngineLoop engine = loop;
         if (engine != null) {
-            engine.publisher.remove(subscriber);
+            engine.replica.publisher.remove(subscriber);
         }
     }
 
@@ -300,7 +300,7 @@ public final class ReplicatedServer implements ZabServer {
     /** Checked before forwarding, because a leader of an earlier release would close the link on a large frame. */
     private boolean canForward(long bytes) {
         EngineLoop engine = loop;
-        QuorumConfig stored = engine == null ? null : QuorumNode.of(engine.publisher.tree());
+        QuorumConfig stored = engine == null ? null : QuorumNode.of(engine.replica.publisher.tree());
         QuorumConfig members = stored == null ? config.zab().quorum() : stored;
         TxnSizeLimit limit = new TxnSizeLimit(FORWARDED_BYTES_MAX, environment.raisedTxnBytes());
         if (limit.admits(bytes, members)) {

@@ -40,11 +40,11 @@ final class SubmissionRouter implements TxnFormat.PendingRequestData {
 
     private boolean mustResend;
 
-    SubmissionRouter(EngineComponents parts, PeerLinks links) {
-        self = parts.config().zab().self();
-        inbox = parts.inbox();
-        pendingSubmissions = parts.pendingSubmissions();
-        primary = parts.primary();
+    SubmissionRouter(int self, Inbox inbox, PendingSubmissions pendingSubmissions, Primary primary, PeerLinks links) {
+        this.self = self;
+        this.inbox = inbox;
+        this.pendingSubmissions = pendingSubmissions;
+        this.primary = primary;
         this.links = links;
     }
 

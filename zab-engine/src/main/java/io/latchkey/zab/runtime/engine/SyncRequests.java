@@ -1,5 +1,6 @@
 package io.latchkey.zab.runtime.engine;
 
+import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.leader.SyncConfirmations;
@@ -27,17 +28,18 @@ final class SyncRequests {
      * @param pendingMax the maximum number of pending syncs from all servers; a server that exceeds it is disconnected
      */
     SyncRequests(
-            EngineComponents parts,
+            int self,
+            Zab zab,
             PeerLinks links,
             SubmissionRouter submissions,
             BatchPublisher publisher,
             long pendingMax) {
-        self = parts.config().zab().self();
+        this.self = self;
         this.pendingMax = pendingMax;
         this.links = links;
         this.submissions = submissions;
         this.publisher = publisher;
-        confirmations = new SyncConfirmations(parts.zab());
+        confirmations = new SyncConfirmations(zab);
     }
 
     /** Queues the syncs of local clients. */
