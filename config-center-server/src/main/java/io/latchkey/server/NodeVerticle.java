@@ -36,6 +36,7 @@ import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.VertxPeerTransport;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.rollout.RolloutDriver;
 import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.authn.PasswordChecker;
@@ -300,7 +301,8 @@ public final class NodeVerticle extends VerticleBase {
                                     engine,
                                     components.membership(),
                                     deliveries,
-                                    capacity.ledger())
+                                    capacity.ledger(),
+                                    new SessionIds(config.id()))
                             .recover(this::withoutClients);
                 })
                 .map(server -> {

@@ -14,6 +14,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class LockMonitor extends VerticleBase {
     private static final long PAUSE_NANOS_MAX = 2_000_000_000;
 
     private final ZabServer engine;
+    private final LongSupplier nanoClock;
     private final LockTracker tracker = new LockTracker();
     private final DeadlockRegistry deadlocks = new DeadlockRegistry();
     private final KazooConflictDetector mixed = new KazooConflictDetector();
@@ -49,19 +51,26 @@ public final class LockMonitor extends VerticleBase {
     private long changesAtLastSearch = -1;
 
     private List<Deadlock> cycles = List.of();
-    private long nextSearchNanos = System.nanoTime();
+    private long nextSearchNanos;
     private @Nullable LocalTreeView view;
     private long timer;
     /** Set if transactions may have been missed, so that the tracker must be reset. */
     private boolean needsReset = true;
 
-    private LockMonitor(ZabServer engine) {
+    private LockMonitor(ZabServer engine, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        nextSearchNanos = nanoClock.getAsLong();
         this.engine = engine;
     }
 
     /** Monitors locks until {@code vertx} closes. */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine) {
-        LockMonitor made = new LockMonitor(engine);
+        return start(vertx, engine, System::nanoTime);
+    }
+
+    /** @param nanoClock a monotonic clock that paces the deadlock searches */
+    public static Future<LockMonitor> start(Vertx vertx, ZabServer engine, LongSupplier nanoClock) {
+        LockMonitor made = new LockMonitor(engine, nanoClock);
         DeploymentOptions ownThread = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("latchkey-locks")
@@ -113,7 +122,7 @@ public final class LockMonitor extends VerticleBase {
 
     /** Searches only if something has changed, and pauses after a slow search. */
     private void search(LocalTreeView attached) {
-        long begun = System.nanoTime();
+        long begun = nanoClock.getAsLong();
         if (tracker.waits.changes() == changesAtLastSearch || begun - nextSearchNanos < 0) {
             return;
         }
@@ -125,7 +134,7 @@ public final class LockMonitor extends VerticleBase {
                             + " with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
                     path);
         }
-        long took = System.nanoTime() - begun;
+        long took = nanoClock.getAsLong() - begun;
         nextSearchNanos = begun + Math.min(SEARCH_SHARE * took, PAUSE_NANOS_MAX);
     }
 

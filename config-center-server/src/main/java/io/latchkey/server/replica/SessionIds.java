@@ -1,6 +1,7 @@
 package io.latchkey.server.replica;
 
 import java.security.SecureRandom;
+import java.util.random.RandomGenerator;
 
 /** Generates the IDs and passwords of new sessions. Thread-safe. */
 public final class SessionIds {
@@ -8,12 +9,18 @@ public final class SessionIds {
 
     private static final long RANDOM_ID_MASK = 0x00ff_ffff_ffff_ffffL;
 
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
     private final int serverId;
 
     /** @param serverId 1 to 254; the top byte of each ID, so that two servers never generate the same one */
     public SessionIds(int serverId) {
+        this(serverId, new SecureRandom());
+    }
+
+    /** @param random must be thread-safe and, because it generates the passwords, unpredictable to clients */
+    public SessionIds(int serverId, RandomGenerator random) {
         this.serverId = serverId;
+        this.random = random;
     }
 
     public long newId() {

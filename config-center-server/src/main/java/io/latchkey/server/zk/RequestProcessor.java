@@ -89,6 +89,17 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         return sessionId;
     }
 
+    /** Makes the order in which watchers are notified reproducible; see {@link ZkConnection#hashCode}. */
+    @Override
+    public int hashCode() {
+        return connection.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
     /** Identifies the transaction that bound the session to this connection. */
     long attachment() {
         return attachment;

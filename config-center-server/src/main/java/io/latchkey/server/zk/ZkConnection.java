@@ -88,6 +88,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         this.processor = new RequestProcessor(this, loop, replies, stats, certificate);
     }
 
+    /** Unlike the identity hash, this makes the iteration order of sets of connections reproducible. */
+    @Override
+    public int hashCode() {
+        return 31 * address.hashCode() + port;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
     boolean isOf(ZkLoop other) {
         return loop == other;
     }

@@ -97,7 +97,8 @@ public final class ZkServer {
             ZabServer engine,
             ClusterMembers membership,
             DeliveryTable deliveries,
-            MemoryLedger memory) {
+            MemoryLedger memory,
+            SessionIds ids) {
         this.memory = memory;
         this.vertx = vertx;
         this.deliveries = deliveries;
@@ -115,7 +116,7 @@ public final class ZkServer {
                 System::nanoTime);
         this.allowedWords = new FourLetterWords(allowedWords(config));
         this.reconfigurations = new ReconfigHandler(membership, config.rules().reconfig());
-        this.ids = new SessionIds(config.serverId());
+        this.ids = ids;
     }
 
     /** Read-only clients use {@code isro} to find a writable server. */
@@ -165,7 +166,15 @@ public final class ZkServer {
             ClusterMembers membership,
             DeliveryTable deliveries) {
         return start(
-                vertx, config, tls, signIn, engine, membership, deliveries, new MemoryLedger(MemoryBudget.ofProcess()));
+                vertx,
+                config,
+                tls,
+                signIn,
+                engine,
+                membership,
+                deliveries,
+                new MemoryLedger(MemoryBudget.ofProcess()),
+                new SessionIds(config.serverId()));
     }
 
     /** Starts serving clients, and charges their memory to a ledger that is shared with the other ports. */
@@ -177,8 +186,9 @@ public final class ZkServer {
             ZabServer engine,
             ClusterMembers membership,
             DeliveryTable deliveries,
-            MemoryLedger memory) {
-        ZkServer server = new ZkServer(vertx, config, tls, signIn, engine, membership, deliveries, memory);
+            MemoryLedger memory,
+            SessionIds ids) {
+        ZkServer server = new ZkServer(vertx, config, tls, signIn, engine, membership, deliveries, memory, ids);
         DeploymentOptions options = new DeploymentOptions().setInstances(config.loops());
         return vertx.deployVerticle(() -> new ZkLoop(server), options).map(id -> {
             server.deploymentId = id;
