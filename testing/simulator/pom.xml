@@ -12,7 +12,7 @@
 
   <artifactId>simulator</artifactId>
   <name>Latchkey simulator</name>
-  <description>Deterministic simulation of the engine and the Java client under injected faults</description>
+  <description>Deterministic simulation of the engine, the client port and the Java client under injected faults</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -31,6 +31,10 @@
     <dependency>
       <groupId>io.latchkey</groupId>
       <artifactId>lock-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.latchkey</groupId>
+      <artifactId>config-center-server</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -1,7 +1,7 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <appender name="CLIENT_ERRORS" class="io.latchkey.zab.sim.ClientErrors"/>
+  <appender name="ERRORS" class="io.latchkey.zab.sim.LoggedErrors"/>
   <root level="ERROR">
-    <appender-ref ref="CLIENT_ERRORS"/>
+    <appender-ref ref="ERRORS"/>
   </root>
 </configuration>

@@ -9,6 +9,7 @@ import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,11 @@ import java.util.stream.Stream;
  *       has the change; what it missed without a connection the next server tells, but not of recursive watches,
  *       which stand there as of then
  *   <li>SessionExpiry: no session expires before its timeout
+ *   <li>SessionsEnd: a leader that can propose expires a silent session soon after its timeout
+ *   <li>DataLimit: data is rejected only at the limit and never exceeds it; sessions and locks may use the reserve
+ *   <li>Releases: a subscriber sees only whole, committed releases, in order, and finally the last one
+ *   <li>Deadlocks: the servers end every deadlock with a victim, and fail only waits that allow it and were in a cycle
+ *   <li>InboxCapacity: an idle server has released the inbox capacity of all submissions and syncs
  *   <li>MutualExclusion: when a client is granted a lock, nobody whose hold excludes it would call that valid by its
  *       own clock, but one whose entry was taken away and who is about to hear of it; nor would the owner of a
  *       session that ends
@@ -64,7 +70,7 @@ import java.util.stream.Stream;
  *   <li>GuardedWrites: what is written with a guard is written by the present holder, however late it comes
  *   <li>KeyVersions: a key changes over no other version than was asked for, deleted and made again or not; who
  *       changed it is told the right new one
- *   <li>ClientErrors: the client logs no error
+ *   <li>LoggedErrors: neither the client nor the server logs an error
  *   <li>Permits: never more are taken than there are, or were at some time since the taker looked; who believes in
  *       one has it
  *   <li>LockOrphans: in the end no queue has an entry, and all permits are free
@@ -121,7 +127,7 @@ final class Checkers {
             terms.onFirstDelivery(p.zxid());
             sightings.onFirstDelivery(node, p);
             checkHeld(node, p);
-            sim.clients().onCommitted(p);
+            sim.clients().onCommitted(p, node.tree());
         }
     }
 
@@ -165,7 +171,7 @@ final class Checkers {
         deliveries.onRestore(node.index(), zxid, digest);
     }
 
-    void onStart(SimNode node) {
+    void onStart(SimNode node, DataTree tree) {
         offered.get(node.index()).clear();
         verdict.that(
                 node.disk().last() >= acked[node.index()],
@@ -173,7 +179,7 @@ final class Checkers {
                 () -> node.id() + " starts with " + text(node.disk().last()) + ", and had acknowledged "
                         + text(acked[node.index()]));
         sightings.onStart(node);
-        deliveries.onRecover(node.index(), node.tree().zxid(), node.tree().digest());
+        deliveries.onRecover(node.index(), tree.zxid(), tree.digest());
     }
 
     void onCrash(SimNode node) {
@@ -312,15 +318,6 @@ final class Checkers {
                 "a history on disk of an epoch that was never promised");
         before[0] = disk.acceptedEpoch();
         before[1] = disk.currentEpoch();
-    }
-
-    /** The leader lets a session expire. Its ticks are a little shorter or longer than they should be. */
-    void onExpiry(long session, long silentMs, int timeoutMs) {
-        sim.rareStates().saw(RareState.SESSION_EXPIRED);
-        verdict.that(
-                silentMs >= timeoutMs * 8L / 10,
-                "SessionExpiry",
-                () -> "a session of " + timeoutMs + " ms expires after " + silentMs + " ms");
     }
 
     /** Whether every node has delivered everything. */

@@ -1,7 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.protocol.OpCode;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
@@ -10,8 +10,11 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.Txn.TxnRecord;
+import io.latchkey.zab.tree.ZNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -19,7 +22,10 @@ import java.util.TreeMap;
  * question and answer, and each session's requests keep their order.
  */
 final class ClientHistory {
-    /** A request on its way through the ensemble. */
+    /** Gives each run of each server its own range of submission numbers. */
+    private static final long NUMBERS_PER_RUN = 1 << 24;
+
+    /** @param seq the order in which the engines received the submissions */
     private record Asked(Submission submission, long seq) {}
 
     private final Simulation sim;
@@ -28,11 +34,14 @@ final class ClientHistory {
     private final Map<Long, Asked> asked = new HashMap<>(); // by number of origin
     private final ZxidMap<String> answers = new ZxidMap<>(); // as the model has them
     private final Map<Long, Long> lastSeq = new HashMap<>(); // of each session, committed last
-    private long nextNumber = 1;
+    private final DataLimitChecks dataLimit;
+    private long lastStartId;
+    private long submitted;
     private long completed; // the highest zxid of which any client had an answer
 
     ClientHistory(Simulation sim) {
         this.sim = sim;
+        dataLimit = new DataLimitChecks(sim);
         verdict = new Verdict(sim.clock());
     }
 
@@ -44,19 +53,17 @@ final class ClientHistory {
         return completed;
     }
 
-    /** A number by which the origin will know its request again. */
-    long onSubmitted(Submission submission, long seq) {
-        asked.put(nextNumber, new Asked(submission, seq));
-        return nextNumber++;
+    long newStartId() {
+        lastStartId += NUMBERS_PER_RUN;
+        return lastStartId;
     }
 
-    /** For what is no request to the order, and no other has. */
-    long newNumber() {
-        return nextNumber++;
+    void onSubmitted(long originNumber, Submission submission) {
+        asked.put(originNumber, new Asked(submission, ++submitted));
     }
 
-    /** Called once for each transaction, in order, when the first node delivers it. */
-    void onCommitted(Proposal p) {
+    /** Called once for each transaction, in order, before the first server applies it to {@code tree}. */
+    void onCommitted(Proposal p, DataTree tree) {
         TxnRecord txn = TxnFormat.decode(p.txn());
         Submission submission;
         if (txn.originNumber() == 0) {
@@ -78,7 +85,14 @@ final class ClientHistory {
         }
         sawOutOfSession(txn.txn());
         checkClose(txn.txn());
-        answers.put(p.zxid(), model.apply(p.zxid(), submission));
+        if (txn.txn() instanceof Txn.Failed failed && failed.why() == ErrorCode.QUOTA_EXCEEDED) {
+            dataLimit.onRejected(submission.request(), tree);
+            answers.put(p.zxid(), Results.failed(failed.why()));
+        } else {
+            dataLimit.onAccepted(txn.txn(), tree);
+            List<ErrorCode> opErrors = txn.txn() instanceof Txn.Failed failed ? failed.ops() : List.of();
+            answers.put(p.zxid(), model.apply(p.zxid(), submission, opErrors));
+        }
         sim.locks().onCommitted(p.zxid(), txn);
     }
 
@@ -97,6 +111,9 @@ final class ClientHistory {
 
     /** The leader's own. */
     private Submission housekeeping(Txn txn) {
+        if (txn instanceof Txn.Extended extended) {
+            return housekeeping(extended.main());
+        }
         if (txn instanceof Txn.CloseSession close) {
             sim.stats().expiries++;
             return Submission.ofServer(new Request.ExpireSession(close.id()));
@@ -105,8 +122,8 @@ final class ClientHistory {
             verdict.that(model.mayTidyUp(delete.path()), "Integrity", () -> "nobody asked for " + txn);
             return Submission.ofServer(new Request.Delete(delete.path(), Request.ANY_VERSION));
         }
-        if (txn instanceof Txn.Failed) {
-            return Submission.ofServer(new Request.Sync()); // it had ended by itself
+        if (txn instanceof Txn.Failed || txn instanceof Txn.Noop) { // A leadership transfer is a no-op.
+            return Submission.ofServer(new Request.Sync());
         }
         throw new SimFailure("Integrity", "nobody asked for " + txn);
     }
@@ -124,20 +141,13 @@ final class ClientHistory {
     /** A client has its answer. */
     void onAnswer(Op op, long lastSeen) {
         verdict.that(op.zxid >= lastSeen, "SessionOrder", () -> "a session saw " + text(lastSeen) + " and then " + op);
-        if (op.isRead()) {
+        if (op.request == null) {
             sim.stats().reads++;
-            if (op.kind != Op.Kind.READ) {
-                return; // what these tell is judged by what clients make of it
-            }
-            String expected = model.read(op.path, op.zxid);
-            verdict.that(op.result.equals(expected), "Linearizability", () -> op + ", but the model has " + expected);
-            verdict.that(
-                    !op.mustBeFresh || op.zxid >= op.completedBefore,
-                    "Linearizability",
-                    () -> op + " after a sync misses " + text(op.completedBefore));
+            checkRead(op);
             return;
         }
-        if (op.unordered) {
+        // A server can reject a lock request that does not wait after only a sync.
+        if (op.type == OpCode.SYNC || (op.isLockRequest() && op.result.equals(Results.failed(ErrorCode.NOT_EMPTY)))) {
             verdict.that(
                     op.zxid >= op.completedBefore, "Linearizability", () -> op + " misses " + text(op.completedBefore));
             return;
@@ -145,7 +155,8 @@ final class ClientHistory {
         sim.stats().requests++;
         String expected = answers.get(op.zxid);
         verdict.that(expected != null, "AckedIsDurable", () -> "answered before it was committed: " + op);
-        verdict.that(op.result.equals(expected), "Linearizability", () -> op + ", but the model has " + expected);
+        boolean matches = op.entries.isEmpty() ? op.result.equals(expected) : !expected.startsWith("failed");
+        verdict.that(matches, "Linearizability", () -> op + ", but the model has " + expected);
         verdict.that(
                 op.zxid > op.completedBefore,
                 "Linearizability",
@@ -153,18 +164,39 @@ final class ClientHistory {
         completed = Math.max(completed, op.zxid);
     }
 
-    /** At the end the tree is what the model is, node for node. */
+    private void checkRead(Op op) {
+        if (!op.readsNode() || op.path.equals(GuardedWrite.ROOT) || ReferenceModel.isInternal(op.path)) {
+            return; // Other reads are checked through what the clients do with the results.
+        }
+        String expected = model.read(op.path, op.zxid);
+        boolean matches = op.type == OpCode.EXISTS ? expected.startsWith(op.result) : expected.equals(op.result);
+        verdict.that(matches, "Linearizability", () -> op + ", but the model has " + expected);
+        verdict.that(
+                !op.mustBeFresh || op.zxid >= op.completedBefore,
+                "Linearizability",
+                () -> op + " after a sync misses " + text(op.completedBefore));
+    }
+
+    /** Checks that the final tree has exactly the nodes of the model. */
     void onEnd(DataTree tree) {
         Map<String, String> contents = new TreeMap<>();
-        model.contents().keySet().forEach(path -> contents.put(path, Results.of(tree.node(path))));
+        addDescendants("", Objects.requireNonNull(tree.node("/")), contents);
+        contents.remove(GuardedWrite.ROOT);
         verdict.that(
                 contents.equals(model.contents()),
                 "TreesEqual",
                 () -> contents + ", but the model has " + model.contents());
-        boolean changed = QuorumNode.of(tree) != null;
-        int system = DataTree.empty().nodeCount() + (changed ? 1 : 0);
-        verdict.that(
-                tree.nodeCount() == contents.size() + system, "TreesEqual", "nodes that the model knows nothing of");
+    }
+
+    private static void addDescendants(String path, ZNode node, Map<String, String> contents) {
+        for (String name : node.childNames()) {
+            String childPath = path + "/" + name;
+            ZNode child = Objects.requireNonNull(node.child(name));
+            if (!ReferenceModel.isInternal(childPath)) {
+                contents.put(childPath, Results.of(child));
+                addDescendants(childPath, child, contents);
+            }
+        }
     }
 
     private static String text(long zxid) {

@@ -2,11 +2,8 @@ package io.latchkey.zab.sim;
 
 import java.util.List;
 
-/**
- * Mistakes that somebody might make in the client, each as a change of its own source: the simulator runs the client
- * with it, and must find it.
- */
-enum ClientMutations {
+/** Bugs that are planted in the source code of the Java client. */
+enum ClientMutations implements SourceMutation {
     ENTRY_TAKEN_TWICE(
             1,
             "an entry is asked for again as if for the first time",
@@ -19,11 +16,11 @@ enum ClientMutations {
                     "czxid = itsCzxid;",
                     "czxid = Long.parseLong(entry.substring(entry.length() - 10));")),
     READS_COUNTED(
-            762,
+            90,
             "a client takes answers to reads for a sign that its session lives",
             edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
-            80,
+            23,
             "a client counts the life of its session from when an answer came",
             edit("session/ZkSession", "current.acknowledged(sentNanos);", "current.acknowledged(clock.nanos());")),
     VALID_WITHOUT_SESSION(
@@ -31,7 +28,7 @@ enum ClientMutations {
             "a lease does not end with the session by itself",
             edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
     RELEASED_ONCE(
-            17,
+            5,
             "a lost answer to a release is taken for a good one",
             edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),
     WITHDRAWN_LEFT(
@@ -63,14 +60,14 @@ enum ClientMutations {
                     "case OK -> granted(",
                     "case OK -> granted((readerPath = reply.created(0).path()).isEmpty() ? 0 : ")),
     DOWNGRADED_ONCE(
-            306,
+            7,
             "a writer that has stepped down, and asks again, takes that for a failure",
             edit(
                     "lock/SingleLease",
                     "case NODE_EXISTS -> readReaderEntry();",
                     "case NODE_EXISTS -> result.cancel(false);")),
     VALID_PAST_LIMIT(
-            3,
+            1,
             "a lock that was held for as long as it may be is gone before its lease is lost",
             edit(
                     "lock/HeldLock",
@@ -85,13 +82,17 @@ enum ClientMutations {
             7,
             "an event is taken for an answer: the second one of a transaction is lost with the connection",
             edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;")),
+    EVICTED_VERSION_GUESSED(
+            1,
+            "a publisher whose version has been evicted from the history reports the newest evicted one",
+            edit(
+                    "config/PublishOperation",
+                    "versionUnknown(result, \"later changes have evicted it from the history\");",
+                    "result.complete(version);")),
     CONDITION_ON_NODE(
             1,
             "a condition is on the version of the node, which comes again when a key is deleted and made anew",
             edit("config/KeyHistoryNode", "return counted ? of(path) : null;", "return null;"));
-
-    /** What stands in a file of the client, and what stands there with the mistake. */
-    record Edit(String file, String right, String wrong) {}
 
     private final int foundAt;
     private final String what;
@@ -105,18 +106,26 @@ enum ClientMutations {
     }
 
     private static Edit edit(String file, String right, String wrong) {
-        return new Edit("io/latchkey/client/internal/" + file + ".java", right, wrong);
+        return new Edit("lock-client/src/main/java/io/latchkey/client/internal/" + file + ".java", right, wrong);
     }
 
-    int foundAt() {
+    @Override
+    public Runs runs() {
+        return Runs.WITH_LOCKS;
+    }
+
+    @Override
+    public int foundAt() {
         return foundAt;
     }
 
-    String what() {
+    @Override
+    public String what() {
         return what;
     }
 
-    List<Edit> edits() {
+    @Override
+    public List<Edit> edits() {
         return edits;
     }
 }

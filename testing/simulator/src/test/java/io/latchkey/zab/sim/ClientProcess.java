@@ -1,10 +1,14 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.LockClient;
 import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
+import io.latchkey.client.session.NetworkLoop;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
@@ -43,7 +47,6 @@ final class ClientProcess implements Network {
     private int eventsPerLoss; // 0: it loses none
     private long session;
     private long turns;
-    private long lastSeq;
 
     /** @param reader its number among the slow and quick readers */
     ClientProcess(Simulation sim, SimRandom dice, int reader) {
@@ -93,13 +96,34 @@ final class ClientProcess implements Network {
         return turns;
     }
 
-    long nextSeq() {
-        return ++lastSeq;
-    }
-
     /** The connect string of all servers, members or not. */
     String connectString() {
         return sim.nodes().stream().map(node -> "s" + node.index()).collect(Collectors.joining(","));
+    }
+
+    /** Returns the options that every client in this process needs. */
+    ClientOptions.Builder options(int sessionTimeoutMs) {
+        return ClientOptions.builder(connectString())
+                .sessionTimeout(Duration.ofMillis(sessionTimeoutMs))
+                .connectTimeout(Duration.ofHours(1))
+                .lockRoot(SimLocker.ROOT)
+                .owner("application") // The default contains the PID, which would make runs differ.
+                .executor(this::offer)
+                .loop(NetworkLoop.over(this))
+                .clock(() -> clock.nowUs() * 1_000);
+    }
+
+    void connect(int sessionTimeoutMs, Consumer<LockClient> then) {
+        connect(options(sessionTimeoutMs), then);
+    }
+
+    void connect(ClientOptions.Builder options, Consumer<LockClient> then) {
+        arrive(() -> await(LockClient.connectAsync(options.build()), (opened, why) -> {
+            if (opened == null) {
+                throw new SimFailure("Liveness", "no session within an hour: " + why);
+            }
+            then.accept(opened);
+        }));
     }
 
     // Turns.
@@ -128,10 +152,7 @@ final class ClientProcess implements Network {
             tasks.remove().run();
         }
         running = false;
-        String error = ClientErrors.take();
-        if (error != null) {
-            throw new SimFailure("ClientErrors", error);
-        }
+        Verdict.checkLog();
         if (failure instanceof RuntimeException e) {
             throw e;
         } else if (failure instanceof Error e) {
@@ -154,7 +175,7 @@ final class ClientProcess implements Network {
     }
 
     /** If the simulation's own code fails here, a future would keep it to itself. */
-    private void checked(Runnable action) {
+    void checked(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException | Error e) {

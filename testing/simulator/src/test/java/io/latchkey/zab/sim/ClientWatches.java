@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.protocol.OpCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,19 +32,39 @@ public final class ClientWatches {
         recursive = new RecursiveWatches(verdict, model);
     }
 
-    /** A read that asked for a watch shows the state at {@code zxid}. */
-    void onRead(Op op, long zxid) {
+    /** Records the watch that a request has set, as of its response. */
+    void onRead(Op op) {
+        Watch before = watches.get(op.path);
+        boolean existed = !op.result.equals(Results.ABSENT);
         if (op.watch == Op.Watch.RECURSIVE) {
-            recursive.add(op.path, zxid);
-        } else if (op.watch != Op.Watch.NONE) {
-            boolean existed = !op.result.equals(Results.ABSENT);
-            watches.put(op.path, new Watch(op.path, zxid, existed, op.watch == Op.Watch.PERSISTENT));
+            recursive.add(op.path, op.zxid);
+        } else if (op.watch != Op.Watch.NONE
+                && (existed || op.type == OpCode.EXISTS)
+                && (before == null || !before.persistent)) {
+            watches.put(op.path, new Watch(op.path, op.zxid, existed, op.watch == Op.Watch.PERSISTENT));
         }
     }
 
     /** Registers a one-shot watch on an existing znode, whose state the client knows as of {@code zxid}. */
     public void onWatchSet(String path, long zxid) {
         watches.put(path, new Watch(path, zxid, true, false));
+    }
+
+    boolean isWatchedRecursively(String path) {
+        return recursive.covers(path);
+    }
+
+    boolean isWatched(String path) {
+        return watches.containsKey(path);
+    }
+
+    /** Handles an event for a change that happened while the client was disconnected. */
+    void onMissedEvent(String path) {
+        Watch watch = watches.remove(path);
+        verdict.that(
+                asleep && watch != null && model.touches(path, watch.since, Long.MAX_VALUE),
+                "Watches",
+                () -> "a restored watch fired for " + path + " without a change: " + watch);
     }
 
     /** The client is shown something as of {@code zxid}: of every change up to there it must have heard. */
@@ -107,24 +128,16 @@ public final class ClientWatches {
         return new ArrayList<>(watches.values());
     }
 
-    /** The next server has them, and tells which have something to tell as of {@code zxid}. */
-    void onSet(long zxid, List<String> fired) {
+    /** Handles the response to restoring the watches. As in ZooKeeper, persistent watches report no missed changes. */
+    void onSet(long zxid) {
         asleep = false;
         recursive.onSet(zxid);
         for (Watch watch : all()) {
-            if (fired.contains(watch.path)) {
-                verdict.that(
-                        model.touches(watch.path, watch.since, zxid),
-                        "Watches",
-                        () -> watch + ": nothing happened up to " + Long.toHexString(zxid));
-                goOn(watch, zxid);
-            } else {
-                verdict.that(
-                        model.read(watch.path, watch.since).equals(model.read(watch.path, zxid)),
-                        "Watches",
-                        () -> watch + ": nobody tells of what changed while there was no connection");
-                watches.put(watch.path, new Watch(watch.path, zxid, watch.existed, watch.persistent));
-            }
+            verdict.that(
+                    watch.persistent || model.read(watch.path, watch.since).equals(model.read(watch.path, zxid)),
+                    "Watches",
+                    () -> watch + " did not fire for a change that happened while the client was disconnected");
+            watches.put(watch.path, new Watch(watch.path, zxid, watch.existed, watch.persistent));
         }
     }
 }

@@ -22,13 +22,27 @@ final class Coverage {
         this.on = on;
     }
 
+    /** The state of a server when it sent a frame. */
+    record Sender(Role role, long acceptedEpoch) {
+        static final Sender UNKNOWN = new Sender(Role.LOOKING, NO_BOND);
+    }
+
+    Sender sender(Zab zab) {
+        return on ? new Sender(zab.role(), zab.acceptedEpoch()) : Sender.UNKNOWN;
+    }
+
+    void onSend(int from, int to, Message m) {
+        if (on && m instanceof Message.LeaderInfo info) {
+            epochs.put(new Bond(from, to, info.followerSession()), info.newEpoch());
+        }
+    }
+
     /** The epoch that a message speaks of: its bond's; without one, that which the sender has promised. */
-    long epochOf(int from, int to, Message m, Zab sender) {
+    long epochOf(int from, int to, Message m, Sender sender) {
         if (!on) {
             return NO_BOND;
         }
         if (m instanceof Message.LeaderInfo info) {
-            epochs.put(new Bond(from, to, info.followerSession()), info.newEpoch());
             return info.newEpoch();
         }
         long bond = bond(m);

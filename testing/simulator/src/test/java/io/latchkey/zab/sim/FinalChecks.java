@@ -50,6 +50,7 @@ final class FinalChecks {
         mustServe(all);
         mustGiveBack();
         mustBeLevel();
+        mustReleaseCapacity();
     }
 
     /**
@@ -112,7 +113,7 @@ final class FinalChecks {
             locker.endFaults();
             locker.process().heal(reachable);
         });
-        sim.pairs().forEach(pair -> pair.heal(reachable));
+        sim.workloads().forEach(workload -> workload.heal(reachable));
         for (SimNode a : sim.nodes()) {
             if (!healed.contains(a)) {
                 continue;
@@ -187,23 +188,37 @@ final class FinalChecks {
         }
         sim.clientList().forEach(client -> client.setWorking(false)); // where epochs are short, no session would expire
         sim.lockers().forEach(locker -> locker.setWorking(false));
-        sim.pairs().forEach(TwoSemaphores::finish);
+        sim.workloads().forEach(Workload::finish);
         long patienceMs = clock.nowMs() + LOCKS_SETTLED_MS;
         while (!isGivenBack() && clock.nowMs() < patienceMs) {
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
-        sim.pairs().forEach(pair -> verdict.that(pair.isIdle(), "LockWakeUp", () -> "not woken: " + pair));
+        sim.workloads().forEach(workload -> verdict.that(workload.isIdle(), workload.checker(), workload::toString));
         sim.locks().onEnd(sim.lockers());
     }
 
     private boolean isGivenBack() {
         return sim.locks().isEmpty()
                 && sim.lockers().stream().allMatch(SimLocker::isIdle)
-                && sim.pairs().stream().allMatch(TwoSemaphores::isIdle);
+                && sim.workloads().stream().allMatch(Workload::isIdle);
     }
 
     private boolean allConnected() {
         return sim.clientList().stream().allMatch(SimClient::isConnected);
+    }
+
+    /** Heartbeats and reconnections continue, so each server needs to be idle only at some point. */
+    private void mustReleaseCapacity() {
+        long patienceMs = clock.nowMs() + CLIENTS_SETTLED_MS;
+        for (SimNode node : sim.nodes()) {
+            while (node.isUp() && node.engine().pending() != 0) {
+                verdict.that(
+                        clock.nowMs() < patienceMs,
+                        "InboxCapacity",
+                        () -> node + " still counts " + node.engine().pending() + " submissions");
+                clock.runUntil(clock.nowMs() + 1);
+            }
+        }
     }
 
     /** A last expiry, a new session or a full epoch may be under way: some moment soon must be without. */

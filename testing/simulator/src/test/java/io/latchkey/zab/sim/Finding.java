@@ -1,6 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.core.InvariantViolationError;
+import io.latchkey.zab.runtime.StateDivergenceException;
 import io.latchkey.zab.tree.InconsistentStateException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ record Finding(Kind kind, String by, String what, long atMs) {
         String what = String.valueOf(e.getMessage());
         if (e instanceof SimFailure failure) {
             return new Finding(Kind.CHECKER, failure.checker(), what, atMs);
+        } else if (e instanceof StateDivergenceException && e.getCause() != null) {
+            return of(e.getCause(), atMs);
         } else if (e instanceof InvariantViolationError || e instanceof InconsistentStateException) {
             return new Finding(Kind.INVARIANT, what, what, atMs);
         }

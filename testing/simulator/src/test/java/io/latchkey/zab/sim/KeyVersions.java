@@ -4,6 +4,8 @@ import io.latchkey.zab.tree.Txn;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a key changes on no other version than the one that was asked for, and that its new version is told. */
@@ -14,6 +16,8 @@ final class KeyVersions {
     private final Map<String, Integer> changes = new HashMap<>(); // by path, deletions too
     private final Map<String, Integer> expected = new HashMap<>(); // by value, which nobody publishes twice
     private final Map<String, Integer> made = new HashMap<>(); // by value
+
+    private final Map<String, TreeMap<Long, @Nullable String>> values = new HashMap<>(); // by path and zxid
 
     KeyVersions(Verdict verdict) {
         this.verdict = verdict;
@@ -33,21 +37,33 @@ final class KeyVersions {
                 () -> value + " is said to be version " + version + ", and is " + right);
     }
 
-    void onCommitted(Txn op) {
-        if (op instanceof Txn.Create create) {
-            onChanged(create.path(), create.data());
+    /** Returns the value of a key after the given transaction, or null if it had none. */
+    @Nullable
+    String valueAt(String path, long zxid) {
+        Map.Entry<Long, @Nullable String> value =
+                values.containsKey(path) ? values.get(path).floorEntry(zxid) : null;
+        return value == null ? null : value.getValue();
+    }
+
+    void onCommitted(long zxid, Txn op) {
+        if (op instanceof Txn.Create create && create.data() != null) {
+            onChanged(zxid, create.path(), create.data());
         } else if (op instanceof Txn.SetData set) {
-            onChanged(set.path(), set.data());
-        } else if (op instanceof Txn.Delete delete && VersionRule.counter(delete.path()) != null) {
-            changes.merge(delete.path(), 1, Integer::sum);
+            onChanged(zxid, set.path(), set.data());
+        } else if (op instanceof Txn.Delete delete) {
+            onChanged(zxid, delete.path(), null);
         }
     }
 
-    private void onChanged(String path, byte @Nullable [] data) {
-        if (data == null || VersionRule.counter(path) == null) {
+    private void onChanged(long zxid, String path, byte @Nullable [] data) {
+        if (!path.startsWith(GuardedWrite.ROOT + "/")) {
             return;
         }
-        String value = new String(data, StandardCharsets.UTF_8);
+        String value = data == null ? null : new String(data, StandardCharsets.UTF_8);
+        if (Objects.equals(value, valueAt(path, zxid))) {
+            return; // Rewriting a value does not create a version.
+        }
+        values.computeIfAbsent(path, key -> new TreeMap<>()).put(zxid, value);
         int before = changes.getOrDefault(path, 0);
         Integer wanted = expected.get(value);
         verdict.that(

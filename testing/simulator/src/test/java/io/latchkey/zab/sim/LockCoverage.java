@@ -50,10 +50,11 @@ final class LockCoverage {
         answer = op;
         answeredIn = turn;
         if (op.request instanceof Request.Acquire || op.request instanceof Request.TakePermits) {
-            sim.rareStates().sawIf(op.result.equals(Results.DONE), RareState.ACQUIRE_FOUND);
+            sim.rareStates()
+                    .sawIf(op.entries.stream().anyMatch(entry -> entry.czxid() < op.zxid), RareState.ACQUIRE_FOUND);
         } else if (op.request instanceof Request.Multi multi) {
             onChanged(multi.ops(), op.result);
-        } else if (op.kind == Op.Kind.READ && op.watch == Op.Watch.NONE && !op.early && op.nodes.get(0) == null) {
+        } else if (op.watch == Op.Watch.NONE && !op.early && op.result.equals(Results.ABSENT)) {
             sim.locks().onMissing(op.path, session);
         }
     }

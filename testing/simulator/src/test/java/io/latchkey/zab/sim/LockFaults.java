@@ -31,7 +31,7 @@ final class LockFaults {
         LockQueues.Entry entry = s.sim().locks().queues().any(s.dice());
         SimNode server = s.any();
         if (entry != null) {
-            server.step(() -> server.service().takeAway(entry.path()));
+            server.step(() -> server.engine().forceRelease(entry.path()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.LockDelay;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.sim.LockQueues.Entry;
 import io.latchkey.zab.tree.Txn;
@@ -31,6 +32,8 @@ final class LockHistory {
     private final Map<String, Tokens> tokens = new HashMap<>(); // granted last, by queue
     private final Set<String> takenAway = new HashSet<>(); // entries, by others than their owners
 
+    private final Set<String> inCycle = new HashSet<>(); // entries that may be failed to break a deadlock
+
     LockHistory(Simulation sim) {
         this.sim = sim;
         verdict = new Verdict(sim.clock());
@@ -49,7 +52,23 @@ final class LockHistory {
 
     void onCommitted(long zxid, TxnRecord txn) {
         permits.onCommitted(zxid, txn.txn());
+        checkVictim(txn.txn());
         onOps(zxid, txn, txn.txn());
+        inCycle.addAll(queues.victimsInCycles());
+    }
+
+    /** A transaction that stores the reason for breaking a deadlock must delete a wait that was part of one. */
+    private void checkVictim(Txn txn) {
+        if (txn instanceof Txn.Multi multi
+                && multi.ops().get(multi.ops().size() - 1) instanceof Txn.Create reason
+                && reason.path().startsWith(ReservedPath.DEADLOCKS)
+                && multi.ops().get(multi.ops().size() - 2) instanceof Txn.Delete victim) {
+            sim.rareStates().saw(RareState.DEADLOCK_BROKEN);
+            verdict.that(
+                    inCycle.contains(victim.path()),
+                    DeadlockWorkload.CHECKER,
+                    () -> victim.path() + " was deleted, but did not allow that or was never in a cycle: " + queues);
+        }
     }
 
     private void onOps(long zxid, TxnRecord txn, Txn op) {
@@ -58,7 +77,7 @@ final class LockHistory {
         } else if (op instanceof Txn.Extended extended) {
             onOps(zxid, txn, extended.main());
         } else {
-            sim.keyVersions().onCommitted(op);
+            sim.keyVersions().onCommitted(zxid, op);
             onOp(zxid, txn, op);
         }
     }
@@ -76,6 +95,7 @@ final class LockHistory {
                 checkDelay(entry, byLeader);
                 queues.remove(entry);
                 if (txn.sessionId() != entry.session() && !entry.isTombstone()) {
+                    sim.rareStates().saw(RareState.PLACE_TAKEN_AWAY);
                     takenAway.add(entry.path());
                 }
             }

@@ -1,9 +1,11 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.LockDelay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ final class LockQueues {
     private final Map<String, TreeMap<Long, Entry>> queues = new TreeMap<>(); // by order
     private final Map<String, Entry> entries = new HashMap<>(); // by path
     private final Map<Long, Set<Entry>> bySession = new HashMap<>();
+    private final List<String> victims = new ArrayList<>(); // paths of waits that may be failed
     private long lastOrder;
 
     static boolean isShared(String path) {
@@ -73,6 +76,9 @@ final class LockQueues {
     /** At the end; but a reader that replaces a writer stands right behind it until that goes. */
     void add(String path, long session, long czxid, long nowMs) {
         Entry writer = isShared(path) ? entries.get(path.replace(READER, WRITER)) : null;
+        if (path.contains(EntryName.VICTIM)) {
+            victims.add(path);
+        }
         lastOrder += 2;
         long order = writer == null ? lastOrder : writer.order + 1;
         Entry entry = new Entry(path, session, order, czxid, nowMs, false);
@@ -132,6 +138,23 @@ final class LockQueues {
             }
         }
         return null;
+    }
+
+    /** Returns the waiting entries that allow being failed, and whose sessions wait for each other in a cycle. */
+    List<String> victimsInCycles() {
+        victims.removeIf(path -> !entries.containsKey(path));
+        return victims.stream()
+                .filter(path -> waitsFor(entries.get(path), entries.get(path).session, new HashSet<>()))
+                .toList();
+    }
+
+    private boolean waitsFor(Entry waiter, long session, Set<Long> visited) {
+        Entry blocker = blocker(waiter);
+        if (blocker == null || !visited.add(blocker.session)) {
+            return false;
+        }
+        return blocker.session == session
+                || of(blocker.session).stream().anyMatch(next -> waitsFor(next, session, visited));
     }
 
     /** Who stands first in each queue. */

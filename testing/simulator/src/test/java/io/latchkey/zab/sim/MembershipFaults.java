@@ -29,7 +29,8 @@ final class MembershipFaults {
             boolean votes = members.stream().filter(Member::isVoter).count() >= 2;
             leader.step(() -> {
                 if (votes && allSound(s) && !s.hasEnded()) {
-                    leader.service().membership().changeTo(members);
+                    leader.drain();
+                    leader.engine().reconfigure(members);
                 }
             });
         });
@@ -53,7 +54,12 @@ final class MembershipFaults {
     static void transfer(FaultInjection s) {
         s.whenSoon(SimNode::isLeading, leader -> {
             SimNode successor = s.any();
-            leader.step(() -> leader.service().membership().transferTo(successor.id()));
+            boolean validated = s.dice().oneIn(2);
+            if (validated && successor != leader && s.dice().oneIn(2)) { // The transfer times out and is aborted.
+                s.network().stall(leader.index(), successor.index());
+                s.later(s.dice().between(500, 1_000), () -> s.network().flow(leader.index(), successor.index()));
+            }
+            leader.step(() -> leader.engine().transferLeadership(successor.id(), validated));
         });
     }
 

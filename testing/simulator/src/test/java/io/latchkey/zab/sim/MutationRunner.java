@@ -7,12 +7,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Runs seeds with a mistake planted until a checker or an invariant tells of it. */
-public final class MutationRunner {
+final class MutationRunner {
     /**
      * Which seed found the mistake, and what told of it: a checker by its name, or an invariant of the core or tree.
      */
     record Kill(long seed, String by, boolean isInvariant) {
-        /** What {@link #huntLocked} says of it. */
+        /** Parses the result of {@link #huntHere}. */
         static @Nullable Kill of(String words) {
             int space = words.indexOf(' ');
             return space < 0
@@ -41,10 +41,10 @@ public final class MutationRunner {
         return null;
     }
 
-    /** The same for what is wrong with the client, of which the simulator knows nothing. For {@link MutatedClientLoader}. */
-    public static String huntLocked(long firstSeed, int seeds) {
+    /** Searches for a bug in the classes that {@link MutatedClassLoader} has loaded along with this one. */
+    static String huntHere(String runs, long firstSeed, int seeds) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            Kill kill = run(Plan.of(Setup.of(seed)).locked(), Mutation.NONE);
+            Kill kill = run(SourceMutation.Runs.valueOf(runs).plan(seed), Mutation.NONE);
             if (kill != null) {
                 return kill.seed() + " " + kill.by();
             }
@@ -82,9 +82,9 @@ public final class MutationRunner {
         for (Mutations mistake : Mutations.values()) {
             all &= hunt(mistake.name(), mistake.what(), first -> hunt(mistake, first, seeds), out);
         }
-        for (ClientMutations mistake : ClientMutations.values()) {
-            MutatedClientLoader client = MutatedClientLoader.with(mistake);
-            all &= hunt(mistake.name(), mistake.what(), first -> Kill.of(client.hunt(first, seeds)), out);
+        for (SourceMutation mistake : SourceMutation.all()) {
+            MutatedClassLoader loader = MutatedClassLoader.with(mistake);
+            all &= hunt(mistake.name(), mistake.what(), first -> loader.hunt(mistake.runs(), first, seeds), out);
         }
         return all;
     }

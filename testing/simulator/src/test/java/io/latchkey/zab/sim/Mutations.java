@@ -25,42 +25,34 @@ enum Mutations {
     TRUNC_SKIPPED(1, "a follower does not truncate when told to", SyncMutations.TruncSkipped::new),
     TRUNC_NOT_ON_DISK(32, "a follower truncates in memory only", DiskMutations.TruncNotOnDisk::new),
     HOLE_IN_DIFF(1, "a proposal is missing from a DIFF", SyncMutations.HoleInDiff::new),
-    GAP_AFTER_SNAP(2, "proposals between snapshot and NEWLEADER are not sent", SyncMutations.GapAfterSnap::new),
+    GAP_AFTER_SNAP(12, "proposals between snapshot and NEWLEADER are not sent", SyncMutations.GapAfterSnap::new),
     COMMITS_BEFORE_UPTODATE_LOST(
             1, "what was committed during synchronization is not applied", SyncMutations.CommitsLost::new),
     OLD_ROLE_KEEPS_WRITING(
-            32, "writes of a role that has ended land behind those of the next", DiskMutations.OldRoleWrites::new),
-    SNAP_NOT_ON_DISK(2, "a snapshot from the leader is kept in memory only", DiskMutations.SnapNotOnDisk::new),
-    OLD_SESSION_DEADLINES(1, "a new leader does not give sessions a full timeout", ServiceMutations.OldDeadlines::new),
-    JUDGED_BY_COMMITTED_TREE(
-            1, "requests are judged without regard to those under way", ServiceMutations.JudgedByCommitted::new),
+            76, "writes of a role that has ended land behind those of the next", DiskMutations.OldRoleWrites::new),
+    SNAP_NOT_ON_DISK(4, "a snapshot from the leader is kept in memory only", DiskMutations.SnapNotOnDisk::new),
     SNAPSHOT_MISLABELLED(
-            2, "a snapshot is said to be of a later zxid than it is", DiskMutations.SnapshotMislabelled::new),
+            3, "a snapshot is said to be of a later zxid than it is", DiskMutations.SnapshotMislabelled::new),
     FAILED_SYNC_IGNORED(3, "a server goes on after a failed sync", DiskMutations.FailedSyncIgnored::new),
-    SYNC_WITHOUT_QUORUM(1, "a server answers a sync by itself", QuorumMutations.SyncWithoutQuorum::new),
     IF_DURABLE_FORGOTTEN(
             1,
             "a follower commits what the leader has before its own disk does",
             QuorumMutations.IfDurableForgotten::new),
     QUORUM_OF_TWO(
-            1,
+            3,
             "a follower commits what it and the leader have, where that is no quorum",
             QuorumMutations.QuorumOfTwo::new),
-    SYNC_BY_LEADER_ALONE(
-            1252,
-            "a sync does not show what only a follower has committed yet",
-            QuorumMutations.SyncByLeaderAlone::new),
     PROPOSALS_BEFORE_UPTODATE_DROPPED(
             1,
             "what is proposed between NEWLEADER and UPTODATE is dropped",
             SyncMutations.ProposalsBeforeUpToDateDropped::new),
     DIFF_INSTEAD_OF_SNAP(
-            1, "proposals are sent without the snapshot before them", SyncMutations.DiffInsteadOfSnap::new),
+            4, "proposals are sent without the snapshot before them", SyncMutations.DiffInsteadOfSnap::new),
     UNCOMMITTED_APPLIED(1, "a leader applies what is not committed yet", QuorumMutations.UncommittedApplied::new),
     CLOSE_LEAVES_EPHEMERALS(
-            1, "a replica keeps the ephemerals of a closed session", ServiceMutations.CloseLeavesEphemerals::new),
+            1, "a replica keeps the ephemerals of a closed session", ReplicaMutations.CloseLeavesEphemerals::new),
     TRUNC_TOO_FAR(
-            87,
+            20,
             FaultProfile.CRASHES,
             "a history of another epoch is truncated to what the follower knows committed",
             SyncMutations.TruncTooFar::new),
@@ -68,17 +60,9 @@ enum Mutations {
             1,
             "TRUNC names the end of the leader's history, whatever the follower has",
             SyncMutations.TruncToUnknown::new),
-    REQUESTS_OVERTAKE(
-            1,
-            "a request of a session overtakes another on its way to the leader",
-            ServiceMutations.RequestsOvertake::new),
-    RESUBMITTED_AFTER_SNAP(
-            15, "requests outlive a snapshot, which may have them", ElectionGraceMutations.ResubmittedAfterSnap::new),
-    REQUESTS_TAKEN_AGAIN(
-            184, "a leader takes a request that it has taken before", ElectionGraceMutations.TakenAgain::new),
-    HALF_A_MULTI(1, "a replica does only a part of a multi", ServiceMutations.HalfAMulti::new),
+    HALF_A_MULTI(5, "a replica does only a part of a multi", ReplicaMutations.HalfAMulti::new),
     LEADER_PROMISE_BEFORE_SYNC(
-            2, "a leader serves an epoch that its own disk does not know", EpochMutations.LeaderPromiseBeforeSync::new),
+            1, "a leader serves an epoch that its own disk does not know", EpochMutations.LeaderPromiseBeforeSync::new),
     VOTE_BY_COUNTER(1, "votes compare counters and ignore epochs", EpochMutations.VoteByCounter::new),
     COUNTER_ROLLS_OVER(1, "a full counter runs over into the epoch", EpochMutations.CounterRollsOver::new),
     TRUNC_TO_UNKNOWN_IGNORED(
@@ -93,8 +77,8 @@ enum Mutations {
             2,
             "recovery takes a damaged record for the torn end of the journal",
             DiskMutations.DamageTakenForTorn::new),
-    EMPTY_DISK_VOTES(168, "an empty disk votes as the one before it did", DiskMutations.EmptyDiskVotes::new),
-    CHECKSUMS_IGNORED(3, "recovery takes a torn record for whole", DiskMutations.ChecksumsIgnored::new),
+    EMPTY_DISK_VOTES(11, "an empty disk votes as the one before it did", DiskMutations.EmptyDiskVotes::new),
+    CHECKSUMS_IGNORED(2, "recovery takes a torn record for whole", DiskMutations.ChecksumsIgnored::new),
     SEGMENT_NAMES_NOT_SYNCED(
             5,
             "the directory is not synced when a segment of the journal has begun",
@@ -108,11 +92,11 @@ enum Mutations {
             "a start does not sync what it has read",
             () -> new SectorMutations(JournalBytes.Mistake.RECOVERED_UNSYNCED)),
     HOLES_SKIPPED(
-            480,
+            26,
             "recovery goes on behind a record that is not whole",
             () -> new SectorMutations(JournalBytes.Mistake.HOLES_SKIPPED)),
     MARKS_IGNORED(
-            5,
+            26,
             "recovery takes for its own what an older segment has left",
             () -> new SectorMutations(JournalBytes.Mistake.MARKS_IGNORED)),
     NEWEST_VERSION_SPOKEN(
@@ -123,50 +107,21 @@ enum Mutations {
             "a leader takes a bond that it had when it led before",
             FollowerSessionMutations.TakenTwice::new),
     HANDED_TO_LAGGARD(
-            19,
+            16,
             "leadership is handed to who has least, and who is named compares no histories",
             FollowerSessionMutations.HandedToLaggard::new),
     CONFIG_WHEN_COMMITTED(
-            114, "a configuration holds from when it is committed on", QuorumMutations.ConfigWhenCommitted::new),
-    RECURSIVE_FORGOTTEN(
-            1,
-            "recursive watches do not go with the session to another server",
-            WatchMutations.RecursiveForgotten::new),
-    TOLD_FOR_EACH_WATCH(1, "a change is told once for each watch that it meets", WatchMutations.EachToldOf::new),
-    WATCH_BEFORE_APPLY(
-            1, "watches tell of changes that are proposed and not yet applied", ServiceMutations.WatchBeforeApply::new),
-    WATCHES_NOT_COMPARED(
-            1,
-            "watches that a client brings along are not compared with the tree",
-            ServiceMutations.WatchesNotCompared::new),
-    EVENTS_DROPPED_WHEN_FULL(
-            30, "events that a slow client leaves no room for are left out", ReaderMutations.EventsDropped::new),
-    ANSWERS_HELD_BACK(
-            4, "answers wait until a slow client has read what was said before", ReaderMutations.AnswersHeldBack::new),
-    ANSWERS_OVERTAKE_EVENTS(
-            4, "answers do not wait behind events that are not read", ReaderMutations.AnswersOvertake::new),
-    EXPIRY_BY_WALL_CLOCK(29, "sessions expire by the time of day", ServiceMutations.ExpiryByWallClock::new),
-    CREATE_AFTER_CLOSE(
-            1, "a create behind the close of its session is accepted", ServiceMutations.CreateAfterClose::new),
+            6,
+            FaultProfile.CHANGES,
+            "a configuration holds from when it is committed on",
+            QuorumMutations.ConfigWhenCommitted::new),
     BOND_NUMBERS_IGNORED(
-            6, "messages of an old bond between leader and follower are taken", SyncMutations.BondsIgnored::new),
-    GRANT_NOT_TOLD(1, true, "a server forgets to tell who has got a lock", LockMutations.GrantNotTold::new),
-    TOMBSTONE_LEFT_OUT(1_007, true, "a session expires as if it had been closed", LockMutations.TombstoneLeftOut::new),
-    TOMBSTONES_FORGOTTEN(
-            1_114,
-            true,
-            "a new leader knows nothing of the tombstones that it finds",
-            LockMutations.TombstonesForgotten::new),
-    PINGS_ANSWERED_ALONE(
-            93, true, "a server answers pings that the leader has not heard of", LockMutations.PingsAnsweredAlone::new),
-    REMOVAL_NOT_TOLD(
-            3001, true, "a server forgets to tell who has lost a lock by force", LockMutations.RemovalNotTold::new);
+            8, "messages of an old bond between leader and follower are taken", SyncMutations.BondsIgnored::new);
 
     private static final int NODES = 3; // where the profile is given
 
     private final int foundAt;
     private final @Nullable FaultProfile profile;
-    private final boolean locked;
     private final String what;
     private final Supplier<Mutation> maker;
 
@@ -177,18 +132,8 @@ enum Mutations {
 
     /** @param profile with three nodes, for one that hardly shows in any other; null for what each seed says */
     Mutations(int foundAt, @Nullable FaultProfile profile, String what, Supplier<Mutation> maker) {
-        this(foundAt, profile, false, what, maker);
-    }
-
-    /** @param locked whether clients take locks, as often as they can */
-    Mutations(int foundAt, boolean locked, String what, Supplier<Mutation> maker) {
-        this(foundAt, null, locked, what, maker);
-    }
-
-    Mutations(int foundAt, @Nullable FaultProfile profile, boolean locked, String what, Supplier<Mutation> maker) {
         this.foundAt = foundAt;
         this.profile = profile;
-        this.locked = locked;
         this.what = what;
         this.maker = maker;
     }
@@ -198,13 +143,10 @@ enum Mutations {
         return foundAt;
     }
 
-    /**
-     * The run that is to find it; with locks only if it is about them, so that another client changes nothing for the
-     * rest.
-     */
+    /** Returns the run for a seed, without lock clients, which would only slow down the search. */
     Plan plan(long seed) {
         Plan plan = Plan.of(profile == null ? Setup.of(seed) : new Setup(seed, NODES, profile));
-        return locked ? plan.locked() : plan.withLockers(List.of());
+        return plan.withLockers(List.of());
     }
 
     String what() {

@@ -33,7 +33,8 @@ final class PermitMax {
         }
         if (ending && changed) {
             write(semaphore, INITIAL, true);
-        } else if (!ending && dice.oneIn(EVERY)) {
+        } else if (!ending && dice.oneIn(EVERY) && !process.sim().limits().hasDataLimit()) {
+            // At the data limit, it might be impossible to restore the initial value.
             changed = true;
             write(semaphore, dice.between(0, INITIAL + 1), false);
         }

@@ -5,7 +5,7 @@ import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
-import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.sim.Mutation.WriteKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +57,6 @@ final class QuorumMutations {
                     ? new Message.CommitIfDurable(
                             p.followerSession(), node.disk().last())
                     : m;
-        }
-    }
-
-    /** A sync shows what the leader knows to be committed, though a follower may know of more. */
-    static final class SyncByLeaderAlone extends Mutation {
-        @Override
-        boolean forgetsFollowersCommits() {
-            return true;
         }
     }
 
@@ -157,17 +149,6 @@ final class QuorumMutations {
         @Override
         boolean swapsDeliveries(SimNode node) {
             return true;
-        }
-    }
-
-    static final class SyncWithoutQuorum extends Mutation {
-        @Override
-        boolean answersSyncAlone(SimNode node, Op op) {
-            if (op.request instanceof Request.Sync) {
-                op.answered = true;
-                op.result = Results.DONE;
-            }
-            return op.unordered;
         }
     }
 }

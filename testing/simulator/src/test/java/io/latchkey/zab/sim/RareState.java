@@ -89,6 +89,12 @@ enum RareState {
     HOLD_ENDED_BY_ITSELF("a lock is given up because it was held for as long as it may be"),
     PLACE_TAKEN_AWAY("an operator takes away somebody's entry in a queue"),
     GUARD_REFUSED("a write is refused because the lock that guards it is gone"),
+    INBOX_FULL("the engine's inbox rejects a submission because it is full"),
+    FOLLOWER_IDLE("a follower reports that it is idle, so that its commits are delayed"),
+    DATA_LIMIT_REACHED("a write is rejected at the data limit"),
+    ELECTION_WON("a client wins an election"),
+    RELEASE_PUSHED("a subscriber receives a configuration release"),
+    DEADLOCK_BROKEN("the leader fails a wait to break a deadlock"),
     CALM_FOR_A_QUORUM("a quorum comes good while the others stay away");
 
     private final String what;

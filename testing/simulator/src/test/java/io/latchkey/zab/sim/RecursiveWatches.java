@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.protocol.ZPath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class RecursiveWatches {
     }
 
     boolean covers(String path) {
-        return since.keySet().stream().anyMatch(root -> SimWatches.isBelow(path, root));
+        return since.keySet().stream().anyMatch(root -> ZPath.isAtOrBelow(path, root));
     }
 
     void onEvent(String path, long zxid) {
@@ -60,7 +61,7 @@ final class RecursiveWatches {
 
     private void check(String root, long zxid, Map<String, Integer> paths) {
         for (String path : paths.keySet()) {
-            boolean due = SimWatches.isBelow(path, root) && model.changes(path, zxid - 1, zxid);
+            boolean due = ZPath.isAtOrBelow(path, root) && model.changes(path, zxid - 1, zxid);
             boolean told = zxid == heardZxid && heard.containsKey(path);
             verdict.that(
                     !due || told,

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,6 @@ public final class ReferenceModel {
 
     private static final Node ROOT = new Node(0, 0, 0, 0, NodeKind.PERSISTENT);
 
-    /** Nodes of each tree below which clients of configuration write. */
-    private static final Set<String> SYSTEM = Set.of("/config", "/latchkey", VersionRule.HISTORY);
-
     private final Map<Long, Long> attachments = new HashMap<>(); // of open sessions
     private final TreeMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, TreeMap<Long, String>> past = new HashMap<>();
@@ -38,7 +34,12 @@ public final class ReferenceModel {
 
     public ReferenceModel() {
         nodes.put("", ROOT);
-        SYSTEM.forEach(path -> nodes.put(path, ROOT));
+        nodes.put(GuardedWrite.ROOT, ROOT);
+    }
+
+    /** Returns whether the path holds the server's own records, such as key histories, which are not modelled. */
+    static boolean isInternal(String path) {
+        return path.startsWith("/latchkey") || path.startsWith("/zookeeper") || path.equals("/locks");
     }
 
     boolean hasSession(long id) {
@@ -92,7 +93,7 @@ public final class ReferenceModel {
     Map<String, String> contents() {
         Map<String, String> contents = new TreeMap<>();
         nodes.forEach((path, node) -> {
-            if (!path.isEmpty() && !SYSTEM.contains(path)) {
+            if (!path.isEmpty() && !path.equals(GuardedWrite.ROOT)) {
                 contents.put(path, text(node));
             }
         });
@@ -103,8 +104,17 @@ public final class ReferenceModel {
         return Results.node(node.version, node.owner, node.data);
     }
 
-    /** Does what was asked, at its place in the order, and says what the answer is. */
+    /** Applies a request that touches no internal paths. */
     public String apply(long zxid, Submission submission) {
+        return apply(zxid, submission, List.of());
+    }
+
+    /**
+     * Applies a request at its position in the order, and returns the expected response.
+     *
+     * @param opErrors the leader's results for the operations of a failed multi, used only for internal paths
+     */
+    String apply(long zxid, Submission submission, List<ErrorCode> opErrors) {
         long session = submission.sessionId();
         if (session != 0) {
             Long attachment = attachments.get(session);
@@ -128,7 +138,7 @@ public final class ReferenceModel {
         } else if (request instanceof Request.ExpireSession r) {
             return close(zxid, r.id(), true);
         } else if (request instanceof Request.Multi r) {
-            return multi(zxid, session, r);
+            return multi(zxid, session, r, opErrors);
         }
         Changes changes = new Changes();
         String result = op(session, request, changes);
@@ -163,11 +173,13 @@ public final class ReferenceModel {
         return Results.DONE;
     }
 
-    private String multi(long zxid, long session, Request.Multi multi) {
+    private String multi(long zxid, long session, Request.Multi multi, List<ErrorCode> opErrors) {
         Changes changes = new Changes();
         List<String> results = new ArrayList<>();
         for (Request op : multi.ops()) {
-            String result = op(session, op, changes);
+            String result = op instanceof Request.OfNode target && isInternal(target.path())
+                    ? internalResult(opErrors, results.size())
+                    : op(session, op, changes);
             if (result.startsWith("failed")) {
                 int at = results.size();
                 Collections.fill(results, Results.failed(ErrorCode.OK));
@@ -183,35 +195,12 @@ public final class ReferenceModel {
         return results.toString();
     }
 
+    private static String internalResult(List<ErrorCode> opErrors, int index) {
+        ErrorCode error = index < opErrors.size() ? opErrors.get(index) : ErrorCode.OK;
+        return error == ErrorCode.OK || error == ErrorCode.RUNTIME_INCONSISTENCY ? Results.DONE : Results.failed(error);
+    }
+
     private String op(long session, Request request, Changes tree) {
-        String result = write(session, request, tree);
-        if (!result.startsWith("failed")) {
-            if (request instanceof Request.Create r) {
-                count(r.path(), tree);
-            } else if (request instanceof Request.SetData r) {
-                count(r.path(), tree);
-            } else if (request instanceof Request.Delete r) {
-                count(r.path(), tree);
-            }
-        }
-        return result;
-    }
-
-    /** One more version of a configuration key, if there is one at that path. */
-    private static void count(String path, Changes tree) {
-        String counter = VersionRule.counter(path);
-        if (counter != null) {
-            Node node = tree.get(counter);
-            int version = node == null ? 0 : node.version + 1;
-            if (tree.get(VersionRule.folder(counter)) == null) {
-                tree.put(VersionRule.folder(counter), ROOT);
-            }
-            tree.put(counter, new Node(version, 0, 0, 0, NodeKind.PERSISTENT));
-            tree.put(counter + "/" + (version + 1), ROOT);
-        }
-    }
-
-    private String write(long session, Request request, Changes tree) {
         if (request instanceof Request.Create r) {
             return create(session, r, tree);
         } else if (request instanceof Request.SetData r) {
@@ -371,7 +360,7 @@ public final class ReferenceModel {
             return Results.failed(ErrorCode.NO_NODE);
         }
         String path = r.mode().sequential() ? r.path() + String.format("%010d", parent.creates) : r.path();
-        if (tree.get(path) != null) {
+        if (tree.get(path) != null && tree.get(path) != ROOT) { // An unused built-in node can be created.
             return Results.failed(ErrorCode.NODE_EXISTS);
         }
         if (parent.owner != 0 || parent.kind == NodeKind.TOMBSTONE) {

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the story everything must come good, as at the end of any run.
  */
 final class Scenario {
+    private static final Setup THREE_SERVERS = new Setup(1, 3, FaultProfile.MIXED);
     private static final int SEEDS_MIN = 4;
     private static final int SEEDS_MAX = 40; // for a mistake that shows with some seeds only
     private static final int PATIENCE_MS = 10_000;
@@ -29,7 +31,7 @@ final class Scenario {
 
     /** The story ends well, and with the mistake it does not: a checker, or an invariant that says so, tells. */
     static void holds(Consumer<Scenario> story, Mutations mistake, String... by) {
-        holds(new Setup(1, 3, FaultProfile.MIXED), story, mistake, by);
+        holds(THREE_SERVERS, story, mistake, by);
     }
 
     static void holds(Setup setup, Consumer<Scenario> story, Mutations mistake, String... by) {
@@ -37,6 +39,40 @@ final class Scenario {
     }
 
     static void holds(Setup setup, Consumer<Scenario> story, Supplier<Mutation> mistake, String... by) {
+        check(setup, story, seed -> play(setup.withSeed(seed), story, mistake.get()), by);
+    }
+
+    /** The same for a bug in source code. The story is named, because the copy with the bug must load it again. */
+    static void holds(Class<? extends Consumer<Scenario>> story, SourceMutation bug, String... by) {
+        MutatedClassLoader loader = MutatedClassLoader.with(bug);
+        check(
+                THREE_SERVERS,
+                newStory(story.getName()),
+                seed -> {
+                    String found = (String) loader.call(Scenario.class, "playHere", story.getName(), seed);
+                    return found.isEmpty() ? null : new Finding(Finding.Kind.CHECKER, found, found, 0);
+                },
+                by);
+    }
+
+    /** Returns what detected a violation, or an empty string. Called through {@link MutatedClassLoader}. */
+    static String playHere(String story, long seed) {
+        Finding finding = play(THREE_SERVERS.withSeed(seed), newStory(story), Mutation.NONE);
+        return finding == null ? "" : finding.by();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Consumer<Scenario> newStory(String className) {
+        try {
+            return (Consumer<Scenario>)
+                    Class.forName(className).getDeclaredConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot create the story " + className, e);
+        }
+    }
+
+    private static void check(
+            Setup setup, Consumer<Scenario> story, LongFunction<@Nullable Finding> withBug, String... by) {
         boolean told = false;
         for (int i = 0; i < SEEDS_MIN || (i < SEEDS_MAX && !told); i++) {
             long seed = setup.seed() + i;
@@ -44,7 +80,7 @@ final class Scenario {
             if (without != null) {
                 throw new AssertionError("seed " + seed + " without the mistake: " + without);
             }
-            Finding with = play(setup.withSeed(seed), story, mistake.get());
+            Finding with = withBug.apply(seed);
             if (with != null && Arrays.stream(by).noneMatch(with.by()::contains)) {
                 throw new AssertionError("seed " + seed + ", where " + List.of(by) + " should tell: " + with);
             }

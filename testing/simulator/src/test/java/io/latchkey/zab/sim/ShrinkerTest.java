@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
     @Test
     void a_planted_fault_leaves_a_plan_of_a_few_blows_that_fails_in_the_same_way() {
-        Mutations mistake = Mutations.OLD_SESSION_DEADLINES;
+        Mutations mistake = Mutations.TRUNC_SKIPPED;
         MutationRunner.Kill kill = MutationRunner.hunt(mistake, 1, 50);
         assertThat(kill).isNotNull();
         Plan whole = mistake.plan(kill.seed());

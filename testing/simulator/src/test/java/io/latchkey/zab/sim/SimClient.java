@@ -1,15 +1,26 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.Xid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A client with one session after another: connects, asks a few things at a time, moves, falls silent, closes. */
-final class SimClient implements ClientEnd {
+/**
+ * A client of the plain ZooKeeper protocol that pipelines random requests, sets watches, moves between servers, stops
+ * sending heartbeats and closes its sessions.
+ */
+final class SimClient implements SimConnection.Client {
+    private static final int CHILDREN_CHANGED = 4;
+    private static final int PADDING_BYTES_MAX = 6 << 10;
     private static final int OUTSTANDING_MAX = 3;
     private static final long OF_ALL = -1;
     private static final String[] PATHS = {"/a", "/b", "/c", "/d", "/a/x", "/a/y", "/b/x"};
@@ -38,7 +49,9 @@ final class SimClient implements ClientEnd {
     private long session;
     private byte[] password = new byte[16];
     private long seenZxid;
-    private long nextSeq = 1;
+    private long respondedZxid; // Unlike seenZxid, it ignores events.
+    private long lastOpZxid;
+    private int lastXid;
     private long heardAtMs;
     private long silentUntilMs;
     private boolean working = true;
@@ -59,16 +72,6 @@ final class SimClient implements ClientEnd {
                 SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, OF_ALL).oneIn(2) && ofRecursive.oneIn(2);
         everyMs = dice.between(20, 300);
         timeoutMs = dice.between(400, 3000);
-    }
-
-    @Override
-    public SimRandom dice() {
-        return dice;
-    }
-
-    @Override
-    public ReadSpeed reading() {
-        return reading;
     }
 
     void start() {
@@ -128,7 +131,7 @@ final class SimClient implements ClientEnd {
             if (c != null && clock.nowMs() - heardAtMs > timeoutMs) {
                 drop(c); // it does not answer
             } else if (c != null && connected && clock.nowMs() >= silentUntilMs && !dice.oneIn(20)) {
-                c.ping();
+                c.sendToServer(RequestFrames.frame(Xid.PING, OpCode.PING, out -> {}));
             }
             pingLater();
         });
@@ -156,29 +159,26 @@ final class SimClient implements ClientEnd {
         watches.onNewSession();
         session = 0;
         seenZxid = 0;
+        respondedZxid = 0;
+        lastOpZxid = 0;
     }
 
     private void connect() {
         SimNode server = dice.of(servers);
-        SimConnection c = new SimConnection(sim, this, server);
+        SimConnection c = new SimConnection(sim, this, server, dice, reading);
         if (cutFrom.contains(server)) {
             c.sever();
         }
         connection = c;
         connected = false;
         heardAtMs = clock.nowMs();
-        if (session == 0) {
-            password = Results.data(dice.below(1 << 30)).clone();
-            byte[] full = new byte[16];
-            System.arraycopy(password, 0, full, 0, password.length);
-            password = full;
-            long id = (long) server.id() << 56 | sim.nextSession();
-            c.connect(seenZxid, new Request.OpenSession(id, password, timeoutMs), false);
-        } else {
+        if (session != 0) {
             boolean leaderless = sim.nodes().stream().noneMatch(SimNode::isLeading);
             sim.rareStates().sawIf(leaderless, RareState.SESSION_KNOCKS_IN_ELECTION);
-            c.connect(seenZxid, new Request.AttachSession(session, password), false);
+            sim.rareStates()
+                    .sawIf(server.isServing() && seenZxid > server.tree().zxid(), RareState.CLIENT_AHEAD);
         }
+        c.sendToServer(RequestFrames.connect(seenZxid, timeoutMs, session, password));
         int patience = dice.between(timeoutMs, 2 * timeoutMs);
         clock.after(patience, () -> {
             if (connection == c && !connected) {
@@ -193,48 +193,82 @@ final class SimClient implements ClientEnd {
     }
 
     @Override
-    public void onAttached(SimConnection c, long id, long zxid) {
-        if (connection == c) {
-            heardAtMs = clock.nowMs();
-            connected = true;
-            sim.rareStates().sawIf(id == session && lastServer != c.server(), RareState.SESSION_MOVED);
-            lastServer = c.server();
-            session = id;
-            seenZxid = Math.max(seenZxid, zxid);
-            List<ClientWatches.Watch> all = watches.all();
-            if (!all.isEmpty() || !watches.recursive().isEmpty()) {
-                c.setWatches(all, watches.recursive());
-            } else {
-                watches.onSet(seenZxid, List.of());
+    public void onFrame(SimConnection c, byte[] frame) {
+        heardAtMs = clock.nowMs();
+        FieldReader in = ResponseFrames.open(frame);
+        if (!connected) {
+            onConnectResponse(c, in);
+            return;
+        }
+        int xid = in.readInt();
+        if (xid >= 0) {
+            onResponse(c, xid, in);
+            return;
+        }
+        long zxid = in.readLong();
+        in.readInt(); // The error code.
+        if (xid == Xid.EVENT) {
+            onEvent(zxid, in);
+        } else {
+            if (xid == Xid.SET_WATCHES) {
+                watches.onSet(zxid);
             }
+            onShown(zxid);
         }
     }
 
-    @Override
-    public void onWatchesSet(SimConnection c, long zxid, List<String> fired) {
-        if (connection == c) {
-            seenZxid = Math.max(seenZxid, zxid);
-            watches.onSet(zxid, fired);
+    private void onConnectResponse(SimConnection c, FieldReader in) {
+        in.readInt(); // Protocol version.
+        if (in.readInt() <= 0) { // A timeout of 0 means that the session has expired.
+            drop(c);
+            newSession();
+            return;
         }
+        long id = in.readLong();
+        password = Objects.requireNonNull(in.readBuffer());
+        connected = true;
+        sim.rareStates().sawIf(id == session && lastServer != c.server(), RareState.SESSION_MOVED);
+        lastServer = c.server();
+        session = id;
+        List<ClientWatches.Watch> all = watches.all();
+        if (all.isEmpty() && watches.recursive().isEmpty()) {
+            watches.onSet(seenZxid);
+            return;
+        }
+        c.sendToServer(RequestFrames.frame(Xid.SET_WATCHES, OpCode.SET_WATCHES2, out -> {
+            out.writeLong(respondedZxid);
+            out.writeStrings(paths(all, watch -> !watch.persistent() && watch.existed()));
+            out.writeStrings(paths(all, watch -> !watch.persistent() && !watch.existed()));
+            out.writeStrings(List.of()); // Child watches.
+            out.writeStrings(paths(all, ClientWatches.Watch::persistent));
+            out.writeStrings(watches.recursive());
+        }));
     }
 
-    @Override
-    public void onEvent(SimConnection c, SimEvent what, String path, long zxid) {
-        if (connection == c) {
-            heardAtMs = clock.nowMs();
+    private static List<String> paths(List<ClientWatches.Watch> all, Predicate<ClientWatches.Watch> filter) {
+        return all.stream().filter(filter).map(ClientWatches.Watch::path).toList();
+    }
+
+    private void onEvent(long zxid, FieldReader in) {
+        int type = in.readInt();
+        in.readInt(); // The connection state.
+        String path = in.readString();
+        if (zxid < 0) {
+            sim.rareStates().saw(RareState.WATCH_MISSED);
+            watches.onMissedEvent(path);
+        } else if (type != CHILDREN_CHANGED) { // Persistent watches also report children, which are not checked.
+            boolean recursive = watches.isWatchedRecursively(path);
+            sim.rareStates().saw(recursive ? RareState.RECURSIVE_FIRED : RareState.WATCH_FIRED);
+            sim.rareStates().sawIf(recursive && watches.isWatched(path), RareState.RECURSIVE_BESIDE_OTHER);
             watches.onEvent(path, zxid);
             seenZxid = Math.max(seenZxid, zxid);
         }
     }
 
-    @Override
-    public void onRefused(SimConnection c, SessionRejection why) {
-        if (connection == c) {
-            onConnectionLost(c);
-            if (why == SessionRejection.EXPIRED) {
-                newSession();
-            }
-        }
+    private void onShown(long zxid) {
+        watches.onShown(zxid);
+        respondedZxid = Math.max(respondedZxid, zxid);
+        seenZxid = Math.max(seenZxid, zxid);
     }
 
     @Override
@@ -247,49 +281,54 @@ final class SimClient implements ClientEnd {
         }
     }
 
-    @Override
-    public void onPing(SimConnection c, long zxid) {
-        heardAtMs = clock.nowMs();
-    }
-
-    @Override
-    public void onAnswer(SimConnection c, Op op, String result, long zxid) {
-        if (connection != c) {
-            return;
+    private void onResponse(SimConnection c, int xid, FieldReader in) {
+        int expected = lastXid - outstanding.size() + 1;
+        Op op = outstanding.poll();
+        if (op == null || xid != expected) {
+            throw new SimFailure("SessionOrder", "response " + xid + " arrived while " + expected + " was next");
         }
-        heardAtMs = clock.nowMs();
-        if (outstanding.poll() != op) {
-            throw new SimFailure("SessionOrder", "answered out of turn: " + op);
-        }
-        op.result = result;
-        op.zxid = zxid;
-        sim.clients().onAnswer(op, seenZxid);
-        watches.onShown(zxid);
-        watches.onRead(op, zxid);
-        seenZxid = Math.max(seenZxid, zxid);
-        if (op.request instanceof Request.CloseSession && result.equals(Results.DONE)) {
+        ResponseFrames.decode(op, in);
+        // A write may be acknowledged after later events and heartbeat responses, with the zxid of its transaction.
+        sim.clients().onAnswer(op, op.request == null ? seenZxid : lastOpZxid);
+        lastOpZxid = op.zxid;
+        onShown(op.zxid);
+        watches.onRead(op);
+        if (op.request instanceof Request.CloseSession && op.result.equals(Results.DONE)) {
             drop(c);
             newSession();
         }
     }
 
     private void ask() {
-        long completed = sim.clients().completed();
         switch (dice.below(12)) {
-            case 0, 1, 2 -> ask(Op.read(nextSeq++, path(), watch(), completed));
+            case 0, 1, 2 -> ask(read(watch()));
             case 3 -> {
-                ask(Op.write(nextSeq++, new Request.Sync(), completed));
-                ask(Op.freshRead(nextSeq++, path(), completed));
+                ask(write(new Request.Sync()));
+                Op read = read(Op.Watch.NONE);
+                read.mustBeFresh = true;
+                ask(read);
             }
             case 4 -> {
                 if (dice.oneIn(20)) {
-                    ask(Op.write(nextSeq++, new Request.CloseSession(session), completed));
-                    // behind the close, and so to fail
-                    ask(Op.write(nextSeq++, create(path(), CreateMode.EPHEMERAL), completed));
+                    ask(write(new Request.CloseSession(session)));
+                    ask(write(create(path(), CreateMode.EPHEMERAL))); // Must fail, because it follows the close.
                 }
             }
-            default -> ask(Op.write(nextSeq++, request(), completed));
+            default -> ask(write(request()));
         }
+    }
+
+    private Op read(Op.Watch watch) {
+        OpCode type = switch (watch) {
+            case NONE -> OpCode.GET_DATA;
+            case ONCE -> dice.oneIn(2) ? OpCode.GET_DATA : OpCode.EXISTS;
+            case PERSISTENT, RECURSIVE -> OpCode.ADD_WATCH;
+        };
+        return Op.read(type, path(), watch, sim.clients().completed());
+    }
+
+    private Op write(Request request) {
+        return Op.write(RequestFrames.typeOf(request), request, sim.clients().completed());
     }
 
     private Op.Watch watch() {
@@ -302,7 +341,7 @@ final class SimClient implements ClientEnd {
         if (c != null) {
             sim.countOperation();
             outstanding.add(op);
-            c.ask(op);
+            c.sendToServer(RequestFrames.encode(++lastXid, op));
         }
     }
 
@@ -332,7 +371,10 @@ final class SimClient implements ClientEnd {
     }
 
     private byte[] data() {
-        return Results.data(dice.below(1 << 30));
+        byte[] number = Results.data(dice.below(1 << 30));
+        return sim.limits().hasDataLimit()
+                ? Arrays.copyOf(number, number.length + dice.below(PADDING_BYTES_MAX))
+                : number;
     }
 
     private String path() {

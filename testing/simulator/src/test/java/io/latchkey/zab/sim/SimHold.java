@@ -1,11 +1,14 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.client.FencingToken;
+import io.latchkey.client.Leadership;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.MultiLease;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,21 @@ final class SimHold {
                 lease::isValid,
                 lease.lost(),
                 lease::releaseAsync,
+                null);
+    }
+
+    /** A term is checked like a lock: it excludes other terms, and its epoch is a fencing token. */
+    static SimHold of(Leadership leadership, long session, Executor executor) {
+        CompletableFuture<LossReason> lost = new CompletableFuture<>();
+        leadership.onLost(lost::complete, executor);
+        return new SimHold(
+                List.of(leadership.guard().path()),
+                leadership.epoch(),
+                session,
+                false,
+                leadership::isValid,
+                lost,
+                leadership::resign,
                 null);
     }
 

@@ -4,10 +4,10 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.DLock;
+import io.latchkey.client.Leadership;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LossReason;
-import io.latchkey.client.session.NetworkLoop;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +31,8 @@ final class SimLocker {
     /** The number from which the random choices of all of them together are made. */
     static final long OF_ALL = -1;
 
+    private static final String ELECTIONS = "/e";
+    private static final String ELECTION = "leader";
     private static final String MUTEX = "a";
     private static final String READ_WRITE = "b";
     private static final String DELAYED = "c";
@@ -77,15 +79,15 @@ final class SimLocker {
         process = new ClientProcess(sim, dice, READERS + number);
         holdsSilently = sim.setup().seed() % KINDS == SILENT;
         int drawnMs = dice.between(TIMEOUT_MIN_MS, 4_000);
-        timeoutMs = holdsSilently ? SILENT_TIMEOUT_MS : drawnMs;
+        // each answer tells a client how far its server is, and hides what it missed
+        looksAround = sim.setup().seed() % KINDS == LOOKING;
+        timeoutMs = holdsSilently || looksAround ? SILENT_TIMEOUT_MS : drawnMs;
         asksServers = !dice.oneIn(3);
         everyMs = busy ? dice.between(2, 40) : dice.between(50, 400);
         use = new LockUse(this, dice, busy ? dice.between(2, 30) : dice.between(5, 300));
         permitMax = new PermitMax(process, dice);
         publishing = new KeyPublishing(process, dice, number);
         atOnceMax = dice.between(1, 3);
-        // each answer tells a client how far its server is, and hides what it missed
-        looksAround = sim.setup().seed() % KINDS == LOOKING;
     }
 
     ClientProcess process() {
@@ -103,22 +105,13 @@ final class SimLocker {
     }
 
     private void connect() {
-        ClientOptions options = ClientOptions.builder(process.connectString())
-                .sessionTimeout(Duration.ofMillis(timeoutMs))
-                .connectTimeout(Duration.ofHours(1))
+        ClientOptions.Builder options = process.options(timeoutMs)
                 .requestTimeout(Duration.ofMillis(dice.between(1_000, 10_000)))
-                .lockRoot(ROOT)
+                .electionRoot(ELECTIONS)
                 .configRoot(GuardedWrite.ROOT)
                 .stockProtocol(!asksServers)
-                .owner("client " + number)
-                .executor(process::offer)
-                .loop(NetworkLoop.over(process))
-                .clock(() -> process.clock().nowUs() * 1_000)
-                .build();
-        process.await(LockClient.connectAsync(options), (opened, failure) -> {
-            if (opened == null) {
-                throw new SimFailure("Liveness", "no session within an hour: " + failure);
-            }
+                .owner("client " + number);
+        process.connect(options, opened -> {
             client = opened;
             config = ConfigClient.sharing(opened);
             for (String lock : List.of(MUTEX, READ_WRITE, DELAYED)) {
@@ -171,6 +164,11 @@ final class SimLocker {
         if (holdsSilently && use.holdsOn() && !ended) {
             return; // its session lives by pings alone
         }
+        if (looksAround && use.holdsOn() && !ended) {
+            // Only reads, which a partitioned server still answers.
+            process.await(open.lock(MUTEX).inspectAsync(), (info, failure) -> {});
+            return;
+        }
         if (working && !use.holdsOn() && waits.size() + holds.size() < atOnceMax && sim.mayAsk()) {
             sim.countOperation();
             ask(open);
@@ -212,7 +210,12 @@ final class SimLocker {
                     this::hold);
             return;
         }
-        switch (dice.below(6)) {
+        switch (dice.below(7)) {
+            case 6 ->
+                ask(
+                        new Wait(ELECTIONS + "/" + ELECTION, ++lastWait),
+                        open.election(ELECTION).campaign(),
+                        this::term);
             case 0, 1 -> ask(MUTEX, open.lock(MUTEX), options(false));
             case 2 -> ask(READ_WRITE, open.readWriteLock(READ_WRITE).writeLock(), options(false));
             case 3 -> ask(READ_WRITE, open.readWriteLock(READ_WRITE).readLock(), options(false));
@@ -242,6 +245,11 @@ final class SimLocker {
 
     private SimHold hold(LockLease lease) {
         return SimHold.of(lease, process.session(), false);
+    }
+
+    private SimHold term(Leadership leadership) {
+        sim.rareStates().saw(RareState.ELECTION_WON);
+        return SimHold.of(leadership, process.session(), process::offer);
     }
 
     private <L> void ask(Wait wait, CompletionStage<L> asked, Function<L, SimHold> hold) {

@@ -10,13 +10,19 @@ import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.ZabConfig;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.runtime.engine.Replica;
+import io.latchkey.zab.runtime.peers.PeerLinks;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One server: the real core, a simulated disk, and what the runtime does around them. */
+/** One server: the production core, engine and client port on a simulated disk, network and clock. */
 final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     static final int TICK_MS = 20;
+
+    private static final long NO_EPOCH = -1;
 
     private final Simulation sim;
     private final int index;
@@ -24,17 +30,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private final SimRandom dice;
     private final WallClock wallClock;
     private final SimDisk disk;
-    private final SimLinks links;
     private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
     private final ArrayDeque<Proposal> deliveries = new ArrayDeque<>();
     private @Nullable Zab zab;
-    private SimService service;
-    private DataTree tree = DataTree.empty();
+    private @Nullable SimEngine engine; // Of the current or last run.
+    private @Nullable SimClientPort clientPort;
     private final DriftingTicks ticks;
     private final SimRepair repair;
     private final SimSnapshots snapshots;
     private final SimWrites writes;
-    private final SimIdleReport idleReport;
     private long life;
     private boolean ticked; // in this life
     private boolean paused;
@@ -42,9 +46,10 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private long reportedTicket;
     private Program program;
     private boolean drainDue;
+    private long ledEpoch = NO_EPOCH; // According to the effects drained so far.
+    private long lastProposed;
 
-    /** @param nodes how many there are, members or not */
-    SimNode(Simulation sim, int index, int nodes, ZabConfig config) {
+    SimNode(Simulation sim, int index, ZabConfig config) {
         this.sim = sim;
         this.index = index;
         this.config = config;
@@ -55,12 +60,9 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                 sim.clock(), SimRandom.of(sim.setup().seed(), SimRandom.Of.DISK, index), SimSectors.of(sim, index));
         program = sim.versions().first();
         disk.setProgram(program);
-        service = new SimService(sim, this);
         repair = new SimRepair(sim, this);
         snapshots = new SimSnapshots(sim, this, dice);
         writes = new SimWrites(sim, this);
-        links = new SimLinks(sim, this, nodes);
-        idleReport = new SimIdleReport(SimRandom.of(sim.setup().seed(), SimRandom.Of.PATIENCE, index), links::send);
     }
 
     Simulation sim() {
@@ -88,16 +90,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     }
 
     DataTree tree() {
-        return tree;
+        return engine == null ? DataTree.empty() : engine.replica().tree();
     }
 
     SimRepair repair() {
         return repair;
-    }
-
-    /** The links to the other servers, as the engine knows them. */
-    SimLinks links() {
-        return links;
     }
 
     SimSnapshots snapshots() {
@@ -117,8 +114,17 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         return zab != null;
     }
 
-    SimService service() {
-        return service;
+    SimEngine engine() {
+        return Objects.requireNonNull(engine, "the server has never been started");
+    }
+
+    SimClientPort clientPort() {
+        return Objects.requireNonNull(clientPort, "the server has never been started");
+    }
+
+    /** Returns whether these event loops belong to the current run. */
+    boolean isRunning(SimVertx loops) {
+        return zab != null && clientPort().vertx() == loops;
     }
 
     Program program() {
@@ -168,11 +174,9 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         }
         life++;
         ticked = false;
-        links.clear();
         reportedTicket = 0;
-        tree = disk.recoverTree();
-        service = new SimService(sim, this);
-        sim.checkers().onStart(this);
+        DataTree tree = disk.recoverTree();
+        sim.checkers().onStart(this, tree);
         writes.onStart();
         long freshLabel = life * sim.nodes().size() + index + 1;
         zab = new Zab(
@@ -181,6 +185,10 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                         .onRecover(this, disk.recover())
                         .labelled(freshLabel)
                         .withConfig(QuorumNode.of(tree)));
+        engine = new SimEngine(sim, this, zab, tree);
+        SimRandom loops = SimRandom.of(sim.setup().seed(), SimRandom.Of.EVENT_LOOPS, freshLabel);
+        clientPort = new SimClientPort(sim, this, loops);
+        clientPort.start(sim, this, loops.next());
         drain();
         if (zab != null) {
             sim.network().onStart(index);
@@ -200,11 +208,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         effectsUntilCrash = -1;
         deferred.clear();
         deliveries.clear();
-        idleReport.onCrash();
+        ledEpoch = NO_EPOCH;
         SimDisk.Loss loss = disk.crash(sim.mistake().ignoresChecksums());
         sightings.onPowerLost(loss);
         sim.network().onCrash(index);
-        service.onCrash();
+        clientPort().onCrash();
         sim.checkers().onCrash(this);
         sightings.onCrashed();
     }
@@ -248,10 +256,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
             if (!paused) { // a process that stands still does not count the ticks that it misses
                 ticked = true;
                 step(() -> {
-                    idleReport.onTick();
-                    zab().onTick();
-                    zab().limitHistory(config.diffBytesMax());
-                    service.onTick();
+                    engine().onTick();
                     snapshots.purge();
                 });
             }
@@ -300,17 +305,47 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         });
     }
 
+    /** Runs a task of an event loop after a delay, or later if the process is paused by then. */
+    void afterWhenRunning(long delayMs, Runnable task) {
+        long of = life;
+        sim.clock().after(delayMs, () -> {
+            if (life == of && paused) {
+                deferred.add(task);
+            } else if (life == of) {
+                task.run();
+            }
+        });
+    }
+
+    /** Ends a turn, in the order of {@code EngineLoop.dispatchEffects}. */
     void drain() {
         if (zab == null) {
             return;
         }
-        zab.outbox().drainTo(this);
-        deliverAll();
-        if (effectsUntilCrash == 0) {
-            crash();
-        } else {
+        Replica replica = engine().replica();
+        PeerLinks links = engine().links().peerLinks();
+        do {
+            zab.outbox().drainTo(this);
+            deliverAll();
+            if (effectsUntilCrash == 0) {
+                links.flush();
+                crash();
+                return;
+            }
             sim.checkers().onDrained(this);
-            service.resume();
+            replica.sendWaiting();
+        } while (!zab.outbox().isEmpty());
+        replica.endTurn();
+        links.flush();
+        replica.publish();
+    }
+
+    /** Shows a proposal to the checkers when it first leaves the leader that created it. */
+    private void onOutgoing(Proposal proposal) {
+        if (Zxid.epoch(proposal.zxid()) == ledEpoch && proposal.zxid() > lastProposed) {
+            lastProposed = proposal.zxid();
+            sim.checkers().onProposed(this, proposal);
+            sim.atlas().onProposed(proposal);
         }
     }
 
@@ -329,8 +364,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
             if (zab == null) {
                 return;
             }
-            links.up(peer, link);
-            idleReport.onLinkChanged(sim.idOf(peer));
+            engine().links().up(sim.nodes().get(peer), link);
             zab().onLinkUp(sim.idOf(peer), sim.nodes().get(peer).program.commitsIfDurable());
         });
     }
@@ -339,23 +373,20 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void onLinkDown(int peer, long link) {
         step(() -> {
             drain();
-            if (zab != null && links.down(peer, link)) {
-                idleReport.onLinkChanged(sim.idOf(peer));
+            if (zab != null && engine().links().down(sim.nodes().get(peer), link)) {
                 zab().onLinkDown(sim.idOf(peer));
             }
         });
     }
 
     void receive(int from, long epoch, Message m) {
-        step(() -> {
-            Message received = sim.mistake().onReceive(this, from, m);
-            if (received != null) {
-                sim.coverage().add(received, epoch, zab());
-                sim.checkers().onReceive(this, from, received);
-                zab().onMessage(from, received);
-                sim.mistake().afterReceive(this, from, received);
-            }
-        });
+        Message received = sim.mistake().onReceive(this, from, m);
+        if (received != null) {
+            sim.coverage().add(received, epoch, zab());
+            sim.checkers().onReceive(this, from, received);
+            zab().onMessage(from, received);
+            sim.mistake().afterReceive(this, from, received);
+        }
     }
 
     // Effects.
@@ -366,12 +397,16 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
             return;
         }
         deliverAll();
-        idleReport.send(to, message);
+        if (message instanceof Message.Propose propose) {
+            onOutgoing(propose.proposal());
+        }
+        engine().links().send(to, message);
     }
 
     @Override
     public void append(long ticket, Proposal proposal) {
         if (alive()) {
+            onOutgoing(proposal);
             if (sim.mistake().appliesUncommitted(this)) {
                 deliveries.add(proposal);
             }
@@ -437,9 +472,8 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                 p = next;
             }
             sim.checkers().onDeliver(this, p);
-            tree = service.onDeliver(p);
-            sim.checkers().onApplied(this, tree.digest());
-            service.onDelivered(); // one by one: a read between two writes sees the tree between them
+            engine().replica().deliver(sim.mistake().onDeliver(this, p));
+            sim.checkers().onApplied(this, tree().digest());
         }
     }
 
@@ -447,15 +481,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void restore(long zxid, SnapshotHandle image) {
         if (alive()) {
             deliverAll();
-            tree = Snapshots.tree(image);
-            service.onRestore();
-            sim.checkers().onRestore(this, zxid, tree.digest());
+            engine().replica().restore(Snapshots.tree(image));
+            sim.checkers().onRestore(this, zxid, tree().digest());
         }
     }
 
     @Override
     public void sendSnapshot(int to, long session) {
         deliverAll();
+        DataTree tree = tree();
         long zxid = sim.mistake().labelsSnapshot(this, tree.zxid());
         sim.stats().snaps++;
         send(to, new Message.Snap(session, zxid, Snapshots.image(tree), QuorumNode.of(tree)));
@@ -468,7 +502,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void confirmed(long round) {
         if (alive()) {
             deliverAll();
-            service.syncs().confirmed(round);
+            engine().replica().confirmed(round);
         }
     }
 
@@ -477,7 +511,9 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         if (alive()) {
             deliverAll();
             sim.mistake().onRoleChanged(this);
-            service.onRoleChanged(role, phase);
+            ledEpoch = role == Role.LEADING && phase == Phase.BROADCAST ? epoch : NO_EPOCH;
+            lastProposed = Zxid.NONE;
+            engine().replica().roleChanged(role, phase, epoch, leader);
             sim.checkers().onRoleChanged(this, role, phase, epoch);
         }
     }

@@ -26,7 +26,9 @@ final class SimRandom {
         RECURSIVE,
         LOCKS,
         LOSSES,
-        PATIENCE
+        LIMITS,
+        EVENT_LOOPS,
+        WORKLOADS
     }
 
     private final SplittableRandom random;

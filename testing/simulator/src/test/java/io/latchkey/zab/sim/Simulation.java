@@ -30,11 +30,11 @@ final class Simulation {
     private final LockHistory lockHistory;
     private final KeyVersions keyVersions;
     private final List<SimLocker> lockers = new ArrayList<>();
-    private final List<TwoSemaphores> pairs;
+    private final List<Workload> workloads;
+    private final Limits limits;
     private final SimStats stats = new SimStats();
     private final RareStates rareStates = new RareStates();
     private final Coverage coverage;
-    private long lastSession;
     private int asked;
 
     Simulation(Setup setup, Mutation mistake, boolean covers) {
@@ -53,6 +53,7 @@ final class Simulation {
     private Simulation(Plan plan, Mutation mistake, boolean covers, boolean asShipped) {
         this.plan = plan;
         this.mistake = mistake;
+        limits = Limits.of(setup().seed());
         versions = new Versions(this);
         SimRandom dice = SimRandom.of(setup().seed(), SimRandom.Of.SHAPE, 0);
         int size = setup().size() + plan.spares();
@@ -73,7 +74,7 @@ final class Simulation {
         for (int i = 0; i < size; i++) {
             ZabConfig hasty = new ZabConfig(
                     ids[i], initialConfig, 3, 30, 80, 25, historyKeep, diffBytesMax, epochTxnsMax, epochStart);
-            SimNode node = new SimNode(this, i, size, asShipped ? ZabConfig.of(ids[i], initialConfig) : hasty);
+            SimNode node = new SimNode(this, i, asShipped ? ZabConfig.of(ids[i], initialConfig) : hasty);
             nodes.add(node);
             nodesById[ids[i]] = node;
         }
@@ -83,7 +84,7 @@ final class Simulation {
         }
         plan.clients().forEach(number -> clientList.add(new SimClient(this, number)));
         plan.lockers().forEach(number -> lockers.add(new SimLocker(this, number)));
-        pairs = lockers.isEmpty() ? List.of() : TwoSemaphores.of(this);
+        workloads = lockers.isEmpty() ? List.of() : Workload.of(this);
     }
 
     /** Of the first servers; what is left over are spares. */
@@ -105,6 +106,7 @@ final class Simulation {
         clock.runUntil(plan.faultMs());
         injector.endFaults();
         new FinalChecks(this).run();
+        Verdict.checkLog();
         stats.seeds = 1;
         stats.simulatedMs = clock.nowMs();
         stats.committed = checkers.deliveries().size();
@@ -113,10 +115,11 @@ final class Simulation {
 
     /** Servers and clients begin, and there are no faults. */
     void start() {
+        LoggedErrors.take(); // Discards what a failed run on this thread has left.
         nodes.forEach(SimNode::start);
         clientList.forEach(SimClient::start);
         lockers.forEach(SimLocker::start);
-        pairs.forEach(TwoSemaphores::start);
+        workloads.forEach(Workload::start);
     }
 
     private void scheduleSnapshots(SimRandom dice, int everyMs) {
@@ -138,8 +141,12 @@ final class Simulation {
         return lockers;
     }
 
-    List<TwoSemaphores> pairs() {
-        return pairs;
+    Limits limits() {
+        return limits;
+    }
+
+    List<Workload> workloads() {
+        return workloads;
     }
 
     LockHistory locks() {
@@ -161,10 +168,6 @@ final class Simulation {
 
     ClientHistory clients() {
         return clientHistory;
-    }
-
-    long nextSession() {
-        return ++lastSession;
     }
 
     /** Equal for two runs that did the same. */

@@ -1,11 +1,8 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.client.AcquireOptions;
-import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.session.NetworkLoop;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * other waits for both, and often loses its connection between the two events. Nobody else touches these semaphores, so
  * that nothing but the second event can wake it up. In a part of the seeds.
  */
-final class TwoSemaphores {
+final class TwoSemaphores implements Workload {
     private static final String ROOT = SimLocker.ROOT + "/two";
     private static final List<String> SEMAPHORES = List.of("x", "y");
     private static final int EVERY = 15; // seeds
@@ -46,7 +43,13 @@ final class TwoSemaphores {
         return sim.setup().seed() % EVERY == PLACE ? List.of(new TwoSemaphores(sim)) : List.of();
     }
 
-    void start() {
+    @Override
+    public String checker() {
+        return "LockWakeUp";
+    }
+
+    @Override
+    public void start() {
         waiter.arrive(() -> connect(waiter, opened -> {
             waiting = opened;
             take(waiter, opened, 0, () -> holder.arrive(this::begin));
@@ -54,22 +57,8 @@ final class TwoSemaphores {
     }
 
     private void connect(ClientProcess process, Consumer<LockClient> then) {
-        ClientOptions options = ClientOptions.builder(process.connectString())
-                .sessionTimeout(Duration.ofSeconds(20)) // a new session would look anew
-                .connectTimeout(Duration.ofHours(1))
-                .lockRoot(ROOT)
-                .owner("application") // The default contains the PID, which would make runs differ.
-                .stockProtocol(true)
-                .executor(process::offer)
-                .loop(NetworkLoop.over(process))
-                .clock(() -> process.clock().nowUs() * 1_000)
-                .build();
-        process.await(LockClient.connectAsync(options), (opened, failure) -> {
-            if (opened == null) {
-                throw new SimFailure("Liveness", "no session within an hour: " + failure);
-            }
-            then.accept(opened);
-        });
+        // A new session would read the semaphores again, so the timeout is long.
+        process.connect(process.options(20_000).lockRoot(ROOT).stockProtocol(true), then);
     }
 
     private void begin() {
@@ -123,7 +112,8 @@ final class TwoSemaphores {
                 });
     }
 
-    void heal(List<SimNode> reachable) {
+    @Override
+    public void heal(List<SimNode> reachable) {
         for (ClientProcess process : List.of(holder, waiter)) {
             process.endFaults();
             process.heal(reachable);
@@ -131,11 +121,13 @@ final class TwoSemaphores {
     }
 
     /** They end what they have begun, and begin no more. */
-    void finish() {
+    @Override
+    public void finish() {
         working = false;
     }
 
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return idle;
     }
 

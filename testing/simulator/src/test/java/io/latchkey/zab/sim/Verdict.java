@@ -15,6 +15,14 @@ public final class Verdict {
         this.nowMs = nowMs;
     }
 
+    /** Fails if production code has logged an error. */
+    static void checkLog() {
+        String error = LoggedErrors.take();
+        if (error != null) {
+            throw new SimFailure("LoggedErrors", error);
+        }
+    }
+
     void that(boolean holds, String checker, String what) {
         if (!holds) {
             throw new SimFailure(checker, what + " at " + nowMs.getAsLong() + " ms");

@@ -1,10 +1,8 @@
 package io.latchkey.zab.sim;
 
-import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.runtime.peers.PeerFrames;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** The versions of the program that the nodes run: all the same, or, in a part of the runs, mixed by upgrades. */
 final class Versions {
@@ -41,32 +39,29 @@ final class Versions {
         return last;
     }
 
-    /**
-     * A message on its way, by the real codec.
-     *
-     * @return to be called when it arrives
-     */
-    Supplier<Message> carry(SimNode from, SimNode to, Message m) {
-        if (m instanceof Message.Snap) {
-            return () -> m;
-        }
-        Program sender = from.program();
-        Program receiver = to.program();
-        boolean newest = sim.mistake().speaksNewestVersion();
-        List<byte[]> frames = PeerFrames.write(m, newest ? sender.peerMax() : sender.versionWith(receiver));
-        sim.rareStates().sawIf(sender != receiver && m instanceof Message.Propose, RareState.VERSIONS_MIXED);
-        return () -> read(frames, to);
+    void onSend(SimNode from, SimNode to, Message m) {
+        sim.rareStates()
+                .sawIf(from.program() != to.program() && m instanceof Message.Propose, RareState.VERSIONS_MIXED);
     }
 
-    private Message read(List<byte[]> frames, SimNode to) {
-        try {
-            Message m = PeerFrames.read(frames, to.program().peerMax());
-            if (m instanceof Message.CommitIfDurable && !to.program().commitsIfDurable()) {
-                throw new FormatException("unknown kind of frame: " + m);
-            }
-            return m;
-        } catch (FormatException e) {
-            throw new SimFailure("Versions", to + " is told what it does not understand: " + e.getMessage());
+    /** Returns the frame in the version that the sender uses for this receiver. */
+    byte[] sent(SimNode from, SimNode to, byte[] frame) {
+        Program sender = from.program();
+        boolean newest = sim.mistake().speaksNewestVersion();
+        return PeerFrames.withVersion(frame, newest ? sender.peerMax() : sender.versionWith(to.program()));
+    }
+
+    /** Checks that the receiver supports the frame's version, and returns the frame in the present version. */
+    byte[] received(SimNode to, byte[] frame) {
+        if (frame[0] > to.program().peerMax()) {
+            throw new SimFailure("Versions", to + " received a frame of the unsupported version " + frame[0]);
+        }
+        return PeerFrames.withVersion(frame, PeerFrames.PRESENT);
+    }
+
+    void onReceive(SimNode to, Message m) {
+        if (m instanceof Message.CommitIfDurable && !to.program().commitsIfDurable()) {
+            throw new SimFailure("Versions", to + " received the unsupported message " + m);
         }
     }
 

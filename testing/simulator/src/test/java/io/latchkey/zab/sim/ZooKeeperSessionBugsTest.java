@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import static io.latchkey.zab.sim.Scenario.holds;
 
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,10 +31,30 @@ class ZooKeeperSessionBugsTest {
         }
     }
 
-    private static void newLeaders(Scenario scenario) {
-        for (int i = 0; i < 6; i++) {
-            scenario.run(900);
-            scenario.away(scenario.leader(), 300);
+    static final class NewLeaders implements Consumer<Scenario> {
+        @Override
+        public void accept(Scenario scenario) {
+            for (int i = 0; i < 6; i++) {
+                scenario.run(900);
+                scenario.away(scenario.leader(), 300);
+            }
+        }
+    }
+
+    static final class ClockJumps implements Consumer<Scenario> {
+        @Override
+        public void accept(Scenario scenario) {
+            for (int i = 0; i < 4; i++) {
+                scenario.leader().wallClock().step(3_600_000);
+                scenario.run(700);
+            }
+        }
+    }
+
+    static final class NoFaults implements Consumer<Scenario> {
+        @Override
+        public void accept(Scenario scenario) {
+            scenario.run(12_000);
         }
     }
 
@@ -70,24 +91,22 @@ class ZooKeeperSessionBugsTest {
 
     @Test
     void w33_a_new_leader_gives_every_session_its_full_timeout() {
-        holds(ZooKeeperSessionBugsTest::newLeaders, Mutations.OLD_SESSION_DEADLINES, "SessionExpiry");
+        holds(NewLeaders.class, ServerMutations.OLD_SESSION_DEADLINES, "SessionExpiry");
     }
 
     @Test
     void w33_sessions_do_not_expire_by_the_time_of_day() {
-        holds(
-                scenario -> {
-                    for (int i = 0; i < 4; i++) {
-                        scenario.leader().wallClock().step(3_600_000);
-                        scenario.run(700);
-                    }
-                },
-                Mutations.EXPIRY_BY_WALL_CLOCK,
-                "SessionExpiry");
+        holds(ClockJumps.class, ServerMutations.EXPIRY_BY_WALL_CLOCK, "SessionExpiry");
     }
 
     @Test
     void w34_nothing_is_created_behind_the_close_of_its_session() {
-        holds(scenario -> scenario.run(12_000), Mutations.CREATE_AFTER_CLOSE, "digest", "not found");
+        holds(
+                NoFaults.class,
+                ServerMutations.CREATE_AFTER_CLOSE,
+                "digest",
+                "not found",
+                "Linearizability",
+                "AckedIsDurable");
     }
 }

@@ -1,18 +1,14 @@
 package io.latchkey.zab.runtime.peers;
 
-import io.latchkey.zab.codec.FormatException;
-import io.latchkey.zab.core.Message;
-import io.latchkey.zab.core.Proposal;
+import io.latchkey.zab.core.Zab;
+import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.dispatch.Inbox;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.zip.CRC32C;
 
-/**
- * What one server says to another, as the frames that travel: of the present version of the protocol, or of one that is
- * yet to come, which is the present one under another number.
- */
+/** Gives the simulator access to peer links, and to frames of protocol versions that do not exist yet. */
 public final class PeerFrames {
     /** The version that this program speaks. */
     public static final int PRESENT = PeerCodec.VERSION;
@@ -21,41 +17,20 @@ public final class PeerFrames {
 
     private PeerFrames() {}
 
-    /** @param m no snapshot, which has a stream of its own */
-    public static List<byte[]> write(Message m, int version) {
-        LinkWriter writer = new LinkWriter(new LinkWriter.ProposalFrameCache());
-        writer.write(m);
-        List<byte[]> frames = new ArrayList<>();
-        writer.drain().forEach(frame -> frames.add(as(version, frame)));
-        return frames;
+    /** Creates links that must not be asked to send or receive a snapshot, because they have no storage. */
+    public static PeerLinks linksWithoutSnapshots(
+            EngineConfig config, Zab zab, Inbox inbox, PeerTransport transport, LinkReader.Handler handler) {
+        return new PeerLinks(
+                transport,
+                new SnapshotOffers(zab.history(), inbox, transport, Long.MAX_VALUE, () -> 0),
+                new SnapshotDownloads(null, transport),
+                handler,
+                new KeepAlive(transport, config.zab()),
+                Long.MAX_VALUE);
     }
 
-    /**
-     * @param newest that the receiver speaks
-     * @throws FormatException if a frame is of another version
-     */
-    public static Message read(List<byte[]> frames, int newest) {
-        Message read = null;
-        long bond = 0;
-        for (byte[] frame : frames) {
-            boolean later = frame[0] > PRESENT && frame[0] <= newest;
-            PeerFrame one = PeerCodec.decode(later ? as(PRESENT, frame) : frame);
-            if (one instanceof PeerFrame.FollowerSession b) {
-                bond = b.followerSession();
-            } else if (one instanceof PeerFrame.Proposed p) {
-                Proposal proposal = p.proposal();
-                read = new Message.Propose(bond, proposal);
-            } else if (one instanceof PeerFrame.CoreMessage said) {
-                read = said.message();
-            }
-        }
-        if (read == null) {
-            throw new FormatException("frames that say nothing");
-        }
-        return read;
-    }
-
-    private static byte[] as(int version, byte[] frame) {
+    /** Returns the frame with another version number and a matching checksum. */
+    public static byte[] withVersion(byte[] frame, int version) {
         if (frame[0] == version) {
             return frame;
         }

@@ -1,15 +1,18 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.zab.sim.MutationRunner.Kill;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,43 +24,44 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
-/** Client and simulator once more, beside those that run, with a mistake in the client's source. */
-final class MutatedClientLoader extends ClassLoader {
-    private static final Path SOURCES = Path.of("lock-client", "src", "main", "java");
-    private static final List<String> OWN = List.of("io.latchkey.client.", "io.latchkey.zab.sim.");
+/** Loads a second copy of the product and the simulator, with some classes recompiled from edited source code. */
+final class MutatedClassLoader extends ClassLoader {
+    private static final String ENGINE_MODULE = "zab-engine";
 
     private final Map<String, byte[]> changed;
 
-    private MutatedClientLoader(Map<String, byte[]> changed) {
-        super(MutatedClientLoader.class.getClassLoader());
+    private MutatedClassLoader(Map<String, byte[]> changed) {
+        super(MutatedClassLoader.class.getClassLoader());
         this.changed = changed;
     }
 
-    /** @throws IllegalStateException if the client's source is not what the mistake is about any more */
-    static MutatedClientLoader with(ClientMutations mistake) {
+    /** @throws IllegalStateException if an edit no longer applies to the source code */
+    static MutatedClassLoader with(SourceMutation mistake) {
         Map<String, String> sources = new HashMap<>();
-        for (ClientMutations.Edit edit : mistake.edits()) {
-            String source = sources.computeIfAbsent(edit.file(), MutatedClientLoader::read);
+        for (SourceMutation.Edit edit : mistake.edits()) {
+            String source = sources.computeIfAbsent(edit.file(), MutatedClassLoader::read);
             if (source.indexOf(edit.right()) < 0 || source.indexOf(edit.right()) != source.lastIndexOf(edit.right())) {
-                throw new IllegalStateException(mistake + ": " + edit.file() + " does not say once: " + edit.right());
+                throw new IllegalStateException(
+                        mistake + ": " + edit.file() + " must contain exactly once: " + edit.right());
             }
             sources.put(edit.file(), source.replace(edit.right(), edit.wrong()));
         }
-        return new MutatedClientLoader(compile(sources));
+        return new MutatedClassLoader(compile(sources));
     }
 
     private static String read(String file) {
         Path root = Path.of("").toAbsolutePath();
-        while (root != null && !Files.isDirectory(root.resolve(SOURCES))) {
+        while (root != null && !Files.isDirectory(root.resolve(ENGINE_MODULE))) {
             root = root.getParent();
         }
         if (root == null) {
             throw new IllegalStateException(
-                    "the client's source is not above " + Path.of("").toAbsolutePath());
+                    "the repository's root is not above " + Path.of("").toAbsolutePath());
         }
         try {
-            return Files.readString(root.resolve(SOURCES).resolve(file));
+            return Files.readString(root.resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -122,7 +126,7 @@ final class MutatedClientLoader extends ClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
-            boolean own = OWN.stream().anyMatch(name::startsWith) && !name.equals(ClientErrors.class.getName());
+            boolean own = name.startsWith("io.latchkey.") && !name.equals(LoggedErrors.class.getName());
             if (loaded == null && own) {
                 byte[] bytes = bytes(name);
                 loaded = defineClass(name, bytes, 0, bytes.length);
@@ -146,18 +150,23 @@ final class MutatedClientLoader extends ClassLoader {
         }
     }
 
-    /**
-     * Runs seeds with clients that take locks as often as they can, until a checker tells of the mistake.
-     *
-     * @return the first seed that finds it and what told of it, in words; "" if none does
-     */
-    String hunt(long firstSeed, int seeds) {
+    /** Runs seeds until one detects the bug. Returns null if none does. */
+    @Nullable
+    Kill hunt(SourceMutation.Runs runs, long firstSeed, int seeds) {
+        return Kill.of((String) call(MutationRunner.class, "huntHere", runs.name(), firstSeed, seeds));
+    }
+
+    /** Calls a static method in this loader's copy of a class. Only JDK types can be passed and returned. */
+    Object call(Class<?> type, String name, Object... arguments) {
         try {
-            return (String) loadClass(MutationRunner.class.getName())
-                    .getDeclaredMethod("huntLocked", long.class, int.class)
-                    .invoke(null, firstSeed, seeds);
+            Method method = Arrays.stream(loadClass(type.getName()).getDeclaredMethods())
+                    .filter(candidate -> candidate.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow();
+            method.setAccessible(true);
+            return method.invoke(null, arguments);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the simulator does not run with another client", e);
+            throw new IllegalStateException("cannot run " + name + " with the edited classes", e);
         }
     }
 }

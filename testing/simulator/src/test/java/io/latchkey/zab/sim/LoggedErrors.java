@@ -4,8 +4,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import org.jspecify.annotations.Nullable;
 
-/** Hears what the client calls an error, as for a task that failed: in a simulation that is a finding. */
-public final class ClientErrors extends AppenderBase<ILoggingEvent> {
+/** Turns every error that the client or the server logs into a violation. */
+public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     private static final ThreadLocal<@Nullable String> LAST = new ThreadLocal<>();
 
     @Override
@@ -17,7 +17,7 @@ public final class ClientErrors extends AppenderBase<ILoggingEvent> {
         LAST.set(event.getFormattedMessage() + cause);
     }
 
-    /** What was heard on this thread since the last time, or null. */
+    /** Returns the last error logged on this thread since the previous call, or null. */
     public static @Nullable String take() {
         String last = LAST.get();
         if (last != null) {

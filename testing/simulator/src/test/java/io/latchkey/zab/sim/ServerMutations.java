@@ -1,0 +1,336 @@
+package io.latchkey.zab.sim;
+
+import java.util.List;
+
+/** Bugs that are planted in the source code of the engine's runtime and the client port. */
+enum ServerMutations implements SourceMutation {
+    EXPIRY_LOST_IN_TRANSFER(
+            1,
+            Runs.TRANSFERS,
+            "a session that is due during an aborted leadership transfer never expires",
+            runtime("leader/Primary", "sessions.add(session, ticks);", "")),
+    OLD_SESSION_DEADLINES(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a new leader does not restart the session timeouts",
+            runtime(
+                    "leader/Primary",
+                    "sessions.reset(speculativeTree.sessions(), ticks);",
+                    "sessions.reset(speculativeTree.sessions(), ticks - 1000);")),
+    EXPIRY_BY_WALL_CLOCK(
+            2,
+            Runs.WITHOUT_LOCKS,
+            "session timeouts follow the wall clock",
+            runtime("leader/Primary", "private long ticks;", "private long ticks, tickMs;"),
+            runtime(
+                    "leader/Primary",
+                    "ticks++;",
+                    "long nowMs = wallClockMs.getAsLong(); ticks += leading && nowMs - tickMs > 10_000 ? "
+                            + "500 : 1; tickMs = nowMs;")),
+    NEW_SESSIONS_NOT_TRACKED(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "the leader does not track the sessions that it opens",
+            runtime("leader/Primary", "sessions.add(c.session(), ticks);", "")),
+    JUDGED_BY_COMMITTED_TREE(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "requests are prepared without the uncommitted proposals",
+            runtime("leader/Primary", "speculativeTree = prepared.applied().tree();", ""),
+            runtime(
+                    "leader/Primary",
+                    "for (Change change : applied.changes()) {",
+                    "speculativeTree = applied.tree(); for (Change change : applied.changes()) {")),
+    CREATE_AFTER_CLOSE(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a create is accepted after the close of its session was proposed",
+            runtime("leader/Primary", "private boolean leading;", "private boolean leading; private DataTree old;"),
+            runtime(
+                    "leader/Primary",
+                    "speculativeTree = prepared.applied().tree();",
+                    "old = speculativeTree; speculativeTree = prepared.applied().tree();"),
+            runtime(
+                    "leader/Primary",
+                    "return preparer.prepare(speculativeTree, zxid, originServer, originNumber, "
+                            + "lastTimeMs, submission);",
+                    "boolean closed = old != null && submission.request() instanceof Request.Create && "
+                            + "speculativeTree.session(submission.sessionId()) == null && "
+                            + "old.session(submission.sessionId()) != null; return preparer.prepare(closed ? old : "
+                            + "speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);")),
+    REQUESTS_OVERTAKE(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a request overtakes a deferred one of the same session",
+            runtime("leader/Primary", "(!waiting.isEmpty() || !propose(", "(originNumber % 8 == 0 || !propose(")),
+    REQUESTS_TAKEN_AGAIN(
+            8,
+            Runs.FLAPPING,
+            "the leader accepts a forwarded request twice",
+            runtime("leader/Primary", "leading && origins.isNew(from, forwarded)", "leading")),
+    DUPLICATE_FILTER_KEPT(
+            4,
+            Runs.WITHOUT_LOCKS,
+            "a re-elected leader ignores resubmissions as duplicates",
+            runtime("leader/Primary", "origins.clear();", "")),
+    TOMBSTONE_LEFT_OUT(
+            6,
+            Runs.WITH_LOCKS,
+            "an expiry is proposed as a close, without the lock-delay",
+            runtime("leader/Primary", "new Request.ExpireSession(id)", "new Request.CloseSession(id)")),
+    TOMBSTONES_FORGOTTEN(
+            10,
+            Runs.WITH_LOCKS,
+            "a new leader ignores the existing tombstones",
+            runtime(
+                    "leader/Primary",
+                    "delays.reset(speculativeTree.tombstones(), ticks);",
+                    "delays.reset(List.of(), ticks);")),
+    DATA_LIMIT_EXCEEDED(
+            30,
+            Runs.WITHOUT_LOCKS,
+            "ordinary data may use the reserve above the limit",
+            runtime("leader/DataLimit", "DATA(100, 0)", "DATA(125, 0)")),
+    LOCKS_WITHOUT_RESERVE(
+            11,
+            Runs.WITH_LOCKS,
+            "sessions and locks are rejected at the data limit",
+            runtime("leader/DataLimit", "LOCK(125, 8)", "LOCK(100, 0)")),
+    NOT_RESUBMITTED(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "pending requests are not sent to the next leader",
+            runtime("engine/SubmissionRouter", "mustResend = now.inBroadcast();", "")),
+    HEARTBEATS_NOT_FORWARDED(
+            3,
+            Runs.WITH_LOCKS,
+            "a follower does not report heartbeats to the leader",
+            runtime("engine/SubmissionRouter", "links.touch(state.leader(), sessionIds);", "")),
+    RESUBMITTED_AFTER_SNAP(
+            41,
+            Runs.FLAPPING,
+            "requests and clients survive a snapshot that may contain their changes",
+            runtime(
+                    "engine/Replica",
+                    "changeState(state().withElectionGrace(false));\n        tree = snapshot;",
+                    "tree = snapshot;"),
+            runtime("engine/Replica", "electionGrace.end();", "")),
+    WATCH_BEFORE_APPLY(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "watches fire when a change is proposed",
+            runtime(
+                    "leader/Primary",
+                    "private boolean leading;",
+                    "private boolean leading; public java.util.function.BiConsumer<Long, "
+                            + "Preparer.Prepared> early;"),
+            runtime(
+                    "leader/Primary",
+                    "inFlight.add(new Proposed(zxid, prepared));",
+                    "inFlight.add(new Proposed(zxid, prepared)); early.accept(zxid, prepared);"),
+            runtime(
+                    "engine/Replica",
+                    "electionGrace = new",
+                    "primary.early = (zxid, p) -> publisher.committed(new Committed(zxid, p.txn(), "
+                            + "this.tree, p.applied().result(), p.applied().changes(), null), 0); electionGrace = "
+                            + "new")),
+    SYNC_WITHOUT_QUORUM(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a server completes a sync without the leader",
+            runtime(
+                    "engine/SyncRequests",
+                    "queue.add(syncs);",
+                    "syncs.forEach(publisher::synced); submissions.markCompleted(syncs.size());")),
+    SYNC_BY_LEADER_ALONE(
+            50,
+            Runs.STALLS,
+            "a sync misses what only a follower has committed so far",
+            runtime("leader/SyncConfirmations", "zab.maxPossiblyCommitted()", "zab.history().committed()")),
+    SYNC_UNCONFIRMED(
+            27,
+            Runs.PAUSES,
+            "a leader responds to a sync without confirming its leadership",
+            runtime("leader/SyncConfirmations", "inFlight = next;", "confirmed.addAll(next);")),
+    SYNC_CAPACITY_LEAKED(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "abandoned syncs keep their inbox capacity",
+            runtime("engine/SyncRequests", "submissions.markCompleted(queue.clear());", "queue.clear();")),
+    WRITE_PASSES_SYNC(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a write is submitted before an earlier sync has completed",
+            server(
+                    "zk/RequestSequencer",
+                    "boolean taken = writeBarriers == 0 && isSubmitted(one, r);",
+                    "boolean taken = isSubmitted(one, r);")),
+    READ_SEES_LATER_WRITE(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a read that waits behind a ping sees a later write of its session",
+            server("zk/RequestSequencer", "&& pendingPings > 0", "&& false")),
+    PINGS_ANSWERED_ALONE(
+            93,
+            Runs.WITH_LOCKS,
+            "a server responds to a heartbeat that the leader has not received",
+            server(
+                    "zk/RequestSequencer",
+                    "loop.reportHeartbeat(processor);",
+                    "pendingPings++; loop.view().runLater(() -> { one.onSynced(); connection.endTurn(); }); if (true) return true;")),
+    ANSWERS_HELD_BACK(
+            35,
+            Runs.WITHOUT_LOCKS,
+            "reads are evaluated only when a slow client can receive the response",
+            server("zk/ZkConnection", "private final Channel channel;", "final Channel channel;"),
+            server(
+                    "zk/RequestSequencer",
+                    "while (connection.isOpen() && first != null",
+                    "while (connection.isOpen() && connection.channel.isWritable() && first != null")),
+    ANSWERS_OVERTAKE_EVENTS(
+            5,
+            Runs.WITHOUT_LOCKS,
+            "responses do not wait behind queued events",
+            server(
+                    "zk/ReplyStream",
+                    "if (!isWritable() || !tryWrite(",
+                    "if ((bytes > 0 && !isWritable()) || !tryWrite(")),
+    EVENTS_DROPPED_WHEN_FULL(
+            30,
+            Runs.WITHOUT_LOCKS,
+            "events for a slow client are dropped instead of closing its connection",
+            server(
+                    "zk/RequestProcessor",
+                    "connection.close(\"the client is not reading its watch events, and too many are queued\");",
+                    "return false;")),
+    EVENT_AFTER_RESPONSE(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a write is acknowledged before its events are sent",
+            server("replica/LocalTreeView", "observers.get(i).beforeReply(committed);", ""),
+            server(
+                    "replica/LocalTreeView",
+                    "tree = batch.tree();\n        for (ReplyTo",
+                    "batch.committed().forEach(c -> observers.forEach(o -> o.beforeReply(c))); tree = "
+                            + "batch.tree(); for (ReplyTo")),
+    ONE_SHOT_WATCH_KEPT(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a one-shot watch fires repeatedly",
+            server("zk/WatchTable", "entry.getValue() & ~WatchMode.ONE_SHOT.bit", "entry.getValue()")),
+    TOLD_FOR_EACH_WATCH(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "a client with two matching watches receives the event twice",
+            server(
+                    "zk/WatchTable",
+                    "Set<WatchingConnection> found = new LinkedHashSet<>();\n        nodes.trigger",
+                    "Set<WatchingConnection> found = new LinkedHashSet<>() { public boolean "
+                            + "add(WatchingConnection w) { if (!super.add(w)) w.onEvent(type, path, zxidNow, null); "
+                            + "return true; } }; nodes.trigger"),
+            server(
+                    "zk/WatchTable",
+                    "private final int watchesMax;",
+                    "private final int watchesMax; private long zxidNow;"),
+            server(
+                    "zk/WatchTable",
+                    "List<Change> changes = committed.changes();",
+                    "List<Change> changes = committed.changes(); zxidNow = committed.zxid();")),
+    RECURSIVE_FORGOTTEN(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "recursive watches are not restored after a reconnection",
+            server("zk/WatchRequestHandler", "setPersistent(r.recursive(), WatchMode.RECURSIVE);", "")),
+    WATCHES_NOT_COMPARED(
+            1,
+            Runs.WITHOUT_LOCKS,
+            "restored watches do not report missed changes",
+            server("zk/WatchRequestHandler", "node.stat().mzxid() <= seenZxid ||", "true ||")),
+    GRANT_NOT_TOLD(
+            1,
+            Runs.WITH_LOCKS,
+            "a waiter is sometimes not notified of its grant",
+            server(
+                    "zk/LockEntries",
+                    "registration.listener().onEntry(now, committed.zxid());",
+                    "if (committed.zxid() % 8 != 0) registration.listener().onEntry(now, committed.zxid());")),
+    GRANTED_OUT_OF_TURN(
+            1,
+            Runs.WITH_LOCKS,
+            "the first local waiter is granted the lock whenever an entry is deleted",
+            server("zk/LockEntries", "break;", "if (!granted.isEmpty()) break;")),
+    REMOVAL_NOT_TOLD(
+            3,
+            Runs.WITH_LOCKS,
+            "a holder is not notified of a forced release",
+            server("zk/LockEntries", "registration.listener().onEntry(gone, committed.zxid());", "")),
+    DEADLOCK_NOT_BROKEN(
+            18,
+            Runs.WITH_LOCKS,
+            "deadlock detection does not resume after a missed transaction",
+            server(
+                    "lock/LockMonitor",
+                    "if (needsReset && state.serving()) {",
+                    "if (needsReset && state.serving() && knownSinceMs == 0) {")),
+    WRONG_DEADLOCK_VICTIM(
+            1,
+            Runs.WITH_LOCKS,
+            "a deadlock is broken by failing a wait that does not allow it",
+            server("lock/DeadlockBreaker", "VICTIM.matcher(wait.entry()).matches()", "true")),
+    RELEASE_SPLIT(
+            3,
+            Runs.WITH_LOCKS,
+            "a subscriber receives only part of a release",
+            server(
+                    "zk/SubscriptionHandler",
+                    "changes.changes().forEach(keys::add);",
+                    "changes.changes().stream().limit(2).forEach(keys::add);")),
+    MISSED_RELEASES_SKIPPED(
+            3,
+            Runs.WITH_LOCKS,
+            "a reconnecting subscriber does not receive the releases that it missed",
+            server(
+                    "zk/SubscriptionHandler",
+                    "new KeySubscriber(this, who, r.held(), charge)",
+                    "new KeySubscriber(this, who, r.held() > 0 ? loop.view().tree().zxid() : r.held(), charge)"));
+
+    private final int foundAt;
+    private final Runs runs;
+    private final String what;
+    private final List<Edit> edits;
+
+    ServerMutations(int foundAt, Runs runs, String what, Edit... edits) {
+        this.foundAt = foundAt;
+        this.runs = runs;
+        this.what = what;
+        this.edits = List.of(edits);
+    }
+
+    private static Edit runtime(String file, String right, String wrong) {
+        return new Edit("zab-engine/src/main/java/io/latchkey/zab/runtime/" + file + ".java", right, wrong);
+    }
+
+    private static Edit server(String file, String right, String wrong) {
+        return new Edit("config-center-server/src/main/java/io/latchkey/server/" + file + ".java", right, wrong);
+    }
+
+    @Override
+    public int foundAt() {
+        return foundAt;
+    }
+
+    @Override
+    public Runs runs() {
+        return runs;
+    }
+
+    @Override
+    public String what() {
+        return what;
+    }
+
+    @Override
+    public List<Edit> edits() {
+        return edits;
+    }
+}

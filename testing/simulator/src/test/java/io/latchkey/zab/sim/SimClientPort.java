@@ -1,0 +1,109 @@
+package io.latchkey.zab.sim;
+
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.replica.SessionIds;
+import io.latchkey.server.zk.ClientAuthPolicy;
+import io.latchkey.server.zk.ZkConfig;
+import io.latchkey.server.zk.ZkLimits;
+import io.latchkey.server.zk.ZkServer;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Starts the production client port and lock monitor for one run of a server, and tracks its open connections. */
+final class SimClientPort {
+    /** Heartbeats are reported four times per tick. */
+    private static final int TICK_MS = 200;
+
+    private static final int SESSION_TIMEOUT_MS_MAX = 60_000;
+    private static final int HANDSHAKE_TIMEOUT_MS = 5_000;
+
+    /** A few events, so that slow readers reach it. */
+    private static final int UNSENT_BYTES_MAX = 800;
+
+    private static final MemoryBudget BUDGET = new MemoryBudget(1 << 30);
+
+    private final SimVertx vertx;
+    private final Set<SimConnection> connections = new LinkedHashSet<>();
+
+    SimClientPort(Simulation sim, SimNode node, SimRandom random) {
+        vertx = new SimVertx(sim, node, random);
+    }
+
+    SimVertx vertx() {
+        return vertx;
+    }
+
+    void start(Simulation sim, SimNode node, long seed) {
+        ZkLimits defaults = ZkLimits.DEFAULT;
+        ZkLimits limits = new ZkLimits(
+                sim.limits().queuedRequestsMax(),
+                defaults.queuedBytesMax(),
+                UNSENT_BYTES_MAX,
+                defaults.watchesPerConnectionMax(),
+                defaults.watchesPerLoopMax(),
+                defaults.authIdsMax(),
+                defaults.halfOpenMax(),
+                HANDSHAKE_TIMEOUT_MS);
+        ZkConfig config = new ZkConfig(
+                "simulated",
+                1,
+                node.id(),
+                TICK_MS,
+                TICK_MS,
+                SESSION_TIMEOUT_MS_MAX,
+                0,
+                ZkConfig.FRAME_BYTES_MAX,
+                null,
+                Set.of(),
+                sim.limits().loops(),
+                limits,
+                Map.of());
+        failOnError(ZkServer.start(
+                vertx.vertx(),
+                config,
+                null,
+                new ClientAuthPolicy(null, false),
+                node.engine(),
+                new ClusterMembers(sim.initialConfig()),
+                new DeliveryTable(node.wallClock()::nowMs),
+                new MemoryLedger(BUDGET),
+                new SessionIds(node.id(), new SplittableRandom(seed))));
+        if (!sim.lockers().isEmpty()) {
+            failOnError(LockMonitor.start(
+                    vertx.vertx(), node.engine(), () -> sim.clock().nowMs() * 1_000_000));
+        }
+    }
+
+    private static void failOnError(Future<?> started) {
+        started.onFailure(e -> LoggerFactory.getLogger(SimClientPort.class).error("the server did not start", e));
+    }
+
+    /** Returns null if the port is not open yet. */
+    @Nullable
+    SimChannel accept(SimConnection connection) {
+        SimChannel channel = vertx.accept(connection);
+        if (channel != null) {
+            connections.add(connection);
+        }
+        return channel;
+    }
+
+    void onClosed(SimConnection connection) {
+        connections.remove(connection);
+    }
+
+    /** The operating system closes the sockets of a crashed process. */
+    void onCrash() {
+        List.copyOf(connections).forEach(SimConnection::onServerClosed);
+    }
+}

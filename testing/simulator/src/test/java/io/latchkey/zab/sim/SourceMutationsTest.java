@@ -1,0 +1,33 @@
+package io.latchkey.zab.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.zab.sim.MutationRunner.Kill;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The simulator detects each bug that is planted in the source code of the server or the client. */
+@Tag("e2e")
+class SourceMutationsTest {
+    /** A change to the production code can shift the runs, so the search continues after the known seed. */
+    private static final int SEEDS_MAX = 300;
+
+    static List<SourceMutation> mutations() {
+        return SourceMutation.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutations")
+    void a_checker_detects_the_bug(SourceMutation bug) {
+        Kill kill = MutatedClassLoader.with(bug).hunt(bug.runs(), bug.foundAt(), SEEDS_MAX);
+
+        assertThat(kill)
+                .as("%s (%s), from seed %d", bug, bug.what(), bug.foundAt())
+                .isNotNull();
+        assertThat(Finding.of(bug.runs().plan(kill.seed()), () -> Mutation.NONE))
+                .as("seed %d without %s", kill.seed(), bug)
+                .isNull();
+    }
+}
