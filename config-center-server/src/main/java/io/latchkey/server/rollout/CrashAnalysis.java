@@ -70,7 +70,7 @@ final class CrashAnalysis {
         int ofControls =
                 group.stream().mapToInt(Evidence.Instance::controlCrashes).sum();
         return canaries > 0
-                && ofCanaries * controls > 2 * ofControls * canaries
+                && ofCanaries * controls > 2L * ofControls * canaries
                 && binomialTail(ofCanaries + ofControls, ofCanaries, (double) canaries / (canaries + controls))
                         < SIGNIFICANCE;
     }

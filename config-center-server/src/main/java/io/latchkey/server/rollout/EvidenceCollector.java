@@ -35,6 +35,7 @@ final class EvidenceCollector {
     private long observedMs;
     private long transitionMs;
 
+    private List<String> waived = List.of();
     private int repeatedExits;
     private int controlExits;
 
@@ -57,6 +58,7 @@ final class EvidenceCollector {
     Evidence observe(Rollout rollout, List<InstanceReport> reports, long nowMs, long faultMs) {
         boolean first = eventCount == 0;
         boolean settled = nowMs - faultMs >= graceMs;
+        waived = rollout.canaries().waived();
         boolean newStep = rollout.step() != step;
         if (newStep) {
             step = rollout.step();
@@ -252,7 +254,7 @@ final class EvidenceCollector {
         private void end(Evidence.Presence how, long nowMs) {
             if (report.observable() && !clients.isEmpty()) {
                 (canary ? asCanary : asControl).add(how == Evidence.Presence.CRASHED);
-                repeatedExits += canary && !original ? 1 : 0;
+                repeatedExits += canary && !original && !waived.contains(report.name()) ? 1 : 0;
                 controlExits += canary ? 0 : 1;
             }
             presence = how;

@@ -33,8 +33,8 @@ record Rollout(
     static Rollout create(String namespace, int number, RolloutSpec spec, long nowMs) {
         Instant at = spec.plan().at();
         RolloutEvent first = at == null
-                ? RolloutEvent.of(RolloutEvent.Type.STARTED, nowMs, 0, "started")
-                : RolloutEvent.of(RolloutEvent.Type.SCHEDULED, nowMs, 0, "scheduled for " + at);
+                ? RolloutEvent.of(RolloutEvent.Transition.STARTED, nowMs, 0, "started")
+                : RolloutEvent.of(RolloutEvent.Transition.SCHEDULED, nowMs, 0, "scheduled for " + at);
         return new Rollout(namespace, number, spec, 0, 0, Canaries.NONE, List.of(first.withAuthor(spec.author())), 1);
     }
 
@@ -52,12 +52,12 @@ record Rollout(
     }
 
     boolean isHolding() {
-        return latest().type() == RolloutEvent.Type.HOLDING;
+        return latest().type() == RolloutEvent.Transition.HOLDING;
     }
 
     /** Returns whether a user has accepted the current step by resuming after an automatic pause. */
     boolean isStepAccepted() {
-        return latest().type() == RolloutEvent.Type.RESUMED && latest().cause() != null;
+        return latest().type() == RolloutEvent.Transition.RESUMED && latest().cause() != null;
     }
 
     /** Returns the rollout after a transition. */
@@ -67,7 +67,7 @@ record Rollout(
         }
         List<RolloutEvent> all = new ArrayList<>(events);
         all.add(event);
-        Canaries next = event.type() == RolloutEvent.Type.COMPLETED ? Canaries.NONE : canaries;
+        Canaries next = event.type() == RolloutEvent.Transition.COMPLETED ? Canaries.NONE : canaries;
         return new Rollout(namespace, number, spec, gray, release, next, all, eventCount + 1);
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the instance's reason or the user's comment, which may quote a value; or empty
  */
 record RolloutEvent(
-        Type type,
+        Transition type,
         long timeMs,
         int step,
         String author,
@@ -33,7 +33,7 @@ record RolloutEvent(
     private static final int REASON_CHARACTERS_MAX = 500;
 
     /** The kind of transition. The external names are stored. */
-    enum Type {
+    enum Transition {
         SCHEDULED(RolloutState.SCHEDULED),
         STARTED(RolloutState.RUNNING),
         STEP(RolloutState.RUNNING),
@@ -50,7 +50,7 @@ record RolloutEvent(
         /** The state after the transition. */
         final RolloutState state;
 
-        Type(RolloutState state) {
+        Transition(RolloutState state) {
             this.state = state;
         }
     }
@@ -75,7 +75,7 @@ record RolloutEvent(
     }
 
     /** Creates an event that the server caused. */
-    static RolloutEvent of(Type type, long timeMs, int step, String summary) {
+    static RolloutEvent of(Transition type, long timeMs, int step, String summary) {
         return new RolloutEvent(type, timeMs, step, "server", summary, null, List.of(), 0, 0, "", "");
     }
 
@@ -119,7 +119,7 @@ record RolloutEvent(
     static RolloutEvent parse(JsonObject json) {
         String cause = json.getString("cause");
         return new RolloutEvent(
-                EnumNames.parse(Type.class, json.getString("type")),
+                EnumNames.parse(Transition.class, json.getString("type")),
                 json.getLong("timeMs"),
                 json.getInteger("step"),
                 json.getString("author"),

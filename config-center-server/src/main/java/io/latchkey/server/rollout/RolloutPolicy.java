@@ -2,7 +2,7 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.rollout.RolloutEvent.Cause;
-import io.latchkey.server.rollout.RolloutEvent.Type;
+import io.latchkey.server.rollout.RolloutEvent.Transition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -55,7 +55,7 @@ final class RolloutPolicy {
     static Decision afterFailure(Rollout rollout, long nowMs, String reason) {
         boolean scheduled = rollout.state() == RolloutState.SCHEDULED;
         return new Decision(rollout.after(RolloutEvent.of(
-                        scheduled ? Type.CANCELLED : Type.PAUSED,
+                        scheduled ? Transition.CANCELLED : Transition.PAUSED,
                         nowMs,
                         rollout.step(),
                         scheduled ? "cannot publish" : "cannot continue")
@@ -63,7 +63,7 @@ final class RolloutPolicy {
                 .withReason("", reason)));
     }
 
-    private RolloutEvent event(Type type, String summary) {
+    private RolloutEvent event(Transition type, String summary) {
         return RolloutEvent.of(type, seen.nowMs(), rollout.step(), summary);
     }
 
@@ -74,28 +74,32 @@ final class RolloutPolicy {
     private @Nullable Decision whenScheduled() {
         String changed = seen.changedKey();
         if (changed != null) {
-            return transition(event(Type.CANCELLED, changed + " changed after the change was scheduled")
+            return transition(event(Transition.CANCELLED, changed + " changed after the change was scheduled")
                     .withReason(changed, ""));
         }
         long lateMs = seen.nowMs() - Objects.requireNonNull(plan.at()).toEpochMilli();
         if (lateMs < 0 || !seen.clockTrusted()) {
             return null;
         } else if (lateMs > LATE_MS_MAX) {
-            return transition(event(Type.CANCELLED, "the cluster could not start it within 10 minutes of its time"));
+            return transition(
+                    event(Transition.CANCELLED, "the cluster could not start it within 10 minutes of its time"));
         } else if (!seen.supported()) {
             return null;
         }
-        return transition(plan.steps().isEmpty() ? event(Type.COMPLETED, "published") : event(Type.STARTED, "started"));
+        return transition(
+                plan.steps().isEmpty()
+                        ? event(Transition.COMPLETED, "published")
+                        : event(Transition.STARTED, "started"));
     }
 
     private @Nullable Decision whenInProgress() {
         String changed = seen.changedKey();
         GrayTargeting audience = seen.audience();
         if (changed != null) {
-            return transition(event(Type.SUPERSEDED, changed + " was published during the rollout")
+            return transition(event(Transition.SUPERSEDED, changed + " was published during the rollout")
                     .withReason(changed, ""));
         } else if (audience == null) {
-            return transition(event(Type.ABORTED, "its gray release or its namespace was deleted"));
+            return transition(event(Transition.ABORTED, "its gray release or its namespace was deleted"));
         }
         Cause pausedFor =
                 rollout.state() == RolloutState.PAUSED ? rollout.latest().cause() : null;
@@ -120,7 +124,7 @@ final class RolloutPolicy {
                         || each.report().status() == InstanceReport.Status.UNHEALTHY)
                 .toList();
         List<Evidence.Instance> crashed = CrashAnalysis.harmed(judged);
-        Type type = harmType();
+        Transition type = harmType();
         RolloutEvent event;
         if (!rejecting.isEmpty()) {
             InstanceReport first = rejecting.get(0).report();
@@ -138,8 +142,8 @@ final class RolloutPolicy {
                 Stream.concat(rejecting.stream(), crashed.stream()).distinct().toList());
     }
 
-    private Type harmType() {
-        return plan.pauseOnHarm() ? Type.PAUSED : Type.ROLLED_BACK;
+    private Transition harmType() {
+        return plan.pauseOnHarm() ? Transition.PAUSED : Transition.ROLLED_BACK;
     }
 
     private @Nullable Decision beforeHold(GrayTargeting audience) {
@@ -157,14 +161,14 @@ final class RolloutPolicy {
             return pauseOnceCertain();
         }
         int total = evidence.connected().size();
-        return transition(event(Type.HOLDING, witnesses.size() + " of " + total + " applied")
+        return transition(event(Transition.HOLDING, witnesses.size() + " of " + total + " applied")
                 .withInstances(witnesses, total));
     }
 
     private @Nullable Decision duringHold(GrayTargeting audience) {
         Evidence.Hold hold = evidence.hold();
         if (hold == null) {
-            return transition(event(Type.HOLD_RESTARTED, "a server failed, restarted or stalled"));
+            return transition(event(Transition.HOLD_RESTARTED, "a server failed, restarted or stalled"));
         } else if (judged.stream().anyMatch(Evidence.Instance::undecided)) {
             return null;
         }
@@ -224,19 +228,19 @@ final class RolloutPolicy {
         }
         CanarySelection replacements = replacements(audience);
         if (replacements == null) {
-            return transition(event(Type.HOLD_RESTARTED, "canaries restarted or exited"));
+            return transition(event(Transition.HOLD_RESTARTED, "canaries restarted or exited"));
         } else if (exited.stream()
                 .anyMatch(each -> each.presence() == Evidence.Presence.LEFT && each.forMs() < seen.graceMs())) {
             return null;
         }
-        RolloutEvent event = event(Type.HOLD_RESTARTED, "replacement canaries were selected")
+        RolloutEvent event = event(Transition.HOLD_RESTARTED, "replacement canaries were selected")
                 .withInstances(replacements.canaries(), evidence.connected().size());
         return expose(rollout.after(event), replacements);
     }
 
     private Decision advance(GrayTargeting audience) {
         if (rollout.step() == plan.steps().size()) {
-            return transition(event(Type.COMPLETED, "published to all instances"));
+            return transition(event(Transition.COMPLETED, "published to all instances"));
         }
         CanarySelection selection = select(audience, plan.steps().get(rollout.step()));
         int total = evidence.connected().size();
@@ -244,7 +248,7 @@ final class RolloutPolicy {
                 ? selection.audience().percent() + "%"
                 : Integer.toString(selection.canaries().size());
         RolloutEvent event = RolloutEvent.of(
-                        Type.STEP, seen.nowMs(), rollout.step() + 1, share + " of " + total + " selected")
+                        Transition.STEP, seen.nowMs(), rollout.step() + 1, share + " of " + total + " selected")
                 .withInstances(selection.canaries(), total);
         return expose(rollout.after(event), selection);
     }
@@ -273,7 +277,7 @@ final class RolloutPolicy {
     }
 
     private Decision pause(String summary, List<Evidence.Instance> suspects) {
-        return blame(event(Type.PAUSED, summary).withCause(Cause.NO_EVIDENCE), suspects);
+        return blame(event(Transition.PAUSED, summary).withCause(Cause.NO_EVIDENCE), suspects);
     }
 
     private Decision blame(RolloutEvent event, List<Evidence.Instance> suspects) {

@@ -2,19 +2,19 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.rollout.RolloutEvent.Type;
+import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.zab.tree.Submission.Note;
 import org.jspecify.annotations.Nullable;
 
 /** A transition that a user requests. Repeating one has no effect. */
 enum UserAction {
-    PAUSE(Type.PAUSED),
-    RESUME(Type.RESUMED),
-    ABORT(Type.ABORTED);
+    PAUSE(Transition.PAUSED),
+    RESUME(Transition.RESUMED),
+    ABORT(Transition.ABORTED);
 
-    private final Type type;
+    private final Transition type;
 
-    UserAction(Type type) {
+    UserAction(Transition type) {
         this.type = type;
     }
 

@@ -1,0 +1,80 @@
+package io.latchkey.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for rollouts and scheduled releases, on a server without instances. */
+class RolloutCommandTest {
+    private static EmbeddedServer server;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        server = new EmbeddedServer(data, Map.of(Settings.CLIENT_ROLLOUT_GRACE_MS, "100"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static String run(int exitCode, String command) {
+        CliRun run = server.run(command.split(" "));
+        assertThat(run.exitCode()).as(run::toString).isEqualTo(exitCode);
+        return run.out() + run.err();
+    }
+
+    @Test
+    void the_exit_code_distinguishes_paused_completed_and_aborted() {
+        server.done("put", "shop/max", "1");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout start shop/max 2 --set min=1 --steps all --hold 1h"))
+                .contains("(steps all, hold 1h)", "paused: no instance", "latchkey rollout resume shop 1");
+        run(ExitCode.OK, "rollout resume shop");
+        run(ExitCode.ROLLOUT_PAUSED, "rollout status shop --follow");
+        run(ExitCode.OK, "rollout resume shop");
+        assertThat(run(ExitCode.OK, "rollout status shop --follow"))
+                .contains("completed: published to all instances as release 2")
+                .doesNotContain("healthy");
+        assertThat(server.done("get", "shop/min")).isEqualTo("1\n");
+
+        run(ExitCode.OK, "rollout start shop/max --delete --detach");
+        run(ExitCode.OK, "rollout abort shop -m mistake --author ann");
+        assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status shop")).contains("aborted: requested by ann: mistake");
+        assertThat(run(ExitCode.OK, "rollout list shop")).containsPattern("(?s)2 +aborted.*1 +completed");
+    }
+
+    @Test
+    void a_scheduled_release_is_cancelled_visibly() {
+        server.done("put", "later/max", "1");
+        run(ExitCode.CONFLICT, "put later/max 2 --at 1h --if-version 7");
+        assertThat(run(ExitCode.OK, "put later/max 2 --at 1h")).contains("later rollout 1 scheduled");
+        assertThat(server.done("get", "later/max")).isEqualTo("1\n");
+        server.done("put", "later/max", "3");
+        assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status later --follow")).contains("cancelled: max changed");
+    }
+
+    @Test
+    void a_reviewer_sees_the_plan_of_a_draft() {
+        server.done("put", "bank/max", "1");
+        run(ExitCode.OK, "drafts save bank/max 2 --steps 1,50% --hold 90s --on-harm pause");
+        assertThat(run(ExitCode.OK, "drafts diff bank")).contains("plan: steps 1,50%,all, hold 1m30s, pause on harm");
+        assertThat(run(ExitCode.OK, "drafts publish bank")).contains("bank rollout 1 created");
+    }
+
+    @Test
+    void invalid_options_are_usage_errors() {
+        assertThat(run(ExitCode.USAGE, "put a/b 1 --at 2027-01-05T02:00")).contains("UTC offset");
+        assertThat(run(ExitCode.USAGE, "put a/b 1 --at 1h --wait 5s")).contains("--wait");
+        assertThat(run(ExitCode.USAGE, "drafts save a/b 1 --hold 5s")).contains("--steps");
+        assertThat(run(ExitCode.USAGE, "rollout start a/b")).contains("standard input is empty");
+    }
+}

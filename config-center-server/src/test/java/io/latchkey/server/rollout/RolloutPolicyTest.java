@@ -1,0 +1,269 @@
+package io.latchkey.server.rollout;
+
+import static io.latchkey.server.rollout.SimulatedRollout.GRACE_MS;
+import static io.latchkey.server.rollout.SimulatedRollout.HOLD_MS;
+import static io.latchkey.server.rollout.SimulatedRollout.NEW;
+import static io.latchkey.server.rollout.SimulatedRollout.OLD;
+import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.latchkey.server.config.WritePlan;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.rollout.RolloutEvent.Cause;
+import io.latchkey.server.rollout.RolloutEvent.Transition;
+import io.latchkey.server.rollout.SimulatedRollout.Instance;
+import io.latchkey.server.rollout.SimulatedRollout.Reaction;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of a rollout, including the situations in which other progressive delivery tools have had bugs. */
+class RolloutPolicyTest {
+    private SimulatedRollout shop = new SimulatedRollout(20);
+
+    private void assertOutcome(Transition type, @Nullable Cause cause, int step) {
+        RolloutEvent outcome = shop.runToOutcome();
+        assertThat(Arrays.<Object>asList(outcome.type(), outcome.cause(), outcome.step()))
+                .as(shop.rollout().events()::toString)
+                .containsExactly(type, cause, step);
+    }
+
+    /** argoproj/argo-rollouts#3765 */
+    @ParameterizedTest
+    @CsvSource({"CRASHES,same", "CRASHES,new", "CRASHES,none", "EXITS,same", "EXITS,new", "EXITS,none"})
+    void crash_looping_canaries_roll_back(Reaction reaction, String nameAfterRestart) {
+        shop.reactions = who -> reaction;
+        if (!nameAfterRestart.equals("none")) {
+            shop.restarter =
+                    who -> shop.add(who.application(), who.instance() + (nameAfterRestart.equals("new") ? "+" : ""));
+        }
+        shop.start("1,50%,all");
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+        assertThat(shop.exposed).hasSizeLessThanOrEqualTo(reaction == Reaction.CRASHES ? 1 : 3);
+        assertThat(shop.canaries()).isEmpty();
+    }
+
+    /** argoproj/argo-rollouts#3756 */
+    @Test
+    void aborting_while_paused_ends_the_rollout_once() {
+        shop.start("1,all").runToHold(1);
+        shop.act(UserAction.PAUSE);
+        shop.act(UserAction.ABORT);
+        int events = shop.rollout().eventCount();
+        shop.run(2 * HOLD_MS);
+        assertThat(shop.rollout().state()).isEqualTo(RolloutState.ABORTED);
+        assertThat(shop.rollout().eventCount()).isEqualTo(events);
+        assertThat(shop.canaries()).isEmpty();
+    }
+
+    /** argoproj/argo-rollouts#261 */
+    @ParameterizedTest
+    @EnumSource(names = {"HANGS", "NEEDS_RESTART", "REJECTS", "CRASHES"})
+    void resuming_after_an_automatic_pause_does_not_pause_for_the_same_instance_again(Reaction reaction) {
+        shop.start("1,50%,all", true, null).runUntil(rollout -> rollout.step() == 1);
+        String first = shop.canaries().get(0).who.instance();
+        shop.reactions = who -> who.instance().equals(first) ? reaction : Reaction.APPLIES;
+        shop.restarter = who -> shop.add(who.application(), first);
+        assertThat(shop.runToOutcome().type()).isEqualTo(Transition.PAUSED);
+        shop.act(UserAction.RESUME);
+        assertOutcome(Transition.COMPLETED, null, 3);
+    }
+
+    /** argoproj/argo-rollouts#3711 */
+    @Test
+    void paused_time_counts_neither_toward_the_hold_nor_toward_a_deadline() {
+        shop.start("1,all").runToHold(1);
+        shop.run(HOLD_MS / 2);
+        shop.act(UserAction.PAUSE);
+        shop.run(10 * HOLD_MS);
+        shop.act(UserAction.RESUME);
+        long resumedMs = shop.nowMs;
+        shop.runUntil(rollout -> rollout.step() == 2);
+        assertThat(shop.nowMs - resumedMs).isGreaterThanOrEqualTo(HOLD_MS);
+        assertOutcome(Transition.COMPLETED, null, 2);
+    }
+
+    /** argoproj/argo-rollouts#1466, #180 and #2758 */
+    @Test
+    void without_instances_it_pauses_and_never_divides_by_zero() {
+        shop = new SimulatedRollout(0).start("25%,all");
+        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 0);
+        shop.act(UserAction.RESUME);
+        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
+        assertThat(shop.rollout().events()).extracting(RolloutEvent::summary).contains("0 of 0 selected");
+        assertThat(shop.add("app", "late").value()).isEqualTo(OLD);
+    }
+
+    /** fluxcd/flagger#1931 */
+    @ParameterizedTest
+    @ValueSource(strings = {"abort", OLD, "urgent"})
+    void a_promotion_in_flight_loses_against_an_abort_or_a_publish(String intervention) {
+        shop.start("all").runToHold(1);
+        List<RolloutWrite.Commit> proposed = List.of();
+        while (proposed.isEmpty()) {
+            proposed = shop.propose();
+        }
+        assertThat(proposed.get(0).decision().next().state()).isEqualTo(RolloutState.COMPLETED);
+        WritePlan inFlight = proposed.get(0).plan(shop.center());
+        if (intervention.equals("abort")) {
+            shop.act(UserAction.ABORT);
+        } else {
+            shop.publish(intervention);
+        }
+        assertThat(shop.commit(inFlight)).isFalse();
+        assertThat(shop.commit(proposed.get(0))).as("planned again").isFalse();
+        shop.run(TICK_MS);
+        assertThat(shop.canaries()).isEmpty();
+    }
+
+    /** fluxcd/flagger#616 */
+    @Test
+    void an_urgent_revert_reaches_the_canaries_without_any_step() {
+        shop.start("50%,all").runToHold(1);
+        shop.publish("urgent");
+        shop.run(TICK_MS);
+        assertThat(shop.rollout().state()).isEqualTo(RolloutState.SUPERSEDED);
+        assertThat(shop.fleet).extracting(Instance::value).containsOnly("urgent");
+    }
+
+    /** fluxcd/flagger#1186 */
+    @Test
+    void harm_can_freeze_the_rollout_instead_of_rolling_it_back() {
+        shop.reactions = who -> Reaction.REJECTS;
+        shop.start("2,all", true, null);
+        assertOutcome(Transition.PAUSED, Cause.REJECTED, 1);
+        int events = shop.rollout().eventCount();
+        shop.run(10 * HOLD_MS);
+        assertThat(shop.canaries()).hasSize(2);
+        assertThat(shop.rollout().eventCount()).isEqualTo(events);
+    }
+
+    @Test
+    void harm_during_a_manual_pause_still_rolls_back() {
+        shop.start("2,all").runToHold(1);
+        shop.act(UserAction.PAUSE);
+        shop.reactions = who -> Reaction.REJECTS;
+        shop.run(TICK_MS);
+        assertOutcome(Transition.ROLLED_BACK, Cause.REJECTED, 1);
+    }
+
+    @Test
+    void a_crash_at_the_end_of_the_hold_does_not_pass_the_step() {
+        shop.start("50%,all").runToHold(1);
+        shop.run(HOLD_MS - TICK_MS);
+        Instance canary = shop.canaries().get(0);
+        canary.stop(false);
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+        shop.run(GRACE_MS);
+        assertThat(shop.rollout().canaries().mayHaveValue()).containsExactly(canary.who.instance());
+    }
+
+    @Test
+    void a_failing_host_that_also_runs_other_instances_is_not_blamed_on_the_value() {
+        shop.start("1,all").runToHold(1);
+        shop.canaries().get(0).stop(false);
+        List.copyOf(shop.fleet.subList(0, 3)).forEach(instance -> instance.stop(false));
+        assertOutcome(Transition.COMPLETED, null, 2);
+    }
+
+    @Test
+    void crashes_of_other_instances_do_not_hide_a_higher_rate_among_the_canaries() {
+        shop = new SimulatedRollout(100).start("10,all");
+        shop.reactions = who -> Reaction.CRASHES;
+        shop.runToHold(1);
+        shop.fleet.stream()
+                .filter(each -> each.value().equals(OLD))
+                .limit(3)
+                .toList()
+                .forEach(each -> each.stop(false));
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CRASHES", "EXITS"})
+    void harm_to_one_small_application_does_not_pass_the_step(Reaction reaction) {
+        shop = new SimulatedRollout(100);
+        IntStream.range(0, 4).forEach(i -> shop.add("small", "small-" + i));
+        shop.reactions = who -> who.application().equals("small") ? reaction : Reaction.APPLIES;
+        shop.restarter = who -> shop.add("small", who.instance() + "+");
+        shop.start("50%,all");
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+    }
+
+    @Test
+    void a_canary_that_disappears_with_its_server_pauses_the_rollout() {
+        shop.start("5,all").runToHold(1);
+        Instance canary = shop.canaries().get(0);
+        shop.restartCluster();
+        shop.fleet.stream().filter(each -> each != canary).forEach(shop::reconnect);
+        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
+        assertThat(shop.rollout().latest().instances()).containsExactly(canary.who.instance());
+    }
+
+    @Test
+    void it_does_not_advance_while_a_server_is_too_old_but_still_rolls_back() {
+        shop.start("1,all").runToHold(1);
+        shop.supported = false;
+        shop.run(10 * HOLD_MS);
+        assertThat(shop.rollout().step()).isEqualTo(1);
+        shop.reactions = who -> Reaction.REJECTS;
+        assertOutcome(Transition.ROLLED_BACK, Cause.REJECTED, 1);
+    }
+
+    @Test
+    void clients_that_cannot_report_are_selected_last_and_are_no_evidence() {
+        shop = new SimulatedRollout(1);
+        IntStream.range(0, 5).forEach(i -> shop.add("nacos", "nacos-" + i, ConfigSubscriber.POLLING));
+        shop.start("1,all").runToHold(1);
+        assertThat(shop.exposed).containsExactly("i0");
+        shop.runToHold(2);
+        shop.fleet.get(0).stop(true);
+        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 2);
+    }
+
+    @Test
+    void a_step_with_too_many_names_selects_by_percentage() {
+        shop = new SimulatedRollout(2_100).start("50%,all");
+        shop.runToHold(1);
+        assertThat(shop.canaries()).hasSizeBetween(900, 1_200);
+        assertThat(shop.rollout().canaries().exposed()).hasSizeLessThanOrEqualTo(1_000);
+    }
+
+    @Test
+    void a_scheduled_change_waits_for_a_trusted_clock_and_is_cancelled_if_late() {
+        shop.start("", false, Duration.ofSeconds(100)).run(100_000 - TICK_MS);
+        assertThat(shop.published()).isEqualTo(OLD);
+        shop.run(TICK_MS);
+        assertThat(shop.published()).isEqualTo(NEW);
+
+        shop = new SimulatedRollout(0).start("", false, Duration.ofSeconds(100));
+        shop.clockTrusted = false;
+        shop.run(101_000 + RolloutPolicy.LATE_MS_MAX);
+        shop.clockTrusted = true;
+        assertOutcome(Transition.CANCELLED, null, 0);
+        assertThat(shop.published()).isEqualTo(OLD);
+    }
+
+    @Test
+    void only_the_newest_ended_rollouts_are_retained() {
+        for (int i = 0; i < RolloutWrite.RETAINED + 5; i++) {
+            shop.start("all").act(UserAction.ABORT);
+        }
+        assertThat(new RolloutStore(shop.center().tree(), "shop").all()).hasSize(RolloutWrite.RETAINED);
+        assertThat(shop.rollout().number()).isEqualTo(RolloutWrite.RETAINED + 5);
+    }
+
+    @Test
+    void the_binomial_tail_is_exact_and_does_not_underflow() {
+        assertThat(CrashAnalysis.binomialTail(3, 2, 0.5)).isCloseTo(0.5, within(1e-9));
+        assertThat(CrashAnalysis.binomialTail(10_001, 5_001, 0.5)).isCloseTo(0.5, within(1e-6));
+    }
+}

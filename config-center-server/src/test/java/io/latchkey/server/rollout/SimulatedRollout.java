@@ -1,0 +1,290 @@
+package io.latchkey.server.rollout;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWrite;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyWrite;
+import io.latchkey.server.config.ReleaseRule;
+import io.latchkey.server.config.Reviewers;
+import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.WriteCondition;
+import io.latchkey.server.config.WritePlan;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.GrayOverlay;
+import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.GrayWrite;
+import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Preparer;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import io.latchkey.zab.tree.Submission.Note;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the real evaluator, delivery table and transactions of one namespace in simulated time. Only the instances, the
+ * timer and the network are simulated.
+ */
+final class SimulatedRollout {
+    static final long GRACE_MS = 10_000;
+    static final long HOLD_MS = 30_000;
+    static final long TICK_MS = 2_000;
+    static final ConfigKey KEY = new ConfigKey("shop", "max");
+    static final String OLD = "old";
+    static final String NEW = "new";
+
+    private static final Note NOTE = new Note("ann", "");
+    private static final long START_MS = 1_800_000_000_000L;
+
+    /** What an instance does while it has the new value. */
+    enum Reaction {
+        APPLIES,
+        REJECTS,
+        CRASHES,
+        /** Fails through a path that reports a clean exit, as a JVM does. */
+        EXITS,
+        HANGS,
+        NEEDS_RESTART
+    }
+
+    /** One process. */
+    final class Instance {
+        final ConfigSubscriber who;
+        boolean connected = true;
+        private long newSinceMs = -1;
+
+        private Instance(String application, String name, int feed) {
+            who = new ConfigSubscriber(++clients, feed, "shop", "", application, name, "127.0.0.1", Map.of());
+            deliveries.joined(who, 0);
+        }
+
+        void stop(boolean clean) {
+            deliveries.unregister(who, clean);
+            fleet.remove(this);
+        }
+
+        /** Returns the value that the server delivers to it. */
+        String value() {
+            KeyChange gray = new GrayOverlay(grayReleases, who).values(tree).get(KEY.key());
+            return gray == null ? published() : new String(gray.value(), StandardCharsets.UTF_8);
+        }
+
+        private void run() {
+            boolean isNew = value().equals(NEW) && !published().equals(NEW);
+            newSinceMs = !isNew ? -1 : newSinceMs < 0 ? nowMs : newSinceMs;
+            Reaction reaction = isNew ? reactions.apply(who) : Reaction.APPLIES;
+            if (isNew) {
+                exposed.add(who.instance());
+            }
+            if ((reaction == Reaction.CRASHES || reaction == Reaction.EXITS) && nowMs - newSinceMs >= failAfterMs) {
+                stop(reaction == Reaction.EXITS);
+                restarter.accept(who);
+            } else if (reaction != Reaction.HANGS) {
+                String reason = reaction == Reaction.REJECTS
+                        ? "invalid"
+                        : reaction == Reaction.NEEDS_RESTART ? "needs a restart" : null;
+                int version = RejectedValue.grayVersion(GrayWrite.next(tree, "shop") - 1);
+                deliveries.acknowledge(
+                        who,
+                        tree.zxid(),
+                        0,
+                        reason == null ? List.of() : List.of(new RejectedValue(KEY.key(), version, reason)));
+            }
+        }
+    }
+
+    final List<Instance> fleet = new ArrayList<>();
+
+    /** The names of the instances that have received the new value from the rollout. */
+    final Set<String> exposed = new HashSet<>();
+
+    Function<ConfigSubscriber, Reaction> reactions = who -> Reaction.APPLIES;
+
+    /** Called after an instance has failed because of the value. */
+    Consumer<ConfigSubscriber> restarter = who -> {};
+
+    long failAfterMs = 3_000;
+    long nowMs;
+    boolean supported = true;
+    boolean clockTrusted = true;
+
+    private final Preparer preparer =
+            new Preparer(List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(100)));
+    private final GrayReleaseStore grayReleases = new GrayReleaseStore();
+    private DataTree tree = DataTree.empty();
+    private DeliveryTable deliveries = new DeliveryTable(() -> nowMs);
+    private RolloutEvaluator leader = new RolloutEvaluator(deliveries, GRACE_MS);
+    private long faultMs = -GRACE_MS;
+    private long clients;
+    private String published = "";
+    private @Nullable Rollout rollout;
+
+    SimulatedRollout(int instances) {
+        publish(OLD);
+        for (int i = 0; i < instances; i++) {
+            add("app-" + i % 2, "i" + i);
+        }
+    }
+
+    Instance add(String application, String name) {
+        return add(application, name, 0);
+    }
+
+    Instance add(String application, String name, int feed) {
+        Instance instance = new Instance(application, name, feed);
+        fleet.add(instance);
+        return instance;
+    }
+
+    /** Applies a write as the leader would, and returns false if it is rejected. */
+    boolean commit(ConfigWrite write) {
+        try {
+            return commit(write.plan(new ConfigTree(tree)));
+        } catch (ConfigWriteException rejected) {
+            return false;
+        }
+    }
+
+    boolean commit(WritePlan plan) {
+        Submission submission = new Submission(0, 0, Caller.SERVER, NOTE, new Request.Multi(plan.requests()));
+        DataTree.Applied applied = preparer.prepare(tree, tree.zxid() + 1, 0, 0, START_MS + nowMs, submission)
+                .applied();
+        tree = applied.tree();
+        published = new String(center().get(KEY).value(), StandardCharsets.UTF_8);
+        RolloutStore store = new RolloutStore(tree, "shop");
+        rollout = store.get(store.newest());
+        return applied.result().error() == ErrorCode.OK;
+    }
+
+    ConfigTree center() {
+        return new ConfigTree(tree);
+    }
+
+    void publish(String value) {
+        commit(new KeyWrite(KEY, value.getBytes(StandardCharsets.UTF_8), WriteCondition.NONE));
+    }
+
+    String published() {
+        return published;
+    }
+
+    SimulatedRollout start(String steps) {
+        return start(steps, false, null);
+    }
+
+    SimulatedRollout start(String steps, boolean pauseOnHarm, @Nullable Duration delay) {
+        RolloutPlan plan = new RolloutPlan(
+                steps.isEmpty()
+                        ? List.of()
+                        : Stream.of(steps.split(",")).map(RolloutStep::parse).toList(),
+                (int) HOLD_MS,
+                pauseOnHarm,
+                delay == null ? null : Instant.ofEpochMilli(START_MS + nowMs).plus(delay));
+        KeyWrite edit = new KeyWrite(KEY, NEW.getBytes(StandardCharsets.UTF_8), WriteCondition.NONE);
+        if (!commit(
+                new RolloutWrite.Create("shop", List.of(edit), plan, NOTE, false, Reviewers.NONE, START_MS + nowMs))) {
+            throw new AssertionError("the rollout was rejected");
+        }
+        return this;
+    }
+
+    boolean act(UserAction action) {
+        return commit(
+                new RolloutWrite.Control("shop", rollout().number(), action, -1, NOTE, START_MS + nowMs, key -> {}));
+    }
+
+    Rollout rollout() {
+        return Objects.requireNonNull(rollout);
+    }
+
+    List<Instance> canaries() {
+        return fleet.stream().filter(instance -> instance.value().equals(NEW)).toList();
+    }
+
+    /** Replaces the leader. The instances that lose their server stay disconnected until {@link #reconnect}. */
+    void failLeader(Predicate<Instance> disconnects) {
+        for (Instance instance : fleet) {
+            if (instance.connected && disconnects.test(instance)) {
+                instance.connected = false;
+                deliveries.unregister(instance.who, false);
+            }
+        }
+        leader = new RolloutEvaluator(deliveries, GRACE_MS);
+        faultMs = nowMs + 1;
+    }
+
+    /** Like {@link #failLeader}, but the delivery status is lost too. */
+    void restartCluster() {
+        deliveries = new DeliveryTable(() -> nowMs);
+        failLeader(instance -> true);
+    }
+
+    void loseFollower() {
+        faultMs = nowMs + 1;
+    }
+
+    void reconnect(Instance instance) {
+        if (!instance.connected) {
+            instance.connected = true;
+            deliveries.joined(instance.who, 0);
+        }
+    }
+
+    /** Advances the time by one tick, and returns the leader's decisions without committing them. */
+    List<RolloutWrite.Commit> propose() {
+        nowMs += TICK_MS;
+        List.copyOf(fleet).stream().filter(instance -> instance.connected).forEach(Instance::run);
+        faultMs = supported ? faultMs : nowMs;
+        return leader
+                .evaluate(new RolloutEvaluator.Round(
+                        tree, true, nowMs, faultMs, START_MS + nowMs, clockTrusted, supported))
+                .stream()
+                .map(RolloutEvaluator.Proposal::commit)
+                .toList();
+    }
+
+    void run(long ms) {
+        for (long end = nowMs + ms; nowMs < end; ) {
+            propose().forEach(this::commit);
+        }
+    }
+
+    /** Fails unless the condition becomes true within a simulated hour. */
+    Rollout runUntil(Predicate<Rollout> condition) {
+        for (long end = nowMs + 3_600_000; !condition.test(rollout()); run(TICK_MS)) {
+            if (nowMs > end) {
+                throw new AssertionError("the rollout is stuck: " + rollout().events());
+            }
+        }
+        return rollout();
+    }
+
+    Rollout runToHold(int step) {
+        return runUntil(rollout -> rollout.isHolding() && rollout.step() == step);
+    }
+
+    /** Runs until the rollout pauses or ends, and returns the event that caused it. */
+    RolloutEvent runToOutcome() {
+        return runUntil(rollout -> !rollout.state().isActive() || rollout.state() == RolloutState.PAUSED)
+                .latest();
+    }
+}
