@@ -20,6 +20,7 @@ import net from "node:net";
 import { hostname } from "node:os";
 import tls from "node:tls";
 import { inspect } from "node:util";
+import { Worker } from "node:worker_threads";
 
 const REQUEST_TIMEOUT = 10_000; // longest wait for one server
 const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy timeouts
@@ -163,6 +164,9 @@ const optionsIn = (rest) => (Array.isArray(rest[1]) ? undefined : rest[0]);
 
 // Transport
 
+/** Returns a TLS context with its options, from which a worker thread can create another. */
+const tlsContext = (options) => ({ secureContext: tls.createSecureContext(options), tlsOptions: options });
+
 function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }, warn) {
   if (keyFile && !certFile) throw new TypeError("keyFile requires certFile");
   const fromEnvironment = !certFile;
@@ -171,14 +175,14 @@ function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassw
   try {
     if (certFile) {
       const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
-      return tls.createSecureContext({ ca, cert, key, passphrase: keyPassword });
+      return tlsContext({ ca, cert, key, passphrase: keyPassword });
     }
   } catch (e) {
     const problem = `cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`;
     if (!fromEnvironment) throw new TypeError(problem);
     warn("ignoring LATCHKEY_CERT: " + problem); // it can be a keystore that is meant for the CLI
   }
-  return ca && tls.createSecureContext({ ca });
+  return ca ? tlsContext({ ca }) : { secureContext: undefined, tlsOptions: undefined };
 }
 
 function parseResponse(server, status, location, text) {
@@ -217,7 +221,9 @@ class Cluster {
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
     this.token = options.token ?? process.env.LATCHKEY_TOKEN;
-    this.secureContext = loadTls(options, warn);
+    const { secureContext, tlsOptions } = loadTls(options, warn);
+    this.secureContext = secureContext;
+    this.tlsOptions = tlsOptions;
   }
 
   /**
@@ -821,6 +827,16 @@ class Subscription {
     await Promise.allSettled([this.#context.cluster.call(this.#request({ closed: true }), now() + this.#leaveTimeout)]);
   }
 
+  /** Returns the request of leave() in a form that a worker thread can send, or nothing if there is no need. */
+  leaveRequests() {
+    const { servers, token, tlsOptions } = this.#context.cluster;
+    if (!this.#leaveTimeout || servers[0].startsWith(CLIENT_PORT)) return [];
+    const { method, path, body } = this.#request({ closed: true });
+    const headers = { "Content-Type": "application/json", ...(token && { Authorization: "Bearer " + token.trim() }) };
+    const options = { method, headers, agent: false, ...tlsOptions };
+    return [{ url: `${servers[0]}/api/v1/${path}`, options, body: JSON.stringify(body) }];
+  }
+
   #request(fields) {
     const { application, owner: instance, labels } = this.#context;
     const identity = { id: this.#id, sequence: ++this.#sequence, prefix: this.#prefix, application, instance, labels };
@@ -882,6 +898,56 @@ class Subscription {
     }
     return result;
   }
+}
+
+/** Open subscriptions. They report a clean exit of the process, so that a deployment does not look like a crash. */
+const openSubscriptions = new Set();
+const CLEAN_EXIT_CODES = [0, 130, 143]; // success, SIGINT and SIGTERM
+
+const SEND_AND_NOTIFY = `
+  const { requests, done } = require("node:worker_threads").workerData;
+  const send = ({ url, options, body }) => new Promise((resolve, reject) =>
+    require(new URL(url).protocol.slice(0, -1)).request(url, options, resolve).on("error", reject).end(body));
+  const finish = () => { Atomics.store(done, 0, 1); Atomics.notify(done, 0); };
+  Promise.allSettled(requests.map(send)).then(finish);
+  setTimeout(finish, ${RESPONSE_GRACE});`;
+
+/** Blocks, because the event loop does not run again once the process is exiting. */
+function leaveNow() {
+  const requests = [...openSubscriptions].flatMap((subscription) => subscription.leaveRequests());
+  if (!requests.length) return;
+  const done = new Int32Array(new SharedArrayBuffer(4));
+  try {
+    new Worker(SEND_AND_NOTIFY, { eval: true, workerData: { requests, done }, execArgv: [], env: {} }).unref();
+    Atomics.wait(done, 0, 0, REQUEST_TIMEOUT); // includes the start of the worker, which is slow on a busy host
+  } catch (e) {
+    console.warn(`latchkey: cannot report a clean exit: ${describe(e)}`); // for example, workers are not permitted
+  }
+}
+
+function onExit(code) {
+  if (CLEAN_EXIT_CODES.includes(Number(code))) leaveNow();
+}
+
+/** Stands in for the default action. It removes itself first, so that other listeners behave as they would alone. */
+function onSigterm() {
+  process.off("SIGTERM", onSigterm);
+  if (process.listenerCount("SIGTERM")) return;
+  leaveNow();
+  process.kill(process.pid, "SIGTERM");
+}
+
+function trackSubscription(subscription) {
+  if (!openSubscriptions.size) {
+    process.on("exit", onExit);
+    if (process.pid !== 1) process.prependListener("SIGTERM", onSigterm); // PID 1 has no default action
+  }
+  openSubscriptions.add(subscription);
+}
+
+function untrackSubscription(subscription) {
+  openSubscriptions.delete(subscription);
+  if (!openSubscriptions.size) process.off("exit", onExit).off("SIGTERM", onSigterm);
 }
 
 export class View {
@@ -985,6 +1051,12 @@ export class View {
     this.#reject([[this.#folder + key, this.#find(key)]], String(reason));
   }
 
+  reportUnhealthy(reason) {
+    this.#ensureRunning();
+    const gray = [...this.#values].filter(([, value]) => value.version < -1);
+    this.#reject(gray, `unhealthy: ${reason}`);
+  }
+
   accept(key) {
     this.#find(key);
     const withdrawn = [this.#rejected, this.#failures].map((map) => map.delete(this.#folder + key));
@@ -1051,6 +1123,7 @@ export class View {
 
   async #run(stop) {
     const subscription = new Subscription(this.#context, this.#name.path, this.#name.key);
+    trackSubscription(subscription);
     for (let failures = 0, wait = 0; !stop.aborted; ) {
       const step = linked(stop);
       this.#longPoll = wait > 0 ? step.controller : undefined;
@@ -1068,6 +1141,7 @@ export class View {
       }
     }
     await subscription.leave();
+    untrackSubscription(subscription);
   }
 
   #status() {

@@ -31,6 +31,7 @@ import os
 import random
 import re
 import selectors
+import signal
 import socket
 import ssl
 import threading
@@ -430,6 +431,26 @@ def _after_fork() -> None:
             _open.discard(each)
         else:
             each._ensure_running()
+
+
+def _on_sigterm(number: int, _frame: Any) -> None:
+    """Reports a clean exit, so that a deployment does not look like a crash, and then terminates as by default."""
+    if signal.getsignal(number) is not _on_sigterm:
+        return  # called by the application's handler, which has replaced this one
+    signal.signal(number, signal.SIG_DFL)
+    try:
+        # The interrupted thread may hold a lock that closing needs, so another thread closes the views.
+        views: List[Union[Lease, _ViewBase]] = [each for each in list(_open) if isinstance(each, _ViewBase)]
+        _start("exit", lambda: _close_all(views, "")).join(_REQUEST_TIMEOUT / 2)
+    finally:
+        os.kill(os.getpid(), number)
+
+
+def _handle_sigterm() -> None:
+    """Replaces only the default action. That action does not apply to PID 1, which would run on with closed views."""
+    if os.name == "posix" and os.getpid() != 1 and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+        with contextlib.suppress(ValueError):  # only the main thread can set a handler
+            signal.signal(signal.SIGTERM, _on_sigterm)
 
 
 atexit.register(lambda: _close_all(list(_open), ""))
@@ -1105,6 +1126,7 @@ class _ViewBase:
         self._process = 0
         self._thread: Optional[threading.Thread] = None
         self._ensure_running()
+        _handle_sigterm()
 
     @property
     def state(self) -> str:
@@ -1180,6 +1202,11 @@ class _ViewBase:
     def refuse(self, key: str, reason: str) -> None:
         """Reports in the delivery status that the application rejects the key's current value, until it changes."""
         self._reject({self._folder + key: self._find(key)}, reason)
+
+    def report_unhealthy(self, reason: str) -> None:
+        """Rejects all values that come from a gray release, which rolls back their rollout. Otherwise does nothing."""
+        self._ensure_running()
+        self._reject({key: value for key, value in self._values.items() if value.version < -1}, "unhealthy: " + reason)
 
     def accept(self, key: str) -> None:
         """Withdraws a rejection."""

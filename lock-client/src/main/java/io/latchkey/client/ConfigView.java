@@ -282,6 +282,24 @@ public interface ConfigView extends AutoCloseable {
         return Map.of();
     }
 
+    /** Returns the keys whose current values come from a gray release or a rollout. Omits keys that one has deleted. */
+    default Set<String> grayKeys() {
+        return Set.of();
+    }
+
+    /**
+     * Reports that the application has become unhealthy, which rolls back a rollout that has selected this instance.
+     * Non-blocking.
+     *
+     * <p>The report rejects the values of {@link #grayKeys} until their gray release ends. It has no effect if there are
+     * none, so it is safe to call on every failure of a health check.
+     *
+     * @param reason shown to publishers, so it must not contain a value
+     */
+    default void reportUnhealthy(String reason) {
+        // Only views with delivery reporting have a status.
+    }
+
     /** Returns the keys reported with {@link #markUnconfirmed}, with the reasons. */
     default Map<String, String> unconfirmed() {
         return Map.of();

@@ -27,6 +27,7 @@ final class ConfigRefresher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigRefresher.class);
 
     private final Reconciler reconciler;
+    private final CanaryHealthMonitor health;
     private final Map<ImportedNamespace, ConfigView> views = new ConcurrentHashMap<>();
     private final AtomicBoolean recheckQueued = new AtomicBoolean();
     private final ExecutorService thread = newThread();
@@ -37,7 +38,8 @@ final class ConfigRefresher implements AutoCloseable {
     private final Set<Map.Entry<ImportedKey, KeyStatus>> logged = new HashSet<>();
     private boolean failed;
 
-    ConfigRefresher(Reconciler reconciler) {
+    ConfigRefresher(Reconciler reconciler, CanaryHealthMonitor health) {
+        this.health = health;
         this.reconciler = reconciler;
     }
 
@@ -81,12 +83,16 @@ final class ConfigRefresher implements AutoCloseable {
 
         @Override
         public void onReady(ConfigView view) {
+            health.watch(view);
             refresh();
         }
 
         @Override
         public void onChange(ConfigChange change) {
             ConfigView view = views.get(namespace);
+            if (view != null && change.version() < 0) {
+                health.watch(view);
+            }
             if (failed || view == null || !namespace.isSettled(view, change.key())) {
                 refresh();
             } else {
@@ -183,6 +189,7 @@ final class ConfigRefresher implements AutoCloseable {
 
     @Override
     public void close() {
+        health.close(); // Indicators may fail while the application shuts down.
         reconciler.reads.onNewReader(() -> {});
         views.values().forEach(ConfigView::close); // First, so that a skipped refresh is not reported as delivered.
         closed = true;

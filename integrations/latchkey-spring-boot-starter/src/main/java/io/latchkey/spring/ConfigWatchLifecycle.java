@@ -29,7 +29,10 @@ final class ConfigWatchLifecycle implements SmartLifecycle {
     public void start() {
         Reconciler reconciler = LiveConfigurationInitializer.reconcilerOf(context);
         if (reconciler != null) {
-            ConfigRefresher started = new ConfigRefresher(reconciler);
+            ConfigRefresher started = new ConfigRefresher(
+                    reconciler,
+                    new CanaryHealthMonitor(
+                            context.getBeanProvider(HealthSource.class).stream().toList()));
             started.start(connection, onOpened);
             refresher = started;
         }

@@ -23,12 +23,14 @@ import io.latchkey.client.internal.snapshot.FailoverFile;
 import io.latchkey.client.internal.watch.TreeWatches;
 import io.latchkey.client.session.Loop;
 import io.latchkey.protocol.DeliveryRemark;
+import io.latchkey.protocol.HealthReport;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +71,11 @@ public final class DefaultConfigView implements ConfigView {
     // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
     private final RejectedValues unconfirmed = new RejectedValues(this::currentValue, this::rejectionsChanged);
     private final RejectedValues unread = new RejectedValues(this::currentValue, this::rejectionsChanged);
+
+    /** The latest health report. It names gray versions, which no other release of the same value has. */
+    private volatile Unhealthy unhealthy = new Unhealthy(Map.of(), "");
+
+    private record Unhealthy(Map<String, Integer> versions, String reason) {}
 
     private final KeyTypeRegistry keyTypes = new KeyTypeRegistry(rejections);
 
@@ -506,6 +513,31 @@ public final class DefaultConfigView implements ConfigView {
         unread.accept(this, key);
     }
 
+    @Override
+    public Set<String> grayKeys() {
+        return new TreeSet<>(grayVersions().keySet());
+    }
+
+    private Map<String, Integer> grayVersions() {
+        Map<String, Integer> versions = new HashMap<>();
+        store.entries.forEach((key, value) -> {
+            if (value.version < LocalKeyTable.ABSENT && !overrides.containsKey(key)) {
+                versions.put(key, value.version);
+            }
+        });
+        return versions;
+    }
+
+    @Override
+    public void reportUnhealthy(String reason) {
+        Unhealthy now =
+                new Unhealthy(grayVersions(), HealthReport.UNHEALTHY + Objects.requireNonNull(reason, "reason"));
+        if (!now.versions().isEmpty() && !now.equals(unhealthy)) {
+            unhealthy = now;
+            rejectionsChanged();
+        }
+    }
+
     /** Records that a part of the application rejects the current value of a key. */
     void refuse(Object who, String key, String reason) {
         rejections.reject(who, key, currentValue(key), reason);
@@ -553,6 +585,12 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public Map<String, String> refused() {
         Map<String, String> reasons = rejections.reasons();
+        Unhealthy report = unhealthy;
+        report.versions().forEach((key, version) -> {
+            if (versionOf(key) == version) {
+                reasons.put(key, report.reason());
+            }
+        });
         reasons.keySet().removeIf(key -> overrides.containsKey(key) && layers.shadowed(key) == null);
         return reasons;
     }
