@@ -37,12 +37,15 @@ abstract class SampleCommand implements Callable<Integer> {
 
     /** Returns the client options. */
     final ClientOptions options() {
+        return optionsBuilder().build();
+    }
+
+    final ClientOptions.Builder optionsBuilder() {
         // A long session timeout suggests a busy machine, which may also be slow to connect.
         Duration half = session.dividedBy(2);
         return ClientOptions.builder(servers)
                 .sessionTimeout(session)
-                .connectTimeout(half.compareTo(CONNECT_TIMEOUT_MIN) > 0 ? half : CONNECT_TIMEOUT_MIN)
-                .build();
+                .connectTimeout(half.compareTo(CONNECT_TIMEOUT_MIN) > 0 ? half : CONNECT_TIMEOUT_MIN);
     }
 
     /**

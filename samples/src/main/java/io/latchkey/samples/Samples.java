@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             DoubleBarrierSample.class,
             GroupSample.class,
             LiveConfigSample.class,
+            RolloutSample.class,
             GuardSample.class,
             FenceSample.class
         },

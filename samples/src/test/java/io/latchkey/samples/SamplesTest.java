@@ -12,7 +12,7 @@ class SamplesTest {
     @Test
     void each_sample_tells_what_to_try_and_what_is_wrong() {
         CommandLine samples = Samples.commandLine();
-        assertThat(samples.getSubcommands()).hasSize(14).allSatisfy((name, sample) -> {
+        assertThat(samples.getSubcommands()).hasSize(15).allSatisfy((name, sample) -> {
             assertThat(sample.getUsageMessage()).contains("Try:", "latchkey-sample " + name, "--help");
             assertThat(refusal(name, "--session")).contains("--session", "Usage: latchkey-sample " + name);
         });
