@@ -30,6 +30,7 @@ latchkey() {
       ;;
     "diff "*) command latchkey "$@" || [ $? = 1 ] ;; # there is a difference
     "access status "*) command latchkey "$@" || [ $? = 8 ] ;; # the port allows something
+    "rollout status "*) command latchkey "$@" || [ $? = 10 ] ;; # without instances, it pauses
     "rm "* | "access close "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
     "watch "* | *" --watch "*) command latchkey "$@" & ;;
     "sync "*"--once "*) command latchkey "$@" ;;
