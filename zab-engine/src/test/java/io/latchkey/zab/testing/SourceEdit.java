@@ -5,6 +5,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
@@ -21,31 +25,33 @@ public record SourceEdit(Path file, String correct, String wrong) {
      * @throws IOException if the edit no longer applies to the file or does not compile
      */
     public void compile(String classPath, Path output) throws IOException {
-        String source = Files.readString(file);
-        if (!source.contains(correct) || source.indexOf(correct) != source.lastIndexOf(correct)) {
-            throw new IOException(file + " must contain exactly once: " + correct);
+        compile(List.of(this), classPath, output);
+    }
+
+    /** Applies several edits, possibly to the same file, and compiles the results together. */
+    public static void compile(List<SourceEdit> edits, String classPath, Path output) throws IOException {
+        Map<Path, String> sources = new LinkedHashMap<>();
+        for (SourceEdit edit : edits) {
+            String source = sources.containsKey(edit.file) ? sources.get(edit.file) : Files.readString(edit.file);
+            if (!source.contains(edit.correct) || source.indexOf(edit.correct) != source.lastIndexOf(edit.correct)) {
+                throw new IOException(edit.file + " must contain exactly once: " + edit.correct);
+            }
+            sources.put(edit.file, source.replace(edit.correct, edit.wrong));
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IOException("planting a bug requires a JDK, but this Java runtime has no compiler");
         }
-        Path edited = Files.writeString(output.resolve(file.getFileName()), source.replace(correct, wrong));
+        List<String> arguments = new ArrayList<>(List.of(
+                "-proc:none", "-nowarn", "-g", "-encoding", "UTF-8", "-cp", classPath, "-d", output.toString()));
+        for (Map.Entry<Path, String> source : sources.entrySet()) {
+            Path edited = output.resolve(source.getKey().getFileName());
+            arguments.add(Files.writeString(edited, source.getValue()).toString());
+        }
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
-        String[] arguments = {
-            "-proc:none",
-            "-nowarn",
-            "-g",
-            "-encoding",
-            "UTF-8",
-            "-cp",
-            classPath,
-            "-d",
-            output.toString(),
-            edited.toString()
-        };
-        if (compiler.run(null, messages, messages, arguments) != 0) {
-            throw new IOException(
-                    "the edit of " + file + " does not compile:\n" + messages.toString(StandardCharsets.UTF_8));
+        if (compiler.run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {
+            throw new IOException("the edit of " + sources.keySet() + " does not compile:\n"
+                    + messages.toString(StandardCharsets.UTF_8));
         }
     }
 }

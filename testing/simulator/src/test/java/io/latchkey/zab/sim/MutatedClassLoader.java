@@ -1,29 +1,20 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.sim.MutationRunner.Kill;
-import java.io.ByteArrayOutputStream;
+import io.latchkey.zab.testing.SourceEdit;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.tools.FileObject;
-import javax.tools.ForwardingJavaFileManager;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardLocation;
-import javax.tools.ToolProvider;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a second copy of the product and the simulator, with some classes recompiled from edited source code. */
@@ -37,88 +28,54 @@ final class MutatedClassLoader extends ClassLoader {
         this.changed = changed;
     }
 
-    /** @throws IllegalStateException if an edit no longer applies to the source code */
-    static MutatedClassLoader with(SourceMutation mistake) {
-        Map<String, String> sources = new HashMap<>();
-        for (SourceMutation.Edit edit : mistake.edits()) {
-            String source = sources.computeIfAbsent(edit.file(), MutatedClassLoader::read);
-            if (source.indexOf(edit.right()) < 0 || source.indexOf(edit.right()) != source.lastIndexOf(edit.right())) {
-                throw new IllegalStateException(
-                        mistake + ": " + edit.file() + " must contain exactly once: " + edit.right());
-            }
-            sources.put(edit.file(), source.replace(edit.right(), edit.wrong()));
-        }
-        return new MutatedClassLoader(compile(sources));
-    }
-
-    private static String read(String file) {
-        Path root = Path.of("").toAbsolutePath();
-        while (root != null && !Files.isDirectory(root.resolve(ENGINE_MODULE))) {
-            root = root.getParent();
-        }
-        if (root == null) {
-            throw new IllegalStateException(
-                    "the repository's root is not above " + Path.of("").toAbsolutePath());
-        }
+    /** @throws UncheckedIOException if an edit no longer applies to the source code */
+    static MutatedClassLoader with(SourceMutation bug) {
+        Path root = repositoryRoot();
+        List<SourceEdit> edits = bug.edits().stream()
+                .map(edit -> new SourceEdit(root.resolve(edit.file()), edit.right(), edit.wrong()))
+                .toList();
         try {
-            return Files.readString(root.resolve(file));
+            return new MutatedClassLoader(compile(edits));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("cannot plant " + bug, e);
         }
     }
 
-    private static Map<String, byte[]> compile(Map<String, String> sources) {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        List<JavaFileObject> files = new ArrayList<>();
-        sources.forEach((name, text) -> files.add(new Source(name, text)));
-        Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
-        StringWriter trouble = new StringWriter();
-        List<String> options = List.of("-classpath", System.getProperty("java.class.path"), "-proc:none", "-nowarn");
-        JavaFileManager manager = new InMemory(compiler.getStandardFileManager(null, null, null), compiled);
-        if (!compiler.getTask(trouble, manager, null, options, null, files).call()) {
-            throw new IllegalStateException(trouble.toString());
+    private static Path repositoryRoot() {
+        Path start = Path.of("").toAbsolutePath();
+        for (Path directory = start; directory != null; directory = directory.getParent()) {
+            if (Files.isDirectory(directory.resolve(ENGINE_MODULE))) {
+                return directory;
+            }
         }
+        throw new IllegalStateException("the repository's root is not above " + start);
+    }
+
+    /** Returns the compiled classes by resource name. */
+    private static Map<String, byte[]> compile(List<SourceEdit> edits) throws IOException {
+        Path output = Files.createTempDirectory("latchkey-mutation");
         Map<String, byte[]> classes = new HashMap<>();
-        compiled.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
+        try {
+            SourceEdit.compile(edits, System.getProperty("java.class.path"), output);
+            for (Path file : filesIn(output)) {
+                if (file.toString().endsWith(".class")) {
+                    classes.put(
+                            output.relativize(file).toString().replace(File.separatorChar, '/'),
+                            Files.readAllBytes(file));
+                }
+            }
+        } finally {
+            for (Path file : filesIn(output)) {
+                Files.delete(file);
+            }
+        }
         return classes;
     }
 
-    private static final class Source extends SimpleJavaFileObject {
-        private final String text;
-
-        Source(String file, String text) {
-            super(URI.create("memory:///" + file), Kind.SOURCE);
-            this.text = text;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
-    }
-
-    private static final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
-        private final Map<String, ByteArrayOutputStream> compiled;
-
-        InMemory(JavaFileManager manager, Map<String, ByteArrayOutputStream> compiled) {
-            super(manager);
-            this.compiled = compiled;
-        }
-
-        @Override
-        public JavaFileObject getJavaFileForOutput(
-                Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
-            if (location != StandardLocation.CLASS_OUTPUT) {
-                throw new IllegalStateException("nothing but classes is made, not " + location);
-            }
-            return new SimpleJavaFileObject(URI.create("memory:///" + className), kind) {
-                @Override
-                public OutputStream openOutputStream() {
-                    ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    compiled.put(className, out);
-                    return out;
-                }
-            };
+    /** Lists a directory recursively, with each directory after its contents. */
+    private static List<Path> filesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.sorted(Comparator.reverseOrder()).toList();
         }
     }
 
@@ -136,11 +93,12 @@ final class MutatedClassLoader extends ClassLoader {
     }
 
     private byte[] bytes(String name) throws ClassNotFoundException {
-        byte[] bytes = changed.get(name);
+        String resource = name.replace('.', '/') + ".class";
+        byte[] bytes = changed.get(resource);
         if (bytes != null) {
             return bytes;
         }
-        try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+        try (InputStream in = getParent().getResourceAsStream(resource)) {
             if (in == null) {
                 throw new ClassNotFoundException(name);
             }
