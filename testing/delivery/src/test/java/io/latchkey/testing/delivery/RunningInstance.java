@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class RunningInstance {
     private static final long START_SECONDS_MAX = 120;
     /** Without the commands and the browser's driver, which applications do not have. */
-    private static final String CLASS_PATH = Stream.of(
+    static final String CLASS_PATH = Stream.of(
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                             .split(File.pathSeparator))
             .filter(entry -> !entry.matches(".*/(cli|distribution|e2e)/target/.*") && !entry.contains("selenium"))
