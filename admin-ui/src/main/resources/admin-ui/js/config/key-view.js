@@ -20,6 +20,7 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { formOf, NO_PLAN } from '../logic/rollout.js';
 import { link, route, setQuery, toast, unsavedWork } from '../state.js';
 import { ActiveRollouts } from './active-rollouts.js';
+import { KeyHistory } from './key-history.js';
 import { KeySummary } from './key-summary.js';
 import { flagsOf, loadNamespaces, NamespaceLink, namespaceOf, rolloutsOf } from './namespaces.js';
 import { OtherEditors } from './other-editors.js';
@@ -30,7 +31,6 @@ import { ValueEditor } from './value-editor.js';
 
 const KeyDelivery = lazy(() => import('./key-delivery.js').then(m => m.KeyDelivery));
 const GrayReleasePanel = lazy(() => import('./gray-release.js').then(m => m.GrayReleasePanel));
-const KeyHistory = lazy(() => import('./key-history.js').then(m => m.KeyHistory));
 const PublishDialog = lazy(() => import('./publish-dialog.js').then(m => m.PublishDialog), NoPlaceholder);
 const DeleteDialog = lazy(() => import('./delete-dialog.js').then(m => m.DeleteDialog), NoPlaceholder);
 
