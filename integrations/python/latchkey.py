@@ -34,6 +34,7 @@ import selectors
 import signal
 import socket
 import ssl
+import sys
 import threading
 import time
 import uuid
@@ -453,7 +454,14 @@ def _handle_sigterm() -> None:
             signal.signal(signal.SIGTERM, _on_sigterm)
 
 
-atexit.register(lambda: _close_all(list(_open), ""))
+def _at_exit() -> None:
+    """Releases all locks. After an uncaught exception the views stay open, so that a rollout sees a crash."""
+    uncaught = getattr(sys, "last_value", None)
+    crashed = isinstance(uncaught, Exception) and not hasattr(sys, "ps1")  # an interactive session survives them
+    _close_all([each for each in list(_open) if not (crashed and isinstance(each, _ViewBase))], "")
+
+
+atexit.register(_at_exit)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_after_fork)
 

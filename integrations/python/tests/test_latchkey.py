@@ -9,6 +9,8 @@ import os
 import queue
 import socket
 import socketserver
+import subprocess
+import sys
 import threading
 import time
 import unittest
@@ -220,6 +222,15 @@ class LockTest(Base):
 
 
 class ConfigTest(Base):
+    def test_only_an_exit_without_an_uncaught_exception_is_clean(self):
+        api("POST", f"namespaces/{self.name}/releases", {"changes": [{"key": "mode", "value": "on"}]})
+        for owner, ending in [("clean", "pass"), ("crashed", "raise ValueError")]:
+            program = f"import latchkey; latchkey.Client({API!r}, owner={owner!r}).view({self.name!r}).ready({LONG})"
+            directory = os.path.dirname(latchkey.__file__)
+            subprocess.run([sys.executable, "-c", f"{program}; {ending}"], cwd=directory, capture_output=True)
+
+        until(lambda: [(each["instance"], each["state"]) for each in self.instances()] == [("crashed", "offline")])
+
     def publish(self, key, value):
         return self.client.publish(f"{self.name}/{key}", value)
 
