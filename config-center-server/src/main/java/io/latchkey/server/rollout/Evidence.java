@@ -57,7 +57,10 @@ record Evidence(
         }
     }
 
-    /** @param witnesses the instances that used the values when the hold started */
+    /**
+     * @param elapsedMs the part of the hold for which all crashes have been reported; negative at first
+     * @param witnesses the instances that used the values when the hold started
+     */
     record Hold(long elapsedMs, List<Witness> witnesses) {}
 
     /** @param kept whether it has run with the values throughout the hold */

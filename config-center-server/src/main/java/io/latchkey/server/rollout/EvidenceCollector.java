@@ -21,6 +21,13 @@ final class EvidenceCollector {
     private static final int LOOP_EXITS = 3;
 
     private static final long TIMEOUT_MS_MIN = 60_000;
+
+    /**
+     * How long a crash can remain unreported, because an HTTP subscriber may reconnect within two seconds and
+     * subscribers are expired once a second. A hold is judged this much after its end.
+     */
+    private static final long REPORT_DELAY_MS = 4_000;
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private final long graceMs;
@@ -92,7 +99,7 @@ final class EvidenceCollector {
 
         // Later arrivals and losses do not block, or constant churn in a large fleet would stall the rollout.
         long cutoffMs =
-                transitionMs + (rollout.isHolding() ? rollout.spec().plan().holdMs() : graceMs);
+                transitionMs + (rollout.isHolding() ? rollout.spec().plan().holdMs() + REPORT_DELAY_MS : graceMs);
         List<Evidence.Instance> instances = tracks.values().stream()
                 .map(track -> track.evidence(nowMs, cutoffMs))
                 .toList();
@@ -122,7 +129,7 @@ final class EvidenceCollector {
             boolean kept = witness.track().process == witness.process() && (now.isWitness() || now.undecided());
             all.add(new Evidence.Witness(now.report().group(), kept));
         }
-        return new Evidence.Hold(nowMs - transitionMs, all);
+        return new Evidence.Hold(nowMs - transitionMs - REPORT_DELAY_MS, all);
     }
 
     /** The history of one instance name, across the processes that have used it. */
@@ -142,11 +149,13 @@ final class EvidenceCollector {
 
         private long startedMs;
         private long pendingSinceMs = NEVER;
+        /** While it is lost: since when it has not confirmed that it runs with its current values. */
+        private long unconfirmedSinceMs;
 
         /** Whether a cluster fault may explain the current disconnection. */
         private boolean excused;
 
-        /** Whether the process was selected when it was last connected. */
+        /** Whether the process was selected when it disconnected, or is selected while it is connected. */
         private boolean canary;
 
         /** Whether the process was a canary when the step began. */
@@ -241,7 +250,10 @@ final class EvidenceCollector {
             if (presence == Evidence.Presence.CONNECTED) {
                 presence = Evidence.Presence.LOST;
                 sinceMs = nowMs;
+                unconfirmedSinceMs = pendingSinceMs == NEVER ? nowMs : pendingSinceMs;
                 excused = false;
+                // It may have been selected and have failed between two observations.
+                canary |= report.selected();
             }
             excused |= !reliable || !report.observable();
             if (clean || (excused && report.isConnected())) {
@@ -265,7 +277,7 @@ final class EvidenceCollector {
 
         Evidence.Instance evidence(long nowMs, long cutoffMs) {
             boolean lost = presence == Evidence.Presence.LOST;
-            long awaitedSinceMs = !report.observable() ? NEVER : lost && canary ? sinceMs : pendingSinceMs;
+            long awaitedSinceMs = !report.observable() ? NEVER : lost && canary ? unconfirmedSinceMs : pendingSinceMs;
             boolean awaited = awaitedSinceMs != NEVER;
             boolean silent = awaited && nowMs - awaitedSinceMs >= timeoutMs;
             return new Evidence.Instance(

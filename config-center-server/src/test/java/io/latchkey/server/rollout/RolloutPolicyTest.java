@@ -167,6 +167,38 @@ class RolloutPolicyTest {
     }
 
     @Test
+    void a_crash_that_is_reported_just_after_the_hold_does_not_pass_the_step() {
+        shop.start("50%,all").runToHold(1);
+        shop.run(HOLD_MS + TICK_MS);
+
+        shop.canaries().get(0).stop(false);
+
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+    }
+
+    @Test
+    void a_canary_that_crashes_before_the_next_observation_is_not_counted_as_another_instance() {
+        shop.reactions = who -> Reaction.CRASHES;
+        shop.failAfterMs = 0;
+        shop.start("1,all");
+
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+        assertThat(shop.exposed).hasSize(1);
+    }
+
+    @Test
+    void a_canary_that_never_responds_and_is_lost_late_is_not_replaced() {
+        shop.reactions = who -> Reaction.HANGS;
+        shop.start("1,all").runUntil(rollout -> rollout.step() == 1);
+        shop.run(GRACE_MS + 3 * TICK_MS);
+
+        shop.canaries().get(0).stop(false);
+
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+        assertThat(shop.exposed).hasSize(1);
+    }
+
+    @Test
     void a_failing_host_that_also_runs_other_instances_is_not_blamed_on_the_value() {
         shop.start("1,all").runToHold(1);
         shop.canaries().get(0).stop(false);
