@@ -12,7 +12,10 @@ import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +59,11 @@ public final class RolloutCommand extends CommandGroup {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "NUMBER",
-                description = "Rollout number. Default: the one in progress, otherwise the newest.")
+                description = "Rollout number. Default: the one in progress, otherwise the only scheduled one.")
         private @Nullable Integer number;
 
-        String apiPath(ApiClient client) throws InterruptedException {
+        /** @param changing whether the command changes the rollout, and therefore must not guess between several */
+        String apiPath(ApiClient client, boolean changing) throws InterruptedException {
             if (number != null) {
                 return path(namespace) + "/" + number;
             }
@@ -68,11 +72,30 @@ public final class RolloutCommand extends CommandGroup {
             if (all.isEmpty()) {
                 throw new CliException(ExitCode.NOT_FOUND, "namespace '" + namespace + "' has no rollouts");
             }
-            JsonNode chosen = all.valueStream()
-                    .filter(each -> each.path("active").asBoolean() && each.has("gray"))
+            List<JsonNode> active = all.valueStream()
+                    .filter(each -> each.path("active").asBoolean())
+                    .toList();
+            JsonNode chosen = active.stream()
+                    .filter(each -> each.has("gray"))
                     .findFirst()
-                    .orElse(all.get(0));
+                    .orElseGet(() -> active.isEmpty() ? all.get(0) : nextScheduled(active, changing));
             return path(namespace) + "/" + chosen.path("number").asText();
+        }
+
+        private JsonNode nextScheduled(List<JsonNode> scheduled, boolean changing) {
+            if (changing && scheduled.size() > 1) {
+                List<String> numbers = scheduled.stream()
+                        .map(each -> each.path("number").asText())
+                        .toList();
+                throw new CliException(
+                        ExitCode.USAGE,
+                        "namespace '" + namespace + "' has several scheduled rollouts (" + String.join(", ", numbers)
+                                + "), so NUMBER must be specified; see: latchkey rollout list "
+                                + KeyName.shellQuote(namespace));
+            }
+            return Collections.min(
+                    scheduled,
+                    Comparator.comparing(each -> Instant.parse(each.path("at").asText())));
         }
     }
 
@@ -174,6 +197,7 @@ public final class RolloutCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
+            rejectRepeatedNamespace(name);
             ObjectNode body = plan.addTo(signature.body(), List.of("1", "25%", "all"));
             BulkKeyRequest request = new BulkKeyRequest(KeyName.parsePrefix(name.namespace()));
             byte[] bytes = value.read(context().stdin());
@@ -188,6 +212,18 @@ public final class RolloutCommand extends CommandGroup {
             JsonNode started = request.sendRollout(client(), body, check);
             ForceOption.printWarnings(started, this::printNote);
             return report(started, !detach && !started.has("at"));
+        }
+
+        /** A key prefix may equal the namespace, so this is accepted if the first key has that prefix too. */
+        private void rejectRepeatedNamespace(KeyName first) {
+            String prefix = first.namespace() + "/";
+            for (String key : more.keySet()) {
+                if (key.startsWith(prefix) && !first.key().startsWith(prefix)) {
+                    throw usageError("--set key '" + key + "' must not include the namespace; use '"
+                            + key.substring(prefix.length()) + "'. If the key is really named '" + key + "', pass "
+                            + prefix + key + " as the first key");
+                }
+            }
         }
     }
 
@@ -209,7 +245,7 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            return report(client().get(target.apiPath(client()) + "?consistency=linearizable"), follow);
+            return report(client().get(target.apiPath(client(), false) + "?consistency=linearizable"), follow);
         }
     }
 
@@ -258,7 +294,7 @@ public final class RolloutCommand extends CommandGroup {
         protected final CommandResult execute() throws InterruptedException {
             JsonNode rollout = client().sendJson(
                             "POST",
-                            target.apiPath(client()) + "/" + action,
+                            target.apiPath(client(), true) + "/" + action,
                             ReleaseOptions.body(author, comment, false));
             String next = rollout.path("mayStillHaveValue").isEmpty()
                     ? ""

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -20,6 +21,12 @@ final class RolloutPlanOptions {
             "Publish at this time, such as 2027-01-05T02:00:00Z, or after a delay, such as 2h. Cancelled if a key changes"
                     + " before then.";
 
+    // The server enforces the same limits. Checking them here reports a usage error that names the option.
+    private static final int STEPS_MAX = 10;
+    private static final Duration HOLD_MIN = Duration.ofSeconds(1);
+    private static final Duration HOLD_MAX = Duration.ofHours(24);
+    private static final Duration DELAY_MAX = Duration.ofDays(366);
+
     @Option(
             names = "--steps",
             paramLabel = "STEP",
@@ -30,8 +37,9 @@ final class RolloutPlanOptions {
     @Option(
             names = "--hold",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "How long the selected instances must stay healthy in each step. Default: 5m.")
+            converter = HoldConverter.class,
+            description =
+                    "How long the selected instances must stay healthy in each step, from 1s to 24h. Default: 5m.")
     private @Nullable Duration hold;
 
     @Option(
@@ -49,18 +57,40 @@ final class RolloutPlanOptions {
         pause
     }
 
-    /** Parses a time with a UTC offset, or a delay from now. */
+    /** Parses a hold and checks its range. */
+    static final class HoldConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            Duration parsed = new DurationConverter().convert(text);
+            if (parsed.compareTo(HOLD_MIN) < 0 || parsed.compareTo(HOLD_MAX) > 0) {
+                throw new TypeConversionException("'" + text + "' must be from 1s to 24h");
+            }
+            return parsed;
+        }
+    }
+
+    /** Parses a future time with a UTC offset, or a delay from now, which is rounded up to a whole second. */
     static final class TimeConverter implements ITypeConverter<Instant> {
         @Override
         public Instant convert(String text) {
+            Instant now = Instant.now();
+            boolean absolute = text.contains(":");
+            Duration delay;
             try {
-                return text.contains(":")
-                        ? OffsetDateTime.parse(text).toInstant()
-                        : Instant.now().plus(new DurationConverter().convert(text));
+                delay = absolute
+                        ? Duration.between(now, OffsetDateTime.parse(text).toInstant())
+                        : new DurationConverter().convert(text);
             } catch (DateTimeParseException | TypeConversionException e) {
                 throw new TypeConversionException("'" + text + "' must be a time with a UTC offset, such as"
                         + " 2027-01-05T02:00:00Z or 2027-01-05T10:00+08:00, or a delay such as 2h");
             }
+            if (delay.isNegative() || delay.isZero() || delay.compareTo(DELAY_MAX) >= 0) {
+                throw new TypeConversionException(
+                        "'" + text + "' must be in the future and within a year; the time is now "
+                                + now.truncatedTo(ChronoUnit.SECONDS));
+            }
+            Instant time = now.plus(delay);
+            return absolute ? time : time.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
         }
     }
 
@@ -74,6 +104,10 @@ final class RolloutPlanOptions {
         if (all.isEmpty() && (hold != null || onHarm != null)) {
             throw new CliException(ExitCode.USAGE, "--hold and --on-harm require --steps");
         }
+        String error = stepsError(all);
+        if (error != null) {
+            throw new CliException(ExitCode.USAGE, "invalid --steps '" + String.join(",", all) + "': " + error);
+        }
         all.forEach(body.putArray("steps")::add);
         if (hold != null) {
             body.put("holdMs", hold.toMillis());
@@ -82,5 +116,32 @@ final class RolloutPlanOptions {
             body.put("onHarm", onHarm.name());
         }
         return at == null ? body : body.put("at", at.toString());
+    }
+
+    /** Returns why the steps are invalid, or null if they are valid. */
+    private static @Nullable String stepsError(List<String> texts) {
+        int instances = 0;
+        int percent = 0;
+        for (String text : texts) {
+            String step = text.equals("all") ? "100%" : text;
+            if (!step.matches("100%|[1-9]\\d?%|[1-9]\\d{0,5}")) {
+                return "a step must be a number of instances, a percentage from 1% to 100%, or 'all', but is '" + text
+                        + "'";
+            } else if (percent == 100) {
+                return "'" + text + "' must not follow a step that selects all instances";
+            }
+            boolean percentage = step.endsWith("%");
+            int amount = Integer.parseInt(step.replace("%", ""));
+            if (amount <= (percentage ? percent : instances)) {
+                return "steps must increase, but '" + text + "' follows '"
+                        + (percentage ? percent + "%" : String.valueOf(instances)) + "'";
+            } else if (percentage) {
+                percent = amount;
+            } else {
+                instances = amount;
+            }
+        }
+        int count = texts.size() + (percent == 100 ? 0 : 1);
+        return count > STEPS_MAX ? "a rollout must not have more than " + STEPS_MAX + " steps, including 'all'" : null;
     }
 }

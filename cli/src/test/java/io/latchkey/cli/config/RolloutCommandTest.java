@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for rollouts and scheduled releases, on a server without instances. */
 class RolloutCommandTest {
@@ -60,6 +62,48 @@ class RolloutCommandTest {
         assertThat(server.done("get", "later/max")).isEqualTo("1\n");
         server.done("put", "later/max", "3");
         assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status later --follow")).contains("cancelled: max changed");
+    }
+
+    @Test
+    void without_a_number_a_command_addresses_an_active_rollout_and_never_guesses_which_to_change() {
+        server.done("put", "many/a", "1");
+        assertThat(run(ExitCode.OK, "put many/a 2 --at 1h")).containsPattern("at \\S+T\\d\\d:\\d\\d:\\d\\dZ");
+        run(ExitCode.OK, "put many/b 2 --at 2h");
+        assertThat(run(ExitCode.USAGE, "rollout abort many")).contains("(2, 1)", "NUMBER");
+        assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
+
+        run(ExitCode.OK, "rollout start many/c 2 --detach");
+        assertThat(run(ExitCode.OK, "rollout abort many")).contains("many rollout 3 aborted");
+        run(ExitCode.OK, "rollout abort many 2");
+        assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
+        assertThat(run(ExitCode.OK, "rollout abort many")).contains("many rollout 1 aborted");
+        assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status many")).contains("many rollout 3 aborted");
+    }
+
+    @Test
+    void set_rejects_a_repeated_namespace_unless_the_first_key_has_that_prefix() {
+        server.done("put", "b/k", "1");
+        assertThat(run(ExitCode.USAGE, "rollout start b/k 3 --set b/j=1 --detach"))
+                .contains("use 'j'");
+        assertThat(run(ExitCode.OK, "rollout start b/b/k 3 --set b/j=1 --detach"))
+                .contains("b/j");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            --hold  | 0s                   | from 1s to 24h
+            --hold  | 25h                  | from 1s to 24h
+            --steps | 0                    | a step must be
+            --steps | 101%                 | a step must be
+            --steps | 5,10%,2              | '2' follows '5'
+            --steps | 100%,all             | selects all instances
+            --steps | 1,2,3,4,5,6,7,8,9,10 | more than 10 steps
+            --at    | 2020-01-01T00:00:00Z | in the future
+            --at    | 400d                 | within a year
+            """)
+    void an_invalid_plan_is_a_usage_error_that_names_the_option_and_value(String option, String value, String rule) {
+        assertThat(run(ExitCode.USAGE, "rollout start a/b 1 " + option + " " + value))
+                .contains(option, "'" + value + "'", rule);
     }
 
     @Test

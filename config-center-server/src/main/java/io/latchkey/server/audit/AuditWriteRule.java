@@ -262,7 +262,9 @@ public final class AuditWriteRule implements WriteRule {
                     && fields(after, path).getValue("events") instanceof JsonArray events
                     && !events.isEmpty()) {
                 JsonObject latest = events.getJsonObject(events.size() - 1);
-                return latest.getString("type") + ": " + latest.getString("summary");
+                String type = latest.getString("type");
+                String summary = latest.getString("summary");
+                return (summary + " ").startsWith(type + " ") ? summary : type + ": " + summary;
             }
             ZNode forced = path.startsWith(FORCED_RELEASES) ? after.node(path) : null;
             JsonObject fields = forced == null ? null : AuditRecord.parseFields(forced.data());

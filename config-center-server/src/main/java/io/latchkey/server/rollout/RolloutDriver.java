@@ -156,7 +156,8 @@ public final class RolloutDriver {
     private Future<Void> submit(Rollout before, RolloutWrite.Commit commit) {
         Rollout next = commit.decision().next();
         RolloutEvent event = next.latest();
-        String description = EnumNames.of(event.type()).replace('-', ' ') + ": " + event.summary();
+        String verb = EnumNames.of(event.type()).replace('-', ' ');
+        String description = event.summary().equals(verb) ? verb : verb + ": " + event.summary();
         // The release and the start of the gray release belong to the author. The history shows the other notes.
         Note note = next.state() == RolloutState.COMPLETED || event.type() == RolloutEvent.Transition.STARTED
                 ? new Note(next.spec().author(), next.spec().comment())

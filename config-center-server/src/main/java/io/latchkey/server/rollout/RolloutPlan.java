@@ -69,11 +69,13 @@ record RolloutPlan(
         List<RolloutStep> steps = new ArrayList<>();
         for (String text : texts) {
             RolloutStep step = RolloutStep.parse(text);
-            for (RolloutStep earlier : steps) {
+            for (int i = 0; i < steps.size(); i++) {
+                RolloutStep earlier = steps.get(i);
                 if (earlier.equals(RolloutStep.ALL)
                         || (earlier.percentage() == step.percentage() && earlier.amount() >= step.amount())) {
                     throw new IllegalArgumentException(
-                            "steps must increase, but '" + step + "' follows '" + earlier + "'");
+                            "steps must increase, but '" + text + "' follows '" + texts.get(i) + "'"
+                                    + (earlier.equals(RolloutStep.ALL) ? ", which selects all instances" : ""));
                 }
             }
             steps.add(step);

@@ -126,6 +126,7 @@ sealed interface RolloutWrite extends ConfigWrite {
                 ops.addAll(grayStart(rollout, items).plan(center).requests());
                 ops.add(record(store, rollout.withGray(GrayWrite.next(center.tree(), namespace))));
             } else {
+                requireUnscheduled(spec.keys(), earlier);
                 requireRoom(earlier);
                 ops.add(record(store, rollout));
                 for (int i = 0; i < items.size(); i++) {
@@ -153,6 +154,26 @@ sealed interface RolloutWrite extends ConfigWrite {
                     .toList();
             String author = note.author().isBlank() ? "anonymous" : note.author();
             return new RolloutSpec(keys, schedule, author, note.comment(), approved, reviewers);
+        }
+
+        /** Of two changes that replace the same version of a key, the first to be published would cancel the other. */
+        private static void requireUnscheduled(List<RolloutSpec.Key> keys, List<Rollout> earlier) {
+            Map<String, Integer> bases = new HashMap<>();
+            keys.forEach(key -> bases.put(key.name(), key.base()));
+            for (Rollout other : earlier) {
+                if (other.state() != RolloutState.SCHEDULED) {
+                    continue;
+                }
+                for (RolloutSpec.Key key : other.spec().keys()) {
+                    if (bases.getOrDefault(key.name(), -1) == key.base()) {
+                        throw conflict("key '" + key.name() + "' is already scheduled for "
+                                + other.spec().plan().at()
+                                + " by rollout " + other.number() + "; a key must have at most one scheduled change."
+                                + " Wait for that rollout, or run 'latchkey rollout abort " + other.namespace() + " "
+                                + other.number() + "'");
+                    }
+                }
+            }
         }
 
         private void requireRoom(List<Rollout> earlier) {

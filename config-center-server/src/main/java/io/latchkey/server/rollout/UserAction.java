@@ -32,10 +32,7 @@ enum UserAction {
             throw new ConfigWriteException(
                     ConfigFailureReason.NOT_ACCEPTED,
                     "cannot " + EnumNames.of(this) + " " + rollout + ": its state is " + EnumNames.of(state)
-                            + (rollout.release() == 0
-                                    ? ""
-                                    : "; to revert it, run 'latchkey rollback " + rollout.namespace() + " --release "
-                                            + rollout.release() + "'"));
+                            + advice(rollout));
         }
         String author = note.author().isBlank() ? "anonymous" : note.author();
         RolloutEvent event = RolloutEvent.of(type, nowMs, rollout.step(), "requested by " + author)
@@ -45,5 +42,16 @@ enum UserAction {
                 ? rollout.after(event.withCause(rollout.latest().cause()))
                         .withCanaries(rollout.canaries().waivingSuspects())
                 : rollout.after(event);
+    }
+
+    private static String advice(Rollout rollout) {
+        if (rollout.state() == RolloutState.SCHEDULED) {
+            return "; to prevent it from starting, run 'latchkey rollout abort " + rollout.namespace() + " "
+                    + rollout.number() + "'";
+        }
+        return rollout.release() == 0
+                ? ""
+                : "; to revert it, run 'latchkey rollback " + rollout.namespace() + " --release " + rollout.release()
+                        + "'";
     }
 }

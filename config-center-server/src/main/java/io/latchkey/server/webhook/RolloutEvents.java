@@ -68,12 +68,14 @@ final class RolloutEvents {
                 .map(key -> ((JsonObject) key).getString("key"))
                 .toList();
         String verb = transition.replace('-', ' ');
-        String summary = last.getString("summary");
+        String author = last.getString("author");
+        // The event's text already names the author.
+        String summary = last.getString("summary").equals("requested by " + author) ? verb : last.getString("summary");
         events.add(new WebhookEvent(
                 type,
                 ZPath.name(ZPath.parent(path)),
                 "rollout " + number + " " + (summary.startsWith(verb) ? summary : verb + ", " + summary),
-                last.getString("author"),
+                author,
                 record.getString("comment"),
                 keys,
                 keys.size(),

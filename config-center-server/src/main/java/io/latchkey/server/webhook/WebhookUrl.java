@@ -4,11 +4,13 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.regex.Pattern;
 
 /** The URL of a receiver. Its path and query may be a credential, so they never appear in logs or errors. */
 public record WebhookUrl(String text) {
     private static final int LENGTH_MAX = 2_000;
     private static final int PORT_MAX = 65_535;
+    private static final Pattern SCHEME = Pattern.compile("https?://", Pattern.CASE_INSENSITIVE);
 
     /**
      * Validates a URL without resolving its host.
@@ -18,6 +20,8 @@ public record WebhookUrl(String text) {
     static WebhookUrl parse(String text) {
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException("the webhook URL exceeds " + LENGTH_MAX + " characters");
+        } else if (!SCHEME.matcher(text).lookingAt()) {
+            throw new IllegalArgumentException("the webhook URL must start with https:// or http://");
         }
         URI uri;
         try {
@@ -26,9 +30,7 @@ public record WebhookUrl(String text) {
             throw new IllegalArgumentException(
                     "invalid webhook URL: " + e.getReason() + " at index " + e.getIndex(), e);
         }
-        if (!"http".equalsIgnoreCase(uri.getScheme()) && !"https".equalsIgnoreCase(uri.getScheme())) {
-            throw new IllegalArgumentException("the webhook URL must start with https:// or http://");
-        } else if (uri.getHost() == null || uri.getPort() == 0 || uri.getPort() > PORT_MAX) {
+        if (uri.getHost() == null || uri.getPort() == 0 || uri.getPort() > PORT_MAX) {
             throw new IllegalArgumentException("the webhook URL must have a valid host and port");
         } else if (uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
             throw new IllegalArgumentException(

@@ -228,10 +228,12 @@ class RolloutApiTest extends AuthenticatedServerTestBase {
         rejected(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"), 409, "rollout 1");
         rejected(send("owned/rollouts", "'steps': ['1'], 'changes': [{'key': 'min', 'value': '9'}]"), 409, "rollout 1");
 
-        ok(server.delete(API + "owned/gray/1", "Authorization", admin));
-        awaitState("owned/rollouts/1", "aborted");
+        rejected(server.delete(API + "owned/gray/1", "Authorization", admin), 409, "abort the rollout");
+
+        ok(send("owned/rollouts/1/abort", ""));
         ok(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"));
         rejected(start("owned", "'steps': ['1']"), 409, "gray release 2");
+        ok(server.delete(API + "owned/gray/2", "Authorization", admin));
     }
 
     @Test
@@ -268,7 +270,7 @@ class RolloutApiTest extends AuthenticatedServerTestBase {
                         .getString("value"))
                 .isEqualTo("2");
 
-        String changes = "'changes': [{'key': 'max', 'value': '5'}, {'key': 'old', 'delete': true}], ";
+        String changes = "'changes': [{'key': 'min', 'value': '5'}, {'key': 'old', 'delete': true}], ";
         JsonObject scheduled = startSoon(time -> send("later/rollouts", changes + time));
         JsonObject done = awaitState("later/rollouts/2", "completed");
         JsonObject release = read("later/releases/" + done.getInteger("release"));
@@ -276,11 +278,31 @@ class RolloutApiTest extends AuthenticatedServerTestBase {
         assertThat(release.getLong("timeMs"))
                 .isGreaterThanOrEqualTo(Instant.parse(scheduled.getString("at")).toEpochMilli());
 
+        assertThat(read("later/keys/min").getString("value")).isEqualTo("5");
+
+        publish("later", "max", "5");
         assertThat(awaitState("later/rollouts/1", "cancelled")
                         .getJsonObject("outcome")
                         .getString("key"))
                 .isEqualTo("max");
         assertThat(read("later/keys/max").getString("value")).isEqualTo("5");
+    }
+
+    @Test
+    void a_key_has_at_most_one_scheduled_change() {
+        publish("twice", "max", "1");
+        ok(start("twice", at(Duration.ofDays(2))));
+        rejected(start("twice", at(Duration.ofDays(3))), 409, "latchkey rollout abort twice 1");
+        rejected(start("twice", "'steps': ['1'], " + at(Duration.ofDays(1))), 409, "'max' is already scheduled");
+        rejected(send("twice/rollouts/1/pause", ""), 409, "latchkey rollout abort twice 1");
+
+        ok(send("twice/rollouts/1/abort", ""));
+        ok(start("twice", at(Duration.ofDays(3))));
+        publish("twice", "max", "3");
+        ok(start("twice", at(Duration.ofDays(3))));
+        assertThat(objects(ok(get("/api/v1/access/audit?key=twice&limit=1000", admin)), "records"))
+                .filteredOn(record -> record.getString("target").equals("rollout 1 of config:twice"))
+                .anyMatch(record -> record.getString("detail").startsWith("scheduled for "));
     }
 
     /** On a loaded machine, the time may have passed when the request arrives. */
@@ -385,6 +407,7 @@ class RolloutApiTest extends AuthenticatedServerTestBase {
                     'steps': ['101%']                        | but is '101%'
                     'steps': ['5', '2']                      | must increase
                     'steps': ['all', '2']                    | must increase
+                    'steps': ['100%', 'all']                 | 'all' follows '100%'
                     'steps': ['1'], 'holdMs': 5              | holdMs
                     'steps': ['1'], 'onHarm': 'ignore'       | onHarm
                     'at': 'tomorrow'                         | UTC offset

@@ -192,6 +192,12 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
         assertThat(expect("chat", "rollout.scheduled", "b").data().getInteger("rollout"))
                 .isEqualTo(1);
         expect("chat", "rollout.cancelled", "b");
+
+        done(HttpMethod.POST, NAMESPACES + "scheduled/rollouts", changes("b").put("at", at), admin);
+        done(HttpMethod.POST, NAMESPACES + "scheduled/rollouts/2/abort", "{}", admin);
+        expect("chat", "rollout.scheduled", "b");
+        assertThat(new JsonObject(expect("chat", "rollout.aborted", "b").body()).getString("text"))
+                .isEqualTo("scheduled: rollout 2 aborted (ann): b");
     }
 
     @Test

@@ -52,6 +52,13 @@ class WebhookUrlTest {
     }
 
     @Test
+    void a_url_without_a_scheme_is_rejected_with_the_rule() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> WebhookUrl.parse("127.0.0.1:9000/hook"))
+                .withMessageContaining("must start with https:// or http://");
+    }
+
+    @Test
     void the_length_is_limited() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WebhookUrl.parse("https://ci.example/" + "x".repeat(2_000)))

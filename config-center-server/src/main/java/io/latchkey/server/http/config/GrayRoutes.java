@@ -269,10 +269,10 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     private void abort(ApiRequest request) {
-        GrayWrite write = new GrayWrite.Abort(
-                request.namespace(),
-                request.number("number", "the gray release number"),
-                ReleaseBody.writePermissionCheck(request));
+        String namespace = request.namespace();
+        int number = request.number("number", "the gray release number");
+        GrayWrite write = new GrayWrite.Manual(
+                namespace, number, new GrayWrite.Abort(namespace, number, ReleaseBody.writePermissionCheck(request)));
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
