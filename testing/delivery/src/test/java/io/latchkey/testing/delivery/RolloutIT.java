@@ -7,7 +7,6 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.testing.e2e.Cluster;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -177,13 +176,13 @@ class RolloutIT {
             fleet.set(i, next);
             Waiting.until(next.name() + " has started", () -> !next.mode().isEmpty());
         }
-        awaitHold(1);
-        // A crash would be listed as offline before it caused a rollback.
-        Waiting.until("the old processes are gone", () -> {
-            JsonObject delivery = json("delivery", "fleet");
-            return delivery.getJsonArray("clients", new JsonArray()).size() == fleet.size()
-                    || delivery.getInteger("offline", 0) > 0;
+        // The hold restarts only once every canary that has exited is known not to have crashed.
+        Waiting.until("the hold restarts, or the rollout ends", () -> {
+            CliRun status = run("rollout", "status", "fleet");
+            return status.out().contains("hold restarted") || status.exitCode() != ExitCode.OK;
         });
+        awaitHold(1);
+
         assertThat(cli(ExitCode.OK, "rollout", "status", "fleet")).contains("hold restarted");
         cli(ExitCode.OK, "rollout", "abort", "fleet");
     }
