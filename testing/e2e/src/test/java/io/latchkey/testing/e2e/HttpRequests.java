@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +29,9 @@ final class HttpRequests {
     private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "patch");
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    /** These would change the members, or end the harness's own authentication. They are sent without a valid body. */
+    /** These would change the members, end the harness's own authentication, or make the server open connections. They are sent without a valid body. */
     static final Set<String> DEFUSED =
-            Set.of("changeMembers", "replaceMembers", "putMember", "signOut", "changePassword");
+            Set.of("changeMembers", "replaceMembers", "putMember", "signOut", "changePassword", "addWebhook");
 
     /** Optional properties that are sent, because they are stored or make a request wait. */
     private static final Set<String> OPTIONAL =
@@ -146,6 +148,11 @@ final class HttpRequests {
                     ? "[]"
                     : Json.encode(generate(
                             "", content.getJsonObject(type).getJsonObject("schema", new JsonObject()), sample));
+        }
+        if (name.equals("startRollout")) { // Its "at" is a time, and not a zxid as elsewhere.
+            body = new JsonObject(body)
+                    .put("at", Instant.now().plus(Duration.ofDays(1)).toString())
+                    .encode();
         }
         return request(
                 method.toUpperCase(Locale.ROOT),
