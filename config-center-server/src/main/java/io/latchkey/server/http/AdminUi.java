@@ -3,6 +3,8 @@ package io.latchkey.server.http;
 import io.latchkey.protocol.Sha256;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.Responses;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -30,6 +32,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
@@ -49,6 +53,7 @@ final class AdminUi {
             + "frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private final URL page;
+    private final AtomicReference<@Nullable CompletableFuture<UiFiles>> loading = new AtomicReference<>();
     private volatile @Nullable UiFiles known;
 
     private AdminUi(URL page) {
@@ -71,15 +76,29 @@ final class AdminUi {
         if (files != null) {
             respond(context, files);
         } else {
-            // Concurrent first requests each load all files, with identical results.
-            context.vertx()
-                    .executeBlocking(() -> UiFiles.read(page), false)
-                    .onSuccess(read -> {
-                        known = read;
-                        respond(context, read);
-                    })
+            Future.fromCompletionStage(load(context.vertx()), context.vertx().getOrCreateContext())
+                    .onSuccess(read -> respond(context, read))
                     .onFailure(context::fail);
         }
+    }
+
+    /** Concurrent first requests share one load, because one load each could occupy all workers for minutes. */
+    private CompletableFuture<UiFiles> load(Vertx vertx) {
+        CompletableFuture<UiFiles> mine = new CompletableFuture<>();
+        CompletableFuture<UiFiles> running = loading.compareAndExchange(null, mine);
+        if (running != null) {
+            return running;
+        }
+        vertx.executeBlocking(() -> UiFiles.read(page), false)
+                .onSuccess(read -> {
+                    known = read;
+                    mine.complete(read);
+                })
+                .onFailure(e -> {
+                    loading.set(null); // The next request tries again.
+                    mine.completeExceptionally(e);
+                });
+        return mine;
     }
 
     private static void respond(RoutingContext context, UiFiles files) {

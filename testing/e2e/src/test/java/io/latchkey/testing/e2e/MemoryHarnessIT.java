@@ -91,12 +91,13 @@ class MemoryHarnessIT {
         }
     }
 
-    /** Each of these floods once exhausted the heap or the container's memory. */
+    /** Each of these floods once exhausted the heap, the container's memory or the worker threads. */
     @ParameterizedTest
     @CsvSource({
         "SET_DATA, CROWD, 0, 900000",
         "followNamespace, CROWD, 0, 10",
         "pollSubscription, CROWD, 0, 10",
+        "adminUi, STALLED, 0, 10",
         "SET_WATCHES2, VOLUME, 3500, 10"
     })
     void a_known_flood_is_survived(String name, Flood.Style style, int nameLength, int valueLength) throws Exception {
