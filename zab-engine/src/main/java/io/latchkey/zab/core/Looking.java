@@ -121,6 +121,8 @@ final class Looking extends NonFollowerState {
         settled.remove(peer);
         if (ownVote.server() == peer) {
             zab.startElection(); // Start a new round to invalidate the old vote.
+        } else {
+            electIfUnanimous();
         }
     }
 
@@ -148,7 +150,10 @@ final class Looking extends NonFollowerState {
             joinIfSettled(n.vote().server());
             return;
         }
-        settled.remove(from);
+        boolean hadLeader = settled.remove(from) != null;
+        if (hadLeader && n.round() == zab.round() && n.vote().compareTo(ownVote) < 0) {
+            zab.out.send(from, notification()); // It discarded this server's vote while it still had a leader.
+        }
         onVote(from, n);
     }
 
@@ -225,9 +230,14 @@ final class Looking extends NonFollowerState {
                 && !ownVote.equals(Vote.NO_CANDIDATE);
     }
 
-    /** Ends the election immediately if all voters agree, unless other servers may be voters too. */
+    /**
+     * Ends the election immediately if a quorum agrees and no better vote is expected: every other voter has
+     * disconnected, as a crashed leader has, and no unknown server may be a voter.
+     */
     private void electIfUnanimous() {
-        if (!acceptsNonVoters && zab.quorum().isUnanimous(this::agrees)) {
+        if (!acceptsNonVoters
+                && zab.quorum().isQuorum(this::agrees)
+                && zab.quorum().isUnanimous(voter -> agrees(voter) || zab.hasDisconnected(voter.id()))) {
             elect();
         }
     }

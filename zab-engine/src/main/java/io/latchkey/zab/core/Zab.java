@@ -20,6 +20,7 @@ public final class Zab {
     final History history;
     private final ConfigHistory configs;
     private final boolean[] linked = new boolean[Member.ID_MAX + 1];
+    private final boolean[] everLinked = new boolean[Member.ID_MAX + 1];
     private final boolean[] commitsIfDurable = new boolean[Member.ID_MAX + 1]; // As reported by onLinkUp.
     /** The servers that reported never having promised an epoch. */
     private final boolean[] promisedNothing = new boolean[Member.ID_MAX + 1];
@@ -66,6 +67,7 @@ public final class Zab {
     public void onLinkUp(int peer, boolean understandsIfDurable) {
         Invariants.that(!linked[peer], "a link comes up once before it goes down");
         linked[peer] = true;
+        everLinked[peer] = true;
         commitsIfDurable[peer] = understandsIfDurable;
         state.onLinkUp(peer);
     }
@@ -261,6 +263,11 @@ public final class Zab {
 
     boolean isLinked(int peer) {
         return linked[peer];
+    }
+
+    /** Returns whether the peer's link has closed, as opposed to not having been established since the start. */
+    boolean hasDisconnected(int peer) {
+        return everLinked[peer] && !linked[peer];
     }
 
     /** Returns whether the peer supports {@link Message.CommitIfDurable}. */

@@ -6,7 +6,7 @@ package io.latchkey.zab.core;
  * @param self this server's id; a server that is not in the configuration follows without voting
  * @param quorum the initial configuration, used until the history overrides it
  * @param electionQuietTicks how long a quorum must agree on a candidate before the election ends without the remaining
- *     voters
+ *     voters, unless they have disconnected
  * @param discoveryLimitTicks how long a new leader and its followers try to agree on an epoch before starting a new
  *     election
  * @param initLimitTicks the synchronization timeout, including a full snapshot transfer

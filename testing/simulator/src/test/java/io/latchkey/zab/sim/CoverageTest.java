@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** A run gets around: into rare states, and into every cell of the matrix that there is; into no other. */
 class CoverageTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 100;
 
     @Test
     void what_cannot_be_is_not_seen_and_most_of_what_can_be_is() {
