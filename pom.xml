@@ -359,6 +359,10 @@
             <showWarnings>true</showWarnings>
             <showDeprecation>true</showDeprecation>
             <parameters>true</parameters>
+            <compilerArgs>
+              <!-- Linking each invokedynamic concatenation takes milliseconds, during startup and failover. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -596,6 +600,7 @@
                   <compilerArgs>
                     <arg>-Xlint:all,-processing,-classfile,-options,-exports</arg>
                     <arg>-Werror</arg>
+                    <arg>-XDstringConcat=inline</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -1,43 +1,25 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.LatchkeyCommand;
-import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
-import io.latchkey.client.LatchkeyException;
-import io.latchkey.client.LockClient;
 import io.latchkey.server.NodeProcess;
-import io.latchkey.server.NodeVerticle;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.ServerConfig;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.ResolvedSettings;
-import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +30,10 @@ import org.slf4j.LoggerFactory;
  * @param say receives the configuration errors, line by line
  */
 public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> say) {
-    private static final Logger log = LoggerFactory.getLogger(ServerLauncher.class);
+    /** Not a constant, because every command calls {@link #runIfSimple}, and most never initialize logging. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(ServerLauncher.class);
+    }
 
     /**
      * Runs a server without {@link LatchkeyCommand} if its command line is simple.
@@ -83,7 +68,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             ResolvedSettings settings =
                     SettingsLoader.load(arguments.file(), context.environment(), arguments.settings());
             config = ServerConfig.of(settings);
-            settings.notices().forEach(notice -> log.warn("{}", notice));
+            settings.notices().forEach(notice -> log().warn("{}", notice));
         } catch (ConfigException e) {
             String.valueOf(e.getMessage()).lines().forEach(say);
             return ExitCode.USAGE;
@@ -131,7 +116,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
         try {
             context.stdin().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            log.info("cannot read standard input; treating it as closed", e);
+            log().info("cannot read standard input; treating it as closed", e);
         }
     }
 
@@ -188,129 +173,6 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             return dataDir.equals(logDir)
                     ? command + " --data-dir " + dataDir
                     : command + " --zookeeper-logs " + logDir + " --data-dir " + dataDir + " --data-log-dir " + logDir;
-        }
-    }
-
-    /**
-     * A training run in which three in-process nodes serve, apply a write, take a snapshot, stop and restart from disk.
-     * An archive of the classes loaded speeds up the start of a clustered node.
-     *
-     * @param dir the data directory, which should be empty
-     */
-    private record ClassArchiveRun(Path dir) {
-        private static final int NODES = 3;
-        private static final int WAIT_SECONDS_MAX = 20;
-        private static final int POLL_MS = 10;
-
-        /** @throws CliException if the nodes time out; the message gives the reason */
-        void run() throws InterruptedException {
-            List<ServerConfig> configs;
-            try {
-                configs = configs();
-            } catch (ConfigException | IOException e) {
-                throw new CliException("warm-up failed: " + e.getMessage());
-            }
-            Vertx vertx = NodeProcess.vertx(configs.get(0));
-            try {
-                runNodes(vertx, configs, true);
-                runNodes(vertx, configs, false);
-            } finally {
-                await(vertx.close());
-            }
-        }
-
-        private List<ServerConfig> configs() throws IOException, ConfigException {
-            List<Integer> ports = freePorts();
-            String servers = IntStream.rangeClosed(1, NODES)
-                    .mapToObj(id -> id + "=127.0.0.1:" + ports.get(id - 1))
-                    .collect(Collectors.joining(","));
-            List<ServerConfig> configs = new ArrayList<>();
-            for (int id = 1; id <= NODES; id++) {
-                Map<Setting<?>, String> flags = new HashMap<>();
-                flags.put(Settings.ID, Integer.toString(id));
-                flags.put(Settings.DATA_DIR, dir.resolve("node-" + id).toString());
-                flags.put(Settings.CLIENT_PORT, "0");
-                flags.put(Settings.HTTP_ENABLED, "false");
-                flags.put(Settings.PEERS_SERVERS, servers);
-                flags.put(Settings.ENGINE_SNAPSHOT_TXNS, "1");
-                configs.add(ServerConfig.of(SettingsLoader.load(null, Map.of(), flags)));
-            }
-            return configs;
-        }
-
-        private static List<Integer> freePorts() throws IOException {
-            List<ServerSocket> sockets = new ArrayList<>();
-            try {
-                for (int i = 0; i < NODES; i++) {
-                    sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-                }
-                return sockets.stream().map(ServerSocket::getLocalPort).toList();
-            } finally {
-                for (ServerSocket socket : sockets) {
-                    socket.close();
-                }
-            }
-        }
-
-        private static void runNodes(Vertx vertx, List<ServerConfig> configs, boolean writing)
-                throws InterruptedException {
-            List<NodeVerticle> nodes = new ArrayList<>();
-            List<Future<String>> deployed = new ArrayList<>();
-            for (ServerConfig config : configs) {
-                // A failed node does not serve, which is detected below.
-                NodeVerticle node = new NodeVerticle(config, problem -> {});
-                nodes.add(node);
-                deployed.add(vertx.deployVerticle(node));
-            }
-            await(Future.join(deployed));
-            for (NodeVerticle node : nodes) {
-                until(vertx, "a server is ready", () -> DevNode.mode(node.clientPort()) != null);
-            }
-            if (writing) {
-                write(nodes.get(0).clientPort());
-                for (ServerConfig config : configs) {
-                    Path snapshots = config.dataDir().resolve("snapshots");
-                    until(vertx, "a server takes a snapshot", () -> holdsSnapshot(snapshots));
-                }
-            }
-            for (Future<String> id : deployed) {
-                await(vertx.undeploy(id.result()));
-            }
-        }
-
-        /** Creates a session and the znodes of a lock. */
-        private static void write(int port) throws InterruptedException {
-            try (LockClient client = LockClient.connect("127.0.0.1:" + port)) {
-                client.lock("rehearsal").acquire().close();
-            } catch (LatchkeyException e) {
-                throw new CliException("warm-up failed: " + e.getMessage());
-            }
-        }
-
-        private static boolean holdsSnapshot(Path snapshots) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(snapshots, "snapshot-????????????????")) {
-                return files.iterator().hasNext();
-            } catch (IOException e) {
-                throw new CliException("warm-up cannot read " + snapshots + ": " + e);
-            }
-        }
-
-        private static void until(Vertx vertx, String what, BooleanSupplier holds) throws InterruptedException {
-            long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
-            while (!holds.getAsBoolean()) {
-                if (System.nanoTime() > giveUp) {
-                    throw new CliException("warm-up timed out after " + WAIT_SECONDS_MAX + " s waiting until " + what);
-                }
-                await(vertx.timer(POLL_MS, TimeUnit.MILLISECONDS));
-            }
-        }
-
-        private static void await(Future<?> future) throws InterruptedException {
-            try {
-                future.toCompletionStage().toCompletableFuture().get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-            } catch (ExecutionException | TimeoutException e) {
-                throw new CliException("warm-up failed: " + e);
-            }
         }
     }
 }

@@ -33,7 +33,7 @@ class ServerIT {
         }
     }
 
-    /** What its archive of classes is made of: it must not miss what an ensemble needs for a restart. */
+    /** The class archive must cover a failover and a restart, after which the epoch is at least 3. */
     @Test
     void a_rehearsal_lets_three_nodes_write_and_start_again_before_the_server_runs() throws Exception {
         Path data = dir.resolve("data");
@@ -53,7 +53,7 @@ class ServerIT {
             assertThat(server.said()).contains("server 1 of [1] is accepting");
             for (int node = 1; node <= 3; node++) {
                 assertThat(server.said())
-                        .containsPattern("server " + node + " [^,]+ in epoch 2 and is serving clients");
+                        .containsPattern("server " + node + " [^,]+ in epoch [3-9] and is serving clients");
                 assertThat(data.resolve("rehearsal/node-" + node + "/snapshots"))
                         .isNotEmptyDirectory();
             }
