@@ -1,6 +1,8 @@
 package io.latchkey.cli;
 
 import io.latchkey.cli.server.ServerLauncher;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.HttpClients;
 import io.latchkey.server.ProcessContext;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -32,9 +34,11 @@ public final class Main {
                 userName(),
                 Path.of("").toAbsolutePath(),
                 System.in,
-                relaunch(),
+                Main::relaunch,
                 action -> Runtime.getRuntime().addShutdownHook(new Thread(action, "latchkey-shutdown")));
-        System.exit(run(context, args));
+        int code = List.of(args).equals(List.of(TrainingRun.FLAG)) ? train(context) : run(context, args);
+        HttpClients.stopAll();
+        System.exit(code);
     }
 
     /**
@@ -52,6 +56,11 @@ public final class Main {
     private static String userName() {
         String name = System.getProperty("user.name", "");
         return name.equals("?") ? "" : name;
+    }
+
+    private static int train(ProcessContext context) {
+        TrainingRun.run(args -> run(TrainingRun.isolate(context), args));
+        return ExitCode.OK;
     }
 
     private static int run(ProcessContext context, String[] args) {

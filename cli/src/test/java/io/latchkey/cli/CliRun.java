@@ -39,6 +39,6 @@ public record CliRun(int exitCode, String out, String err) {
     /** The command line of a program that reads this. */
     public static CommandLine commandLine(InputStream stdin) {
         return LatchkeyCommand.commandLine(
-                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List.of(), end -> {}));
+                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List::of, end -> {}));
     }
 }

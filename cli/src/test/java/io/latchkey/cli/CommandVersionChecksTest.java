@@ -87,7 +87,7 @@ class CommandVersionChecksTest {
     @Test
     void no_command_is_missing_in_the_table() {
         ProcessContext context =
-                new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List.of(), action -> {});
+                new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List::of, action -> {});
         TreeSet<String> all = new TreeSet<>();
         leaves("", LatchkeyCommand.commandLine(context), all);
         all.remove("");

@@ -68,7 +68,7 @@ class CredentialOptionsTest {
 
     private CliRun run(String... arguments) {
         ProcessContext context = new ProcessContext(
-                environment, "", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+                environment, "", dir, InputStream.nullInputStream(), () -> List.of("no-such-java"), action -> {});
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine root = LatchkeyCommand.commandLine(context, arguments)

@@ -101,7 +101,7 @@ class InspectTest {
 
     private CliRun run(String... arguments) {
         ProcessContext context = new ProcessContext(
-                Map.of(), "ann", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+                Map.of(), "ann", dir, InputStream.nullInputStream(), () -> List.of("no-such-java"), action -> {});
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine root = LatchkeyCommand.commandLine(context)

@@ -33,7 +33,7 @@ class LatchkeyCommandTest {
 
     private CommandLine commandLine(Map<String, String> environment, String... arguments) {
         ProcessContext context = new ProcessContext(
-                environment, "ann", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+                environment, "ann", dir, InputStream.nullInputStream(), () -> List.of("no-such-java"), action -> {});
         return LatchkeyCommand.commandLine(context, arguments);
     }
 

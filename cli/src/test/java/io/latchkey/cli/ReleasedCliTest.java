@@ -39,7 +39,7 @@ class ReleasedCliTest {
     @Test
     void no_command_option_or_exit_code_is_gone() throws IllegalAccessException {
         ProcessContext context =
-                new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List.of(), action -> {});
+                new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List::of, action -> {});
         ApiBaseline.check("commands", offered(LatchkeyCommand.commandLine(context), ExitCode.class));
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The process that a command runs in, as far as commands need to know it; {@code Main} alone asks the platform.
@@ -13,8 +14,8 @@ import java.util.function.Consumer;
  * @param userName the user who started the process; empty if the system has no name for this user, as in some
  *                 containers
  * @param workingDirectory where relative paths start
- * @param relaunch the command that starts this program again, as another process; the program's arguments are added
- *                 behind it
+ * @param relaunch supplies the command that starts this program as another process, without the program's arguments.
+ *                 It is computed on demand, because that slows down startup
  * @param onShutdown runs an action before the process exits, normally or on a signal; the process waits for it
  */
 public record ProcessContext(
@@ -22,5 +23,5 @@ public record ProcessContext(
         String userName,
         Path workingDirectory,
         InputStream stdin,
-        List<String> relaunch,
+        Supplier<List<String>> relaunch,
         Consumer<Runnable> onShutdown) {}

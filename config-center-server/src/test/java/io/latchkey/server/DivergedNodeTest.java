@@ -91,7 +91,7 @@ class DivergedNodeTest {
                 "ann",
                 dir,
                 new ByteArrayInputStream(new byte[0]),
-                List.of(),
+                List::of,
                 action -> end.whenComplete((x, y) -> {
                     action.run();
                 }));

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.security.authz.Role;
@@ -325,7 +325,7 @@ public final class AccessCommand extends CommandGroup {
         private static final int HOLDS_SHOWN = 3;
 
         /** The clients in the command's output format. */
-        private final ArrayNode clients = ApiClient.JSON.createArrayNode();
+        private final ArrayNode clients = Json.array();
 
         private final SortedSet<Integer> members = new TreeSet<>();
         private final SortedSet<Integer> queried = new TreeSet<>();
@@ -417,7 +417,7 @@ public final class AccessCommand extends CommandGroup {
         }
 
         private static JsonNode ids(SortedSet<Integer> servers) {
-            return ApiClient.JSON.valueToTree(servers);
+            return Json.tree(servers);
         }
 
         ObjectNode addTo(ObjectNode json) {

@@ -3,6 +3,7 @@ package io.latchkey.cli.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.Json;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.Role;
 import java.util.List;
@@ -67,7 +68,7 @@ record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> savedRul
 
     ObjectNode json() {
         ObjectNode json = ApiClient.object().put("open", isOpen());
-        json.set("rules", ApiClient.JSON.valueToTree(rules));
-        return json.set("rulesWhenOpen", ApiClient.JSON.valueToTree(savedRules));
+        json.set("rules", Json.tree(rules));
+        return json.set("rulesWhenOpen", Json.tree(savedRules));
     }
 }

@@ -8,6 +8,7 @@ import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.Table;
 import java.net.URI;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
 public final class StatusCommand extends ApiCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
-        ArrayNode responses = ApiClient.JSON.createArrayNode();
+        ArrayNode responses = Json.array();
         boolean allServe = true;
         for (URI node : api().nodes()) {
             ObjectNode answer = query(node);

@@ -1,9 +1,9 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -48,10 +48,10 @@ final class AudienceOptions {
                     "select instances with --instance, --label, --address, or --percent below 100; to publish to all instances, use"
                             + " 'latchkey put' or 'latchkey gray promote'");
         }
-        body.set("labels", ApiClient.JSON.valueToTree(labels));
-        body.set("addresses", ApiClient.JSON.valueToTree(addresses));
+        body.set("labels", Json.tree(labels));
+        body.set("addresses", Json.tree(addresses));
         if (!instances.isEmpty()) { // older servers reject the field
-            body.set("instances", ApiClient.JSON.valueToTree(instances));
+            body.set("instances", Json.tree(instances));
         }
         return body.put("percent", percent);
     }

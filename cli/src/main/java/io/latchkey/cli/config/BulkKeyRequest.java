@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -13,7 +14,7 @@ import java.util.Base64;
 /** Publishes files atomically as the keys of one folder. */
 public final class BulkKeyRequest {
     private final KeyName folder;
-    private final ArrayNode changes = ApiClient.JSON.createArrayNode();
+    private final ArrayNode changes = Json.array();
 
     /** @param folder a namespace, optionally with a key prefix */
     BulkKeyRequest(KeyName folder) {

@@ -7,6 +7,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
@@ -236,7 +237,7 @@ public final class DraftsCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             ObjectNode body = signature.body();
-            body.set("drafts", ApiClient.JSON.valueToTree(keys.isEmpty() ? true : keys));
+            body.set("drafts", Json.tree(keys.isEmpty() ? true : keys));
             JsonNode answer = BulkKeyRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
             ForceOption.printWarnings(answer, this::printNote);
             if (answer.has("gray")) {

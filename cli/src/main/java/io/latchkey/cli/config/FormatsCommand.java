@@ -3,9 +3,9 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -119,7 +119,7 @@ public final class FormatsCommand extends KeyCommand {
     private static JsonNode read(Path file) {
         byte[] text = PlannedChange.read(null, file, InputStream.nullInputStream());
         try {
-            return ApiClient.JSON.readTree(new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""));
+            return Json.mapper().readTree(new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""));
         } catch (JsonProcessingException e) {
             throw new CliException(
                     file + " is not valid JSON: line " + e.getLocation().getLineNr() + ", column "

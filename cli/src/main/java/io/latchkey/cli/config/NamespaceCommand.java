@@ -2,8 +2,8 @@ package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -136,7 +136,7 @@ public final class NamespaceCommand extends KeyCommand {
 
     private static void set(ObjectNode settings, String name, @Nullable Object value) {
         if (value != null) {
-            settings.set(name, ApiClient.JSON.valueToTree(value));
+            settings.set(name, Json.tree(value));
         }
     }
 }

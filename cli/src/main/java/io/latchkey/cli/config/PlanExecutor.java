@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.io.PrintWriter;
@@ -104,7 +105,7 @@ public record PlanExecutor(boolean dryRun, boolean allowIrreversible, ForceOptio
             throw new CliException(
                     ExitCode.CONFLICT, reviewNeeded(unreviewed.iterator().next()) + "; nothing was changed");
         }
-        ArrayNode done = ApiClient.JSON.createArrayNode();
+        ArrayNode done = Json.array();
         try {
             for (ChangePlan plan : plans) {
                 ObjectNode result = json(plan).put("reviewNeeded", unreviewed.contains(plan));

@@ -2,8 +2,8 @@ package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
@@ -61,7 +61,7 @@ public final class ReleasesCommand extends KeyCommand {
                             "GRAY " + event.path("number").asText() + " "
                                     + event.path("action").asText().toUpperCase(Locale.ROOT));
         });
-        return ApiClient.JSON
+        return Json.mapper()
                 .createArrayNode()
                 .addAll(Stream.concat(page.path("releases").valueStream(), events)
                         .sorted(Comparator.comparingLong(

@@ -8,6 +8,7 @@ import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +115,7 @@ public final class RollbackCommand extends ApiCommand {
         if (dryRun) {
             return describe(name, report);
         }
-        ArrayNode responses = ApiClient.JSON.createArrayNode();
+        ArrayNode responses = Json.array();
         if (withSettings) {
             responses.add(client.send("PUT", name.namespaceApiPath() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]));
             humanOutput().println(name + ": restored its settings, drafts and gray releases");

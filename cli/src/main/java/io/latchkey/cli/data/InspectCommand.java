@@ -8,6 +8,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.backup.DataVerifier;
@@ -108,7 +109,7 @@ public final class InspectCommand extends CommandGroup {
         }
 
         private static ObjectNode json(OfflineServerData data) {
-            ArrayNode segments = ApiClient.JSON.createArrayNode();
+            ArrayNode segments = Json.array();
             for (SegmentReport s : data.journal().segments()) {
                 segments.add(ApiClient.object()
                         .put("file", s.file().toString())
@@ -119,7 +120,7 @@ public final class InspectCommand extends CommandGroup {
                         .put("last", zxid(s.last()))
                         .put("problem", s.problem()));
             }
-            ArrayNode snapshots = ApiClient.JSON.createArrayNode();
+            ArrayNode snapshots = Json.array();
             for (SnapshotReport s : data.snapshots()) {
                 snapshots.add(ApiClient.object()
                         .put("file", s.file().toString())
@@ -297,7 +298,7 @@ public final class InspectCommand extends CommandGroup {
                                 + "; see 'latchkey inspect list'");
             }
             if (asJson()) {
-                ArrayNode all = ApiClient.JSON.createArrayNode();
+                ArrayNode all = Json.array();
                 found.forEach(report -> all.add(json(report)));
                 printJson(all);
             } else {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
     private void read(Path root, String text) {
         JsonNode json;
         try {
-            json = ApiClient.JSON.readTree(text);
+            json = Json.mapper().readTree(text);
         } catch (JsonProcessingException e) {
             throw new CliException(root.resolve(MANIFEST) + " is corrupt; delete it and run again with --overwrite");
         }

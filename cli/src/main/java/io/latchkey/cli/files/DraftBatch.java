@@ -9,6 +9,7 @@ import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.DraftWrite;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class DraftBatch {
         Map<String, String> headers = ChangeOptions.headers(signed);
         headers.putAll(ChangeOptions.conditions(0L));
         headers.put("Content-Type", "application/octet-stream");
-        ArrayNode saved = ApiClient.JSON.createArrayNode();
+        ArrayNode saved = Json.array();
         for (ChangePlan.Step step : steps) {
             byte[] value = step.value();
             String path = new KeyName(namespace, step.key()).apiPath("drafts");

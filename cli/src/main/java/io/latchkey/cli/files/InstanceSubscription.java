@@ -187,10 +187,16 @@ final class InstanceSubscription {
 
     /** Reports a clean exit. Idempotent. */
     void close() {
-        ApiClient client = registeredWith.getAndSet(null);
-        if (client == null) {
-            return;
+        // The command's thread must not end the process while the shutdown hook is still deregistering.
+        synchronized (registeredWith) {
+            ApiClient client = registeredWith.getAndSet(null);
+            if (client != null) {
+                deregister(client);
+            }
         }
+    }
+
+    private void deregister(ApiClient client) {
         FutureTask<JsonNode> closing = new FutureTask<>(() -> client.poll(
                 source.namespaceApiPath() + "/subscriptions", request().put("closed", true), Duration.ZERO));
         ForkJoinPool.commonPool().execute(closing);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -95,7 +96,7 @@ public record ApolloArchive(
     }
 
     private static ArrayNode list(Map<String, String> items) {
-        ArrayNode list = ApiClient.JSON.createArrayNode();
+        ArrayNode list = Json.array();
         new TreeMap<>(items)
                 .forEach((key, value) -> list.addObject()
                         .put("id", 0)

@@ -2,8 +2,8 @@ package io.latchkey.cli.migration;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.Json;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
@@ -80,7 +80,7 @@ public final class ApolloExport {
         files.forEach((path, content) -> {
             if (path.endsWith(".appnamespace" + METADATA)) {
                 try {
-                    JsonNode one = ApiClient.JSON.readTree(content);
+                    JsonNode one = Json.mapper().readTree(content);
                     String application = one.path("appId").asText();
                     String name = one.path("name").asText();
                     boolean isShared = one.path("isPublic").asBoolean();

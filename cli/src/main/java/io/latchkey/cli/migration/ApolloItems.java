@@ -2,7 +2,7 @@ package io.latchkey.cli.migration;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +37,7 @@ public final class ApolloItems {
             return null;
         }
         try {
-            JsonNode list = ApiClient.JSON.readTree(new String(content, StandardCharsets.UTF_8));
+            JsonNode list = Json.mapper().readTree(new String(content, StandardCharsets.UTF_8));
             return isItems(file, list) ? items(list) : null;
         } catch (JsonProcessingException e) {
             return null;

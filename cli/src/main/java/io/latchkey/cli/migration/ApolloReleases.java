@@ -1,9 +1,9 @@
 package io.latchkey.cli.migration;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import java.io.IOException;
 import java.net.URI;
@@ -106,8 +106,7 @@ public final class ApolloReleases {
                                         : ""));
             }
             foundRelease = true;
-            return new TreeMap<>(
-                    ApiClient.JSON.readValue(response.body(), new TypeReference<Map<String, String>>() {}));
+            return new TreeMap<>(Json.mapper().readValue(response.body(), new TypeReference<Map<String, String>>() {}));
         } catch (IOException e) {
             throw failure(uri, String.valueOf(e.getMessage() == null ? e : e.getMessage()));
         }

@@ -270,7 +270,7 @@ public final class DevCommand extends ClientCommand {
                 if (stopping) {
                     return;
                 }
-                List<String> command = new ArrayList<>(context().relaunch());
+                List<String> command = new ArrayList<>(context().relaunch().get());
                 command.add(1, HEAP); // The user's JVM options come later and take precedence.
                 command.addAll(List.of("server", "--config", node.configFile().toString()));
                 command.addAll(List.of("--end-with", Long.toString(ServerArguments.STANDARD_INPUT)));

@@ -2,7 +2,7 @@ package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import java.io.IOException;
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A client for the HTTP API that uses the first reachable server. Every failure is a {@link CliException}. */
 public final class ApiClient {
-    public static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROOT = "/api/v1";
     /** The root of the Apollo-compatible endpoints, outside the API. */
     public static final String APOLLO = "/apollo";
@@ -84,10 +83,9 @@ public final class ApiClient {
         this.nodes = List.copyOf(nodes);
         this.credentials = credentials;
         boolean byTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(byTls ? TLS_CONNECT_TIMEOUT : nodes.size() > 1 ? FAILOVER_CONNECT_TIMEOUT : CONNECT);
-        this.http = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.http = byTls
+                ? HttpClients.withTls(TLS_CONNECT_TIMEOUT, tls)
+                : HttpClients.plaintext(nodes.size() > 1 ? FAILOVER_CONNECT_TIMEOUT : CONNECT);
         this.exchange = (client, request, wait) ->
                 client.send(request.timeout(wait).build(), HttpResponse.BodyHandlers.ofString());
     }
@@ -101,7 +99,7 @@ public final class ApiClient {
 
     /** Returns a new, empty JSON object. */
     public static ObjectNode object() {
-        return JSON.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
     /** Returns a copy that receives responses through another exchange. */
@@ -119,7 +117,7 @@ public final class ApiClient {
             throws InterruptedException {
         Map<String, String> all = new TreeMap<>(headers);
         all.put("Content-Type", "application/json");
-        byte[] bytes = body == null ? null : JSON.valueToTree(body).toString().getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = body == null ? null : Json.compact(Json.tree(body)).getBytes(StandardCharsets.UTF_8);
         return send(method, path, all, bytes);
     }
 
@@ -156,7 +154,7 @@ public final class ApiClient {
                                 "POST",
                                 path,
                                 Map.of("Content-Type", "application/json"),
-                                body.toString().getBytes(StandardCharsets.UTF_8),
+                                Json.compact(body).getBytes(StandardCharsets.UTF_8),
                                 true,
                                 wait));
     }
@@ -298,7 +296,7 @@ public final class ApiClient {
             return object();
         }
         try {
-            return JSON.readTree(text);
+            return Json.parse(text);
         } catch (JsonProcessingException e) {
             if (response.statusCode() >= 502 && response.statusCode() <= 504) {
                 return object(); // A proxy's error page, which means that the server is unavailable.

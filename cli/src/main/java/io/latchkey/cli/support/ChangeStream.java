@@ -141,7 +141,7 @@ public final class ChangeStream {
 
     private static CliException toFailure(URI requested, int status, String body) {
         try {
-            return ApiClient.toFailure(requested, status, ApiClient.JSON.readTree(body));
+            return ApiClient.toFailure(requested, status, Json.parse(body));
         } catch (JsonProcessingException e) {
             return ApiClient.toFailure(requested, status, ApiClient.object());
         }
@@ -202,7 +202,7 @@ public final class ChangeStream {
     /** Returns the parsed content of an event. */
     public static JsonNode content(Event event) {
         try {
-            return ApiClient.JSON.readTree(event.data());
+            return Json.parse(event.data());
         } catch (JsonProcessingException e) {
             throw new CliException("the server sent an event that is not valid JSON: " + event.data());
         }

@@ -44,7 +44,7 @@ public abstract class PrintingCommand extends ClientCommand {
     }
 
     protected final void printJson(JsonNode value) {
-        out().println(value.toPrettyString());
+        out().println(Json.pretty(value));
     }
 
     /** Prints text, adding a final line feed if it is missing. */

@@ -109,7 +109,7 @@ public record TokenStore(@Nullable Path file) {
             return ApiClient.object();
         }
         try {
-            if (ApiClient.JSON.readTree(Files.readString(file)) instanceof ObjectNode logins) {
+            if (Json.parse(Files.readString(file)) instanceof ObjectNode logins) {
                 return logins;
             }
             throw new IOException("not a JSON object");

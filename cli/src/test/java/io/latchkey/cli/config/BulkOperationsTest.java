@@ -7,6 +7,7 @@ import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ class BulkOperationsTest {
     }
 
     private static String[] undoCommand(String json) throws IOException {
-        return ApiClient.JSON
+        return Json.mapper()
                 .readTree(json)
                 .path("takeBack")
                 .asText()
@@ -119,8 +120,8 @@ class BulkOperationsTest {
                 .contains("irreversibly delete 1 key");
         assertThat(initials("brief")).isEqualTo("1");
 
-        JsonNode done = ApiClient.JSON.readTree(
-                server.done("rm", "brief/", "-r", "--yes", "--allow-irreversible", "-o", "json"));
+        JsonNode done = Json.mapper()
+                .readTree(server.done("rm", "brief/", "-r", "--yes", "--allow-irreversible", "-o", "json"));
         assertThat(done.path("irreversible")).hasSize(1);
         assertThat(initials("brief")).isEmpty();
     }

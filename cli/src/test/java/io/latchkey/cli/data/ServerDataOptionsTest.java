@@ -42,7 +42,7 @@ class ServerDataOptionsTest {
 
     private DataDirectories find(Map<String, String> environment, String... options) {
         ProcessContext context =
-                new ProcessContext(environment, "", here, InputStream.nullInputStream(), List.of(), action -> {});
+                new ProcessContext(environment, "", here, InputStream.nullInputStream(), List::of, action -> {});
         ServerDataOptions data = new ServerDataOptions(
                 new Service(installed, home, dir.resolve("systemctl").toString()));
         new CommandLine(data).parseArgs(options);

@@ -79,7 +79,7 @@ class ServerArgumentsTest {
             "ann",
             Path.of(""),
             InputStream.nullInputStream(),
-            List.of(),
+            List::of,
             action -> {});
     private final CommandLine whole = LatchkeyCommand.commandLine(context, ServerArguments.COMMAND);
 

@@ -72,7 +72,7 @@ class ZooKeeperDataTest {
         StringWriter said = new StringWriter();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ProcessContext context = new ProcessContext(
-                    Map.of(), "ann", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+                    Map.of(), "ann", dir, InputStream.nullInputStream(), () -> List.of("no-such-java"), action -> {});
             Integer code = ServerLauncher.runIfSimple(
                     context,
                     new PrintWriter(said),

@@ -73,7 +73,12 @@ class AdminKeyOptionTest {
 
     private CliRun run(Map<String, String> environment, String... arguments) {
         ProcessContext context = new ProcessContext(
-                environment, "the user", dir, InputStream.nullInputStream(), List.of("no-such-java"), action -> {});
+                environment,
+                "the user",
+                dir,
+                InputStream.nullInputStream(),
+                () -> List.of("no-such-java"),
+                action -> {});
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine root = LatchkeyCommand.commandLine(context)
@@ -138,7 +143,7 @@ class AdminKeyOptionTest {
     /** The node's words are for those who write requests themselves too. */
     @Test
     void who_has_no_key_is_told_the_option_and_no_header() {
-        JsonNode problem = ApiClient.JSON
+        JsonNode problem = Json.mapper()
                 .createObjectNode()
                 .put(
                         "detail",

@@ -41,7 +41,7 @@ class DocumentedCommandsTest {
     @Test
     void the_program_understands_what_the_pages_tell_to_type() throws IOException {
         ProcessContext context = new ProcessContext(
-                Map.of(), "", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List.of(), end -> {});
+                Map.of(), "", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, end -> {});
         List<String> wrong = new ArrayList<>();
         int found = 0;
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {

@@ -114,11 +114,25 @@ class ArchiveIT {
             String api = "localhost:" + http;
             end(latchkey("put", "app/greeting", "hello", "--api", api));
             assertThat(end(latchkey("get", "app/greeting", "--api", api))).isEqualTo("hello\n");
+            assertLoadsLittle("get app/greeting -o json --api " + api);
             String readsNothing = "exec '%s' lock it --server localhost:%d -- wc -c <&-".formatted(program(), clients);
             assertThat(run("sh", "-c", readsNothing).strip()).isEqualTo("0");
             server.terminate();
             assertThat(server.awaitEnd()).isIn(0, 143);
         }
+    }
+
+    /** Each of these subsystems takes about as long to initialize as the JVM takes to start. */
+    private static void assertLoadsLittle(String command) throws InterruptedException, IOException {
+        Path log = dir.resolve("classes.log");
+        run("sh", "-c", "LATCHKEY_JAVA_OPTS=-Xlog:class+load:file=%s '%s' %s".formatted(log, program(), command));
+        List<String> loaded = Files.readAllLines(log);
+        assertThat(loaded)
+                .noneMatch(line -> line.contains("databind.deser.BeanDeserializerFactory"))
+                .noneMatch(line -> line.contains("logback.classic.LoggerContext"))
+                .noneMatch(line -> line.contains("sun.security.ssl.SSLContextImpl"))
+                .noneMatch(line -> line.contains("java.lang.management.ManagementFactory"))
+                .anyMatch(line -> line.contains(" picocli.CommandLine source: shared objects file"));
     }
 
     /** As after a first start by the wrong user. */

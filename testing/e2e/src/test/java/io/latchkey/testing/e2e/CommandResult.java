@@ -23,7 +23,7 @@ record CommandResult(int exitCode, String said) {
     static CommandResult here(List<String> arguments) {
         StringWriter said = new StringWriter();
         ProcessContext context = new ProcessContext(
-                Map.of(), "tester", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List.of(), end -> {});
+                Map.of(), "tester", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, end -> {});
         String[] words = arguments.toArray(String[]::new);
         int exitCode = LatchkeyCommand.execute(
                 LatchkeyCommand.commandLine(context, words)

@@ -48,7 +48,7 @@ final class CliReference {
 
     static String generate() throws IllegalAccessException {
         ProcessContext context =
-                new ProcessContext(Map.of(), "", Path.of("/"), InputStream.nullInputStream(), List.of(), end -> {});
+                new ProcessContext(Map.of(), "", Path.of("/"), InputStream.nullInputStream(), List::of, end -> {});
         CommandLine root = LatchkeyCommand.commandLine(context);
         List<CommandSpec> commands = descendants(root).toList();
         Map<List<String>, Integer> uses = new LinkedHashMap<>();
