@@ -3,17 +3,15 @@ package io.latchkey.bench;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * The servers to measure, either already running or started by this tool.
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
  */
 record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> servers, List<ServerProcess> processes)
         implements AutoCloseable {
-    private static final long READY_WITHIN_NANOS = 60_000_000_000L;
+    private static final long READY_WITHIN_NANOS = 300_000_000_000L;
     private static final long POLL_MS = 5;
 
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
@@ -46,6 +44,13 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
                 : "%s (%d process%s)".formatted(name, processes.size(), processes.size() == 1 ? "" : "es");
     }
 
+    /** Returns the comma-separated client addresses. */
+    String connectString() {
+        return servers.stream()
+                .map(address -> address.getAddress().getHostAddress() + ":" + address.getPort())
+                .collect(Collectors.joining(","));
+    }
+
     /** Returns one target per server, for clients that must connect to a specific one. */
     List<BenchEnsemble> perServer() {
         return servers.stream()
@@ -63,6 +68,24 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         return processes.isEmpty()
                 ? Double.NaN
                 : processes.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
+    }
+
+    /** Returns the total resident memory of all servers. */
+    double residentBytes() throws IOException {
+        double bytes = 0;
+        for (ServerProcess server : processes) {
+            bytes += server.residentBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns the total live heap of all servers. */
+    double liveHeapBytes(Path javaHome) throws IOException {
+        double bytes = 0;
+        for (ServerProcess server : processes) {
+            bytes += server.liveHeapBytes(javaHome);
+        }
+        return bytes;
     }
 
     /**
@@ -90,7 +113,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
      */
     static BenchEnsemble start(String name, ServerKind kind, int nodes, Path dir)
             throws IOException, InterruptedException {
-        List<ServerKind.Ports> ports = freePorts(nodes);
+        List<ServerKind.Ports> ports = kind.freePorts(nodes);
         List<ServerProcess> processes = new CopyOnWriteArrayList<>();
         List<InetSocketAddress> servers = new ArrayList<>();
         BenchEnsemble ensemble = new BenchEnsemble(name, kind, servers, processes);
@@ -112,24 +135,6 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         }
     }
 
-    private static List<ServerKind.Ports> freePorts(int nodes) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            while (sockets.size() < 4 * nodes) { // Keep all open at the same time, so that no port is returned twice.
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            Iterator<Integer> free =
-                    sockets.stream().map(ServerSocket::getLocalPort).iterator();
-            return Stream.generate(() -> new ServerKind.Ports(free.next(), free.next(), free.next(), free.next()))
-                    .limit(nodes)
-                    .toList();
-        } finally {
-            for (ServerSocket s : sockets) {
-                s.close();
-            }
-        }
-    }
-
     /** Waits until every server is serving. */
     void awaitServing() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + READY_WITHIN_NANOS;
@@ -140,6 +145,15 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }
+        }
+    }
+
+    /** Kills the servers and deletes their directories, so that new ones can start there. */
+    void discard() throws IOException, InterruptedException {
+        processes.forEach(ServerProcess::kill);
+        for (ServerProcess server : processes) {
+            server.awaitExit();
+            BenchMain.deleteAll(server.home());
         }
     }
 

@@ -30,20 +30,24 @@ import picocli.CommandLine.ParameterException;
         usageHelpWidth = 110,
         subcommands = {
             AllocationCommand.class,
+            CliStartupCommand.class,
+            ColdStartCommand.class,
+            CompareCommand.class,
             FailoverCommand.class,
             GrowthCommand.class,
+            NacosCommand.class,
             RecipesCommand.class,
             RecoveryCommand.class,
+            RedissonCommand.class,
             SessionsCommand.class,
             SnapshotCommand.class,
             TailCommand.class
         },
         description = {
-            "Measures servers that speak the ZooKeeper client protocol, and etcd beside them.",
+            "Benchmarks Latchkey against ZooKeeper, etcd, Redis, Redisson, Nacos and its own earlier commits.",
             "",
-            "Closed loop: a client sends again when it was answered. One thread drives all clients.",
-            "With two targets they take turns in short slices of the same run, so that what else the machine",
-            "does falls on both; the ratio is the median of the rounds' own ratios.",
+            "Clients run in a closed loop: each sends its next request when a response arrives. Two targets run",
+            "alternately in short slices, so that background load affects both. A ratio is the median of all rounds.",
             ""
         },
         footer = {
@@ -62,18 +66,16 @@ import picocli.CommandLine.ParameterException;
             "  latchkey-bench --target latchkey-with-users --against latchkey writes reads   # cost of"
                     + " permission checks",
             "  latchkey-bench --target latchkey --against etcd --nodes 3 delivery",
-            "  latchkey-bench --target latchkey --against redis waiting     # which syncs each write too, on one server",
-            "  latchkey-bench allocation                              # bytes that a write costs each server's heap",
-            "  latchkey-bench failover --kills 20                     # how long writes wait for the next leader",
-            "  latchkey-bench growth                                  # ten times as much, and again",
-            "  latchkey-bench recipes                                 # locks by lock-client, and by Curator on ZooKeeper",
-            "  latchkey-bench recovery                                # restart of servers with a million znodes",
-            "  latchkey-bench sessions                                # 50,000 idle sessions, and ZooKeeper's beside them",
-            "  latchkey-bench snapshot                                # writes beside a snapshot of a million znodes",
-            "  latchkey-bench tail                                    # what the slowest writes waited for",
+            "  latchkey-bench --target latchkey --against redis waiting   # one server each, with an fsync per write",
+            "  latchkey-bench compare main                            # check the working tree for regressions",
+            "  latchkey-bench cold                                    # servers that have just started",
+            "  latchkey-bench nacos ~/nacos --nodes 3                 # configuration push, against Nacos",
+            "  latchkey-bench redisson                                # locks, against Redisson on Redis",
+            "  latchkey-bench recipes                                 # locks, against Curator on ZooKeeper",
+            "  latchkey-bench failover --kills 20                     # write outage after a leader failure",
             "  latchkey-bench jmh                                     # the JMH benchmarks: codec, tree, journal",
             "",
-            "Exit codes: 0 measured, 1 a server or the network failed, 2 wrong usage."
+            "Exit codes: 0 success, 1 a server, build or connection failed, 2 usage error, 3 regression (compare)."
         })
 public final class BenchMain implements Callable<Integer> {
     private static final double WARM_UP_SECONDS = 15;
@@ -147,6 +149,9 @@ public final class BenchMain implements Callable<Integer> {
     @Option(names = "--jvm-options", hidden = true, required = true)
     private Path jvmOptions = Path.of("jvm.options");
 
+    @Option(names = "--repository", hidden = true)
+    private Path repository = Path.of("").toAbsolutePath();
+
     @CommandLine.Parameters(
             paramLabel = "SUITE",
             arity = "0..*",
@@ -212,6 +217,11 @@ public final class BenchMain implements Callable<Integer> {
             measure(ensemble(first), second == null ? null : ensemble(second), workloads, warmUp(WARM_UP_SECONDS));
         }
         return 0;
+    }
+
+    /** Returns the root of the Git repository. */
+    Path repository() {
+        return repository;
     }
 
     private double warmUp(double otherwise) {
@@ -322,8 +332,7 @@ public final class BenchMain implements Callable<Integer> {
                 .noneMatch(suite -> Suite.DELIVERY.equalsIgnoreCase(suite) || Suite.WAITING.equalsIgnoreCase(suite));
         // Not every target supports other workloads.
         System.err.printf("warming up, %.0f s for each target ...%n", warmUpSeconds);
-        comparison.warmUp(
-                isPlain ? () -> new DataWorkload("half reads", 16, 4, 100, 0.5) : workloads.get(0), warmUpSeconds);
+        comparison.warmUp(isPlain ? Suite.WARM_UP : workloads.get(0), warmUpSeconds);
         for (Supplier<Workload> w : workloads) {
             System.err.println("measuring " + w.get().name() + " ...");
             comparison.run(w, warmUpSeconds / WORKLOADS_PART);

@@ -23,22 +23,20 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         Slice of(double warmUp, double measured) throws IOException, InterruptedException;
     }
 
-    /** The slices of both targets. Those with the same index were adjacent. */
-    record Rounds(List<Slice> a, List<Slice> b) {
-        /** Runs the rounds, alternating which target goes first. */
-        static Rounds of(int count, double warmUp, double measured, SliceRunner first, @Nullable SliceRunner second)
+    /** One series per target. Slices with the same index are from the same round. */
+    record Rounds(List<MeasurementSeries> series) {
+        /** Runs each target once per round, reversing their order in every other round. */
+        static Rounds of(int count, double warmUp, double measured, List<SliceRunner> targets)
                 throws IOException, InterruptedException {
-            Rounds all = new Rounds(new ArrayList<>(), new ArrayList<>());
-            for (int i = 0; i < count; i++) {
-                if (second != null && i % 2 == 1) {
-                    all.b.add(second.of(warmUp, measured));
-                }
-                all.a.add(first.of(warmUp, measured));
-                if (second != null && i % 2 == 0) {
-                    all.b.add(second.of(warmUp, measured));
+            List<List<Slice>> slices = new ArrayList<>();
+            targets.forEach(target -> slices.add(new ArrayList<>()));
+            for (int round = 0; round < count; round++) {
+                for (int i = 0; i < targets.size(); i++) {
+                    int target = round % 2 == 0 ? i : targets.size() - 1 - i;
+                    slices.get(target).add(targets.get(target).of(warmUp, measured));
                 }
             }
-            return all;
+            return new Rounds(slices.stream().map(MeasurementSeries::new).toList());
         }
     }
 
@@ -67,22 +65,18 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
      * Measures a workload and prints one line.
      *
      * @param warmUpSeconds the discarded warm-up per target, for code that only this workload uses
+     * @return one series per target
      */
-    void run(Supplier<Workload> plan, double warmUpSeconds) throws IOException, InterruptedException {
+    List<MeasurementSeries> run(Supplier<Workload> plan, double warmUpSeconds)
+            throws IOException, InterruptedException {
         int warmUp = Math.max(1, (int) Math.ceil(warmUpSeconds / seconds));
-        Rounds all = run(plan, warmUp + rounds, seconds);
+        List<MeasurementSeries> all = run(plan, warmUp + rounds, seconds).series().stream()
+                .map(series -> new MeasurementSeries(series.slices().subList(warmUp, warmUp + rounds)))
+                .toList();
         String name = plan.get().name();
-        MeasurementSeries a =
-                new MeasurementSeries(all.a().subList(warmUp, all.a().size()));
-        out.println(
-                second == null
-                        ? singleResult(name, a)
-                        : comparisonResult(
-                                name,
-                                a,
-                                new MeasurementSeries(
-                                        all.b().subList(warmUp, all.b().size()))));
+        out.println(second == null ? singleResult(name, all.get(0)) : comparisonResult(name, all.get(0), all.get(1)));
         out.flush();
+        return all;
     }
 
     private Rounds run(Supplier<Workload> plan, int slices, double sliceSeconds)
@@ -90,14 +84,12 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
         BenchEnsemble other = second;
         try (LoadGenerator left = first.open(plan.get());
                 LoadGenerator right = other == null ? null : other.open(plan.get())) {
-            return Rounds.of(
-                    slices,
-                    sliceSeconds / WARM_UP_PART,
-                    sliceSeconds,
-                    (warmUp, measured) -> left.run(warmUp, measured, first::cpuSeconds),
-                    right == null || other == null
-                            ? null
-                            : (warmUp, measured) -> right.run(warmUp, measured, other::cpuSeconds));
+            List<SliceRunner> targets = new ArrayList<>();
+            targets.add((warmUp, measured) -> left.run(warmUp, measured, first::cpuSeconds));
+            if (right != null && other != null) {
+                targets.add((warmUp, measured) -> right.run(warmUp, measured, other::cpuSeconds));
+            }
+            return Rounds.of(slices, sliceSeconds / WARM_UP_PART, sliceSeconds, targets);
         }
     }
 

@@ -79,12 +79,20 @@ final class FailoverCommand extends MeasuringCommand {
         System.out.println("| servers | leader | times | median ms | least | most | connections lost | writes lost |");
         System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (String kind : kinds) {
-            try (BenchEnsemble ensemble = launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT)) {
+            try (BenchEnsemble ensemble = start(kind, launcher)) {
                 Failover failover = new Failover(ensemble);
                 print(kind, "killed", kills == 0 ? null : failover.run(Failover.Fault.KILLED, kills));
                 print(kind, "frozen", freezes == 0 ? null : failover.run(Failover.Fault.FROZEN, freezes));
             }
         }
+    }
+
+    /** Latchkey gets its class archive, as in production, because a server's first failover loads many classes. */
+    private static BenchEnsemble start(String kind, ServerProcessLauncher launcher)
+            throws IOException, InterruptedException {
+        return kind.equals("latchkey")
+                ? launcher.startReady(SERVERS, List.of(), List.of(), BenchEnsemble.Timing.LATCHKEY_DEFAULT)
+                : launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT);
     }
 
     private static void print(String kind, String blow, @Nullable List<Failover.Outage> outages) {

@@ -30,12 +30,17 @@ record MeasurementSeries(List<Slice> slices) {
      * parentheses.
      */
     String speedRatio(MeasurementSeries other) {
+        return "**%.2f** (%.2f, %.2f)"
+                .formatted(speedRatio(other, 0.5), speedRatio(other, 0.25), speedRatio(other, 0.75));
+    }
+
+    /** Returns a quantile, from 0 to 1, of the per-round throughput ratios. */
+    double speedRatio(MeasurementSeries other, double quantile) {
         double[] ratios = new double[slices.size()];
         for (int i = 0; i < ratios.length; i++) {
             ratios[i] = slices.get(i).perSecond() / other.slices.get(i).perSecond();
         }
-        sorted(ratios);
-        return "**%.2f** (%.2f, %.2f)".formatted(quantile(ratios, 0.5), quantile(ratios, 0.25), quantile(ratios, 0.75));
+        return quantile(sorted(ratios), quantile);
     }
 
     private static double[] sorted(double[] values) {
@@ -59,6 +64,13 @@ record MeasurementSeries(List<Slice> slices) {
      *     not start them
      */
     record Slice(long operations, double seconds, Histogram latencyNanos, double serverCpuSeconds) {
+        /** Returns the slice of a single operation. */
+        static Slice ofOne(long nanos, double serverCpuSeconds) {
+            Histogram latency = new Histogram(3);
+            latency.recordValue(nanos);
+            return new Slice(1, nanos / 1e9, latency, serverCpuSeconds);
+        }
+
         double perSecond() {
             return operations / seconds;
         }

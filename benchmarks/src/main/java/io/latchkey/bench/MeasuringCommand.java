@@ -1,5 +1,6 @@
 package io.latchkey.bench;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,17 @@ abstract class MeasuringCommand implements Callable<Integer> {
     /** Runs the measurement and prints the results. */
     abstract void measure(ServerProcessLauncher launcher) throws Exception;
 
+    /** Returns the exit code after a completed measurement. */
+    int exitCode() {
+        return 0;
+    }
+
+    /** Returns another build of Latchkey; see {@link Build#of}. */
+    final Build build(String revision) throws IOException, InterruptedException {
+        Path repository = tool().repository();
+        return Build.of(revision, repository, repository.resolve("benchmarks/target/commits"));
+    }
+
     final void check(boolean holds, String otherwise) {
         tool().check(holds, otherwise);
     }
@@ -39,6 +51,6 @@ abstract class MeasuringCommand implements Callable<Integer> {
     public final Integer call() throws Exception {
         checkOptions();
         tool().measureIn(dir(), this::measure);
-        return 0;
+        return exitCode();
     }
 }

@@ -2,7 +2,6 @@ package io.latchkey.bench;
 
 import io.latchkey.bench.Comparison.Rounds;
 import io.latchkey.bench.MeasurementSeries.Slice;
-import io.latchkey.bench.RecipesCommand.LockRun.LockUser;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
@@ -10,22 +9,12 @@ import io.latchkey.client.LockLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
-import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.framework.recipes.locks.InterProcessMutex;
-import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,8 +39,6 @@ final class RecipesCommand extends MeasuringCommand {
     private static final int FEW_WAITERS = 10;
     private static final int MANY_WAITERS = 10_000;
     private static final int REFUSALS = 200;
-    private static final LockUser.Factory LATCHKEY = LatchkeyUser::new;
-    private static final LockUser.Factory CURATOR = CuratorUser::new;
 
     /** The scenarios to measure. */
     enum Scenario {
@@ -143,7 +130,7 @@ final class RecipesCommand extends MeasuringCommand {
             }
             if (isWanted(Scenario.REFUSED)) {
                 System.out.println();
-                refused("A", LATCHKEY, a);
+                refused("A", LockUser.LATCHKEY, a);
                 refused("B", others(), b);
             }
         }
@@ -152,11 +139,11 @@ final class RecipesCommand extends MeasuringCommand {
     private BenchEnsemble other(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         return otherJar == null
                 ? launcher.start("zookeeper", "B", SERVERS)
-                : launcher.with(otherJar).start("latchkey", "B", SERVERS);
+                : launcher.with(new Build(otherJar, launcher.jvmOptions())).start("latchkey", "B", SERVERS);
     }
 
     private LockUser.Factory others() {
-        return otherJar == null ? CURATOR : LATCHKEY;
+        return otherJar == null ? LockUser.CURATOR : LockUser.LATCHKEY;
     }
 
     private boolean isWanted(Scenario line) {
@@ -165,7 +152,7 @@ final class RecipesCommand extends MeasuringCommand {
 
     private void users(String name, BenchEnsemble a, BenchEnsemble b, int clients, boolean contended) throws Exception {
         List<BenchEnsemble> placesOfB = otherJar == null && clients == 1 ? b.perServer() : List.of(b);
-        try (LockRun ours = new LockRun(LATCHKEY, List.of(a), clients, contended);
+        try (LockRun ours = new LockRun(LockUser.LATCHKEY, List.of(a), clients, contended);
                 LockRun theirs = new LockRun(others(), placesOfB, clients, contended)) {
             compare(
                     name,
@@ -188,9 +175,10 @@ final class RecipesCommand extends MeasuringCommand {
             throws IOException, InterruptedException {
         // The warm-up alternates too, because the first pause and the first drained queue trigger extensive JIT
         // recompilation.
-        Rounds.of((int) Math.ceil(warmUp / (seconds * 1.5)), seconds / 2, seconds, first, second);
-        Rounds all = Rounds.of(rounds, seconds / 2, seconds, first, second);
-        print(name, new MeasurementSeries(all.a()), new MeasurementSeries(all.b()));
+        Rounds.of((int) Math.ceil(warmUp / (seconds * 1.5)), seconds / 2, seconds, List.of(first, second));
+        List<MeasurementSeries> both =
+                Rounds.of(rounds, seconds / 2, seconds, List.of(first, second)).series();
+        print(name, both.get(0), both.get(1));
     }
 
     private static void print(String name, MeasurementSeries a, MeasurementSeries b) {
@@ -224,79 +212,6 @@ final class RecipesCommand extends MeasuringCommand {
         }
     }
 
-    /** Uses Latchkey's client. */
-    private static final class LatchkeyUser implements LockUser {
-        private final LockClient client;
-        private final DLock lock;
-        private @Nullable LockLease lease;
-
-        LatchkeyUser(BenchEnsemble servers, String name) {
-            client = LockClient.connect(LockUser.connectString(servers));
-            lock = client.lock(name);
-        }
-
-        @Override
-        public void acquire() throws InterruptedException {
-            lease = lock.acquire();
-        }
-
-        @Override
-        public boolean tryAcquire() throws InterruptedException {
-            lease = lock.tryAcquire().orElse(null);
-            return lease != null;
-        }
-
-        @Override
-        public void release() {
-            if (lease != null) {
-                lease.close();
-                lease = null;
-            }
-        }
-
-        @Override
-        public void close() {
-            client.close();
-        }
-    }
-
-    /** Uses Curator's mutex. */
-    private static final class CuratorUser implements LockUser {
-        private static final int RETRY_MS = 100;
-        private static final int RETRIES = 10;
-
-        private final CuratorFramework client;
-        private final InterProcessMutex mutex;
-
-        CuratorUser(BenchEnsemble servers, String name) throws InterruptedException {
-            client = CuratorFrameworkFactory.newClient(
-                    LockUser.connectString(servers), new ExponentialBackoffRetry(RETRY_MS, RETRIES));
-            client.start();
-            client.blockUntilConnected();
-            mutex = new InterProcessMutex(client, "/locks/" + name);
-        }
-
-        @Override
-        public void acquire() throws Exception {
-            mutex.acquire();
-        }
-
-        @Override
-        public boolean tryAcquire() throws Exception {
-            return mutex.acquire(0, TimeUnit.MILLISECONDS);
-        }
-
-        @Override
-        public void release() throws Exception {
-            mutex.release();
-        }
-
-        @Override
-        public void close() {
-            client.close();
-        }
-    }
-
     /**
      * Maintains a queue of constant length, in which each holder requests the lock again. An operation is a handoff,
      * from the start of a release until the next client holds the lock.
@@ -313,7 +228,7 @@ final class RecipesCommand extends MeasuringCommand {
 
         /** Creates one holder and the given number of waiters in its session. */
         WaiterRun(BenchEnsemble servers, int waiters) throws InterruptedException, IOException {
-            client = LockClient.connect(LockUser.connectString(servers));
+            client = LockClient.connect(servers.connectString());
             lock = client.lock("bench-waiters-" + waiters);
             LockLease first = lock.acquire();
             for (int i = 0; i < waiters; i++) {
@@ -388,128 +303,6 @@ final class RecipesCommand extends MeasuringCommand {
         @Override
         public void close() {
             client.close();
-        }
-    }
-
-    /**
-     * Clients that acquire and release locks as fast as possible, each on a dedicated thread. An operation is one
-     * acquisition and release. With a separate lock per client, the latency covers both. With one shared lock, it is
-     * the time from the start of a release until the next client holds the lock.
-     *
-     * <p>A client's latency depends on whether it is connected to the leader. A client that does not seek the leader
-     * therefore has a session with each server, and uses each for a while in turn. It thus requests the next lock on
-     * the connection that released the last one, like an application with one session.
-     */
-    static final class LockRun implements AutoCloseable {
-        private static final String PREFIX = "bench-";
-
-        /** The number of operations in one session before switching to the next. */
-        private static final int OPS_PER_SESSION = 50;
-
-        /** The sessions of each client. */
-        private final List<List<LockUser>> clients = new ArrayList<>();
-
-        private final boolean contended;
-        private volatile long releasedAt;
-        private volatile long measuredFrom;
-        private volatile boolean over;
-
-        /** @param places the targets of each client's sessions, used in rotation */
-        LockRun(LockUser.Factory kind, List<BenchEnsemble> places, int count, boolean contended) throws Exception {
-            this.contended = contended;
-            for (int i = 0; i < count; i++) {
-                List<LockUser> sessions = new ArrayList<>();
-                clients.add(sessions);
-                for (BenchEnsemble each : places) {
-                    sessions.add(kind.open(each, PREFIX + count + (contended ? "" : "-" + i)));
-                }
-            }
-        }
-
-        /** Runs the clients for the given time, after an unmeasured warm-up. */
-        Slice run(double warmUpSeconds, double seconds, DoubleSupplier cpu) throws IOException, InterruptedException {
-            over = false;
-            measuredFrom = Long.MAX_VALUE;
-            ExecutorService threads = Executors.newFixedThreadPool(clients.size());
-            try {
-                List<Future<Histogram>> parts = new ArrayList<>();
-                for (List<LockUser> client : clients) {
-                    parts.add(threads.submit(() -> use(client)));
-                }
-                sleep(warmUpSeconds);
-                double cpuBefore = cpu.getAsDouble();
-                long from = System.nanoTime();
-                measuredFrom = from;
-                sleep(seconds);
-                over = true;
-                double elapsed = (System.nanoTime() - from) / 1e9;
-                double used = cpu.getAsDouble() - cpuBefore;
-                Histogram all = new Histogram(3);
-                for (Future<Histogram> part : parts) {
-                    all.add(part.get());
-                }
-                return new Slice(all.getTotalCount(), elapsed, all, used);
-            } catch (ExecutionException e) {
-                throw new IOException("a client failed: " + e.getCause(), e);
-            } finally {
-                over = true;
-                threads.shutdown();
-            }
-        }
-
-        private Histogram use(List<LockUser> sessions) throws Exception {
-            Histogram nanos = new Histogram(3);
-            for (long i = 0; !over; i++) {
-                LockUser user = sessions.get((int) (i / OPS_PER_SESSION % sessions.size()));
-                long start = System.nanoTime();
-                user.acquire();
-                long taken = System.nanoTime();
-                long before = releasedAt;
-                releasedAt = System.nanoTime();
-                user.release();
-                long since = contended ? before : start;
-                if (since >= measuredFrom && !over) {
-                    nanos.recordValue((contended ? taken : System.nanoTime()) - since);
-                }
-            }
-            return nanos;
-        }
-
-        private static void sleep(double seconds) throws InterruptedException {
-            TimeUnit.MICROSECONDS.sleep((long) (seconds * 1e6));
-        }
-
-        @Override
-        public void close() {
-            clients.forEach(sessions -> sessions.forEach(LockUser::close));
-        }
-
-        /** A client with a dedicated session that acquires one lock. Not thread-safe, except for {@link #close}. */
-        interface LockUser extends AutoCloseable {
-            /** Creates clients of one kind. */
-            interface Factory {
-                /** Opens a client for the named lock. */
-                LockUser open(BenchEnsemble servers, String lock) throws Exception;
-            }
-
-            /** Blocks until the lock is acquired. */
-            void acquire() throws Exception;
-
-            /** Acquires the lock if it is free. */
-            boolean tryAcquire() throws Exception;
-
-            /** Releases the acquired lock. */
-            void release() throws Exception;
-
-            @Override
-            void close();
-
-            static String connectString(BenchEnsemble servers) {
-                List<String> addresses = servers.servers().stream()
-                        .map(address -> address.getAddress().getHostAddress() + ":" + address.getPort())
-                        .toList();
-                return addresses.stream().collect(Collectors.joining(","));
-            }
         }
     }
 }

@@ -1,9 +1,14 @@
 package io.latchkey.bench;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Starts and connects to one kind of server. */
 interface ServerKind {
@@ -14,6 +19,25 @@ interface ServerKind {
      * @param elections a second peer port, for kinds that need one
      */
     record Ports(int clients, int peers, int elections, int http) {}
+
+    /** Returns unused ports for each server. */
+    default List<Ports> freePorts(int nodes) throws IOException {
+        List<ServerSocket> sockets = new ArrayList<>();
+        try {
+            while (sockets.size() < 4 * nodes) { // Keep all open at the same time, so that no port is returned twice.
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+            }
+            Iterator<Integer> free =
+                    sockets.stream().map(ServerSocket::getLocalPort).iterator();
+            return Stream.generate(() -> new Ports(free.next(), free.next(), free.next(), free.next()))
+                    .limit(nodes)
+                    .toList();
+        } finally {
+            for (ServerSocket s : sockets) {
+                s.close();
+            }
+        }
+    }
 
     /**
      * Writes the server's configuration and returns its command line.

@@ -42,6 +42,11 @@ final class ServerProcess {
                 .start();
     }
 
+    /** Returns the directory with the server's configuration, log and data. */
+    Path home() {
+        return home;
+    }
+
     /** Returns the data directory. */
     Path data() {
         return home.resolve("data");
@@ -118,6 +123,15 @@ final class ServerProcess {
                 .totalCpuDuration()
                 .orElseThrow(() -> new UncheckedIOException("server process " + pid() + " is gone", new IOException()));
         return used.toMillis() / 1e3;
+    }
+
+    /** Returns the resident set size, including mapped files. Requires Linux. */
+    double residentBytes() throws IOException {
+        String line = Files.readAllLines(Path.of("/proc/" + pid() + "/status")).stream()
+                .filter(each -> each.startsWith("VmRSS:"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("server process " + pid() + " has exited"));
+        return 1024 * Double.parseDouble(line.replaceAll("\\D", ""));
     }
 
     /** Returns the live heap after a garbage collection, as reported by jcmd. */

@@ -1,33 +1,17 @@
 package io.latchkey.bench;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.LineBasedFrameDecoder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -45,6 +29,9 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     /** The heap and garbage collector of every server, overriding the options file. */
     static final List<String> COMMON_JVM_OPTIONS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
 
+    /** Restores the JVM's default for ZooKeeper, because the options file tunes the compiler for Latchkey's code. */
+    private static final String DEFAULT_INLINING = "-XX:FreqInlineSize=325";
+
     private static final String LATCHKEY = "latchkey";
     /** Latchkey with its HTTP port, which is required to create users. */
     private static final String WITH_HTTP = "latchkey-with-http";
@@ -56,8 +43,23 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     static final String REDIS = "redis";
 
     /** Returns a copy for another build of Latchkey. */
-    ServerProcessLauncher with(Path otherJar) {
-        return new ServerProcessLauncher(javaHome, classPath, otherJar, jvmOptions, etcd, dir);
+    ServerProcessLauncher with(Build other) {
+        return new ServerProcessLauncher(javaHome, classPath, other.jar(), other.jvmOptions(), etcd, dir);
+    }
+
+    /** Returns a copy that keeps its files in a subdirectory. */
+    ServerProcessLauncher in(String subdirectory) throws IOException {
+        Path own = Files.createDirectories(dir.resolve(subdirectory));
+        return new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, own);
+    }
+
+    Path java() {
+        return javaHome.resolve("bin").resolve("java");
+    }
+
+    /** Returns the launcher script that ships with the options file. */
+    Path script() {
+        return jvmOptions.toAbsolutePath().resolveSibling("../bin/latchkey").normalize();
     }
 
     /** Returns whether the target name denotes servers that this tool starts. */
@@ -90,28 +92,39 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     /** Starts a cluster with custom timeouts. */
     BenchEnsemble start(String kind, String side, int nodes, BenchEnsemble.Timing timing)
             throws IOException, InterruptedException {
-        Path home = Files.createDirectories(dir.resolve(side));
         if (kind.equals(ETCD)) {
-            return BenchEnsemble.start(kind, new EtcdServers(etcd), nodes, home);
+            return start(kind, new EtcdServers(etcd), side, nodes);
         }
         if (kind.equals(REDIS)) {
-            return BenchEnsemble.start(kind, new RedisServers(), nodes, home);
+            return start(kind, RedisServers.FSYNC_ALWAYS, side, nodes);
         }
         List<String> command = kind.equals(ZOOKEEPER)
-                ? java("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
-                : java(server(kind.equals(LATCHKEY) ? List.of() : FirstUser.FLAGS)
+                ? jvm(DEFAULT_INLINING, "-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
+                : jvm(server(kind.equals(LATCHKEY) ? List.of() : FirstUser.FLAGS)
                         .toArray(String[]::new));
-        BenchEnsemble servers = BenchEnsemble.start(kind, new ZooServers(command, timing), nodes, home);
+        BenchEnsemble servers = start(kind, new ZooServers(command, timing), side, nodes);
         if (!kind.equals(WITH_USERS)) {
             return servers;
         }
         try {
-            FirstUser.create(home.resolve(kind + "-1").resolve("zoo.cfg"));
+            FirstUser.create(ZooServers.httpUrl(servers.processes().get(0)));
             return servers;
         } catch (IOException | InterruptedException e) {
             servers.close();
             throw e;
         }
+    }
+
+    /** Starts servers of any kind in the subdirectory {@code side}. */
+    BenchEnsemble start(String name, ServerKind kind, String side, int nodes) throws IOException, InterruptedException {
+        return BenchEnsemble.start(name, kind, nodes, Files.createDirectories(dir.resolve(side)));
+    }
+
+    /** Starts Latchkey as users do: through its script, with its own JVM options and with the HTTP port. */
+    BenchEnsemble startShipped(String side, int nodes) throws IOException, InterruptedException {
+        checkedJar();
+        List<String> line = List.of(script().toString(), "server", "--http-enabled", "true", "--config");
+        return start(LATCHKEY, new ZooServers(line, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT), side, nodes);
     }
 
     /**
@@ -126,18 +139,19 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     /** @param javaOptions JVM options that override the common ones */
     BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags)
             throws IOException, InterruptedException {
+        return startReady(nodes, javaOptions, flags, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);
+    }
+
+    BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags, BenchEnsemble.Timing timing)
+            throws IOException, InterruptedException {
         Path archive = dir.resolve("classes.jsa");
         if (Files.notExists(archive)) {
             createArchive(archive);
         }
-        List<String> line = java("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+        List<String> line = jvm("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
         line.addAll(javaOptions);
         line.addAll(server(flags));
-        return BenchEnsemble.start(
-                LATCHKEY,
-                new ZooServers(line, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT),
-                nodes,
-                Files.createDirectories(dir.resolve("ready")));
+        return start(LATCHKEY, new ZooServers(line, timing), "ready", nodes);
     }
 
     /**
@@ -145,7 +159,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
      */
     private void createArchive(Path archive) throws IOException, InterruptedException {
         List<String> line =
-                java("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
+                jvm("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
         line.addAll(List.of("--data-dir", dir.resolve("archive-data").toString(), "--rehearse"));
         line.addAll(List.of("--client-port", "0", "--http-port", "0", "--end-with", "" + Integer.MAX_VALUE));
         new ProcessBuilder(line)
@@ -175,58 +189,15 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     }
 
     /** @param more options to append to the common ones */
-    private List<String> java(String... more) {
+    private List<String> jvm(String... more) {
         List<String> line = new ArrayList<>();
-        line.add(javaHome.resolve("bin").resolve("java").toString());
+        line.add(java().toString());
         if (Files.isReadable(jvmOptions)) {
             line.add("@" + jvmOptions.toAbsolutePath()); // Servers have their own working directories.
         }
         line.addAll(COMMON_JVM_OPTIONS);
         line.addAll(List.of(more));
         return line;
-    }
-
-    /** A single, unreplicated Redis that fsyncs each write before responding, like the other servers. */
-    private record RedisServers() implements ServerKind {
-        private static final String PROGRAM = "redis-server";
-        private static final String ALIVE = "+PONG";
-
-        @Override
-        public List<String> command(Path home, int index, List<Ports> ports) throws IOException {
-            return List.of(
-                    PROGRAM,
-                    "--port",
-                    Integer.toString(ports.get(index).clients()),
-                    "--bind",
-                    "127.0.0.1",
-                    "--dir",
-                    Files.createDirectories(home.resolve("data")).toString(),
-                    "--appendonly",
-                    "yes",
-                    "--appendfsync",
-                    "always",
-                    "--save",
-                    "");
-        }
-
-        @Override
-        public boolean serves(ServerProcess server) {
-            try (Socket socket = new Socket(server.address.getAddress(), server.address.getPort())) {
-                socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-                byte[] said = socket.getInputStream().readNBytes(ALIVE.length());
-                return new String(said, StandardCharsets.US_ASCII).equals(ALIVE);
-            } catch (IOException notServing) {
-                return false;
-            }
-        }
-
-        @Override
-        public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
-            if (workload instanceof DataWorkload data) {
-                return RedisWrites.open(servers.get(0), data);
-            }
-            throw new IllegalArgumentException("no clients of Redis can do this: " + workload.name());
-        }
     }
 
     /**
@@ -244,13 +215,8 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
 
         private FirstUser() {}
 
-        /** @param zooCfg the configuration of one of the servers */
-        static void create(Path zooCfg) throws IOException, InterruptedException {
-            Properties settings = new Properties();
-            try (InputStream in = Files.newInputStream(zooCfg)) {
-                settings.load(in);
-            }
-            String access = "http://127.0.0.1:" + settings.getProperty("admin.serverPort") + "/api/v1/access/";
+        static void create(String httpUrl) throws IOException, InterruptedException {
+            String access = httpUrl + "/api/v1/access/";
             put(access + "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
             put(access + "roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
         }
@@ -270,69 +236,6 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             }
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("no user could be made: " + response.body());
-            }
-        }
-    }
-
-    /** The writes of a {@link DataWorkload}, against Redis. */
-    private static final class RedisWrites extends ClosedLoopWrites {
-        private static final int LINE_BYTES_MAX = 1 << 10;
-        private static final String OK = "+OK";
-
-        private final String key = ZkRequestFrames.newPath("data");
-        private final byte[] data;
-        private final List<Channel> clients = new ArrayList<>();
-
-        private RedisWrites(DataWorkload plan) {
-            super(plan);
-            data = plan.data;
-        }
-
-        static RedisWrites open(InetSocketAddress server, DataWorkload plan) throws IOException {
-            RedisWrites load = new RedisWrites(plan);
-            for (int i = 0; i < plan.clients(); i++) {
-                ChannelFuture connected = new Bootstrap()
-                        .group(load.loop)
-                        .channel(NioSocketChannel.class)
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .handler(new LineBasedFrameDecoder(LINE_BYTES_MAX))
-                        .connect(server);
-                connected.channel().pipeline().addLast(load.new Answers(i));
-                load.clients.add(connected.channel());
-                load.await(connected);
-            }
-            return load;
-        }
-
-        @Override
-        void write(int client) {
-            byte[] name = (key + "/" + client).getBytes(StandardCharsets.US_ASCII);
-            String head = "*3\r\n$3\r\nSET\r\n$" + name.length + "\r\n";
-            String middle = "\r\n$" + data.length + "\r\n";
-            ByteBuf command = Unpooled.buffer()
-                    .writeBytes(head.getBytes(StandardCharsets.US_ASCII))
-                    .writeBytes(name)
-                    .writeBytes(middle.getBytes(StandardCharsets.US_ASCII))
-                    .writeBytes(data)
-                    .writeBytes("\r\n".getBytes(StandardCharsets.US_ASCII));
-            clients.get(client).writeAndFlush(command).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-        }
-
-        private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
-            private final int client;
-
-            Answers(int client) {
-                this.client = client;
-            }
-
-            @Override
-            protected void channelRead0(ChannelHandlerContext context, ByteBuf line) {
-                String response = line.toString(StandardCharsets.US_ASCII);
-                if (response.equals(OK)) {
-                    onResponse(client);
-                } else {
-                    fail("Redis answered " + response);
-                }
             }
         }
     }

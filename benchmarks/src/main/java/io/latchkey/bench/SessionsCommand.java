@@ -20,8 +20,9 @@ import picocli.CommandLine.Option;
 /** Measures the cost of idle sessions. */
 @Command(
         name = "sessions",
-        description = "Measures three servers of each kind with many idle sessions: the rate of opening sessions, the"
-                + " total heap per session, and the CPU time used by heartbeats.")
+        description =
+                "Measures three servers of each kind with many idle sessions, each with one watch: the rate of opening sessions, the"
+                        + " total heap per session, and the CPU time used by heartbeats.")
 final class SessionsCommand extends ServersCommand {
     private static final int NODES = 3;
     /** The number of warm-up sessions per server, enough to JIT-compile its code and fill its in-memory history. */
@@ -76,7 +77,7 @@ final class SessionsCommand extends ServersCommand {
             for (HolderProcess holder : holders) {
                 holder.awaitReady();
             }
-            double heapBefore = heap(servers, launcher);
+            double heapBefore = servers.liveHeapBytes(launcher.javaHome());
             double cpuBefore = servers.cpuSeconds();
             long begin = System.nanoTime();
             for (HolderProcess holder : holders) {
@@ -87,7 +88,7 @@ final class SessionsCommand extends ServersCommand {
             }
             double openedIn = (System.nanoTime() - begin) / 1e9;
             double cpuToOpen = servers.cpuSeconds() - cpuBefore;
-            double heap = heap(servers, launcher) - heapBefore;
+            double heap = servers.liveHeapBytes(launcher.javaHome()) - heapBefore;
             TimeUnit.SECONDS.sleep(SECONDS_BEFORE_IDLE);
             double cpuOpen = servers.cpuSeconds();
             TimeUnit.SECONDS.sleep(seconds);
@@ -95,7 +96,7 @@ final class SessionsCommand extends ServersCommand {
             int sessions = count / NODES * NODES;
             System.out.printf(
                     Locale.ROOT,
-                    "| %s | %,d | %,.0f | %,.0f | %.1f | %.2f |%n",
+                    "| %s | %,d | %,.0f | %,.0f | %.2f | %.2f |%n",
                     kind,
                     sessions,
                     sessions / openedIn,
@@ -105,14 +106,6 @@ final class SessionsCommand extends ServersCommand {
         } finally {
             holders.forEach(HolderProcess::close);
         }
-    }
-
-    private static double heap(BenchEnsemble servers, ServerProcessLauncher launcher) throws IOException {
-        double bytes = 0;
-        for (ServerProcess server : servers.processes()) {
-            bytes += server.liveHeapBytes(launcher.javaHome());
-        }
-        return bytes;
     }
 
     /** A handle to a {@link SessionHolder} process. */
@@ -135,7 +128,7 @@ final class SessionsCommand extends ServersCommand {
         static HolderProcess start(ServerProcessLauncher launcher, int port, int before, int sessions)
                 throws IOException {
             List<String> command = List.of(
-                    launcher.javaHome().resolve("bin").resolve("java").toString(),
+                    launcher.java().toString(),
                     "-Xmx1g",
                     "-XX:+UseSerialGC",
                     "-cp",
@@ -235,12 +228,23 @@ final class SessionsCommand extends ServersCommand {
 
             private void hold(int count, BufferedReader orders) throws IOException {
                 openSome(count);
+                watchRoot();
                 System.out.println(OPEN);
                 // The command stream ends when the tool closes it or exits.
                 CompletableFuture<Long> end =
                         CompletableFuture.supplyAsync(() -> orders.lines().count());
                 for (long step = 0; !end.isDone(); step++) {
                     pingSome(step);
+                    BenchConnection.readAll(selector, STEP_MS);
+                }
+            }
+
+            private void watchRoot() throws IOException {
+                for (BenchConnection each : sessions) {
+                    each.send(0, ZkRequestFrames.watchData("/"));
+                    each.flush();
+                }
+                while (sessions.stream().anyMatch(each -> each.outstanding() > 0)) {
                     BenchConnection.readAll(selector, STEP_MS);
                 }
             }
@@ -275,9 +279,11 @@ final class SessionsCommand extends ServersCommand {
             }
 
             @Override
-            public void onReply(
-                    BenchConnection connection, BenchConnection.Request request, int error, ByteBuffer body) {
-                throw new IllegalStateException("received a response without a matching request");
+            public void onReply(BenchConnection connection, BenchConnection.Request request, int error, ByteBuffer body)
+                    throws IOException {
+                if (error != 0) {
+                    throw new IOException("registering a watch failed with error code " + error);
+                }
             }
 
             @Override

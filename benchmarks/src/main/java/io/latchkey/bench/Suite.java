@@ -16,6 +16,9 @@ final class Suite {
     static final String WAITING = "waiting";
     static final List<String> NAMES = List.of("reads", "mixed", "writes", "watches", DELIVERY, "locks", "all", WAITING);
 
+    /** Exercises both the read and the write path. */
+    static final Supplier<Workload> WARM_UP = () -> new DataWorkload("half reads", 16, 4, 100, 0.5);
+
     static List<Supplier<Workload>> of(String name) {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "writes" -> writes(1, 16);

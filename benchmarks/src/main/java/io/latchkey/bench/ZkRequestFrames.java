@@ -117,6 +117,10 @@ final class ZkRequestFrames {
         return request(OpCode.GET_DATA, new GetDataRequest(path, false));
     }
 
+    static byte[] watchData(String path) {
+        return request(OpCode.GET_DATA, new GetDataRequest(path, true));
+    }
+
     static byte[] getChildren(String path) {
         return request(OpCode.GET_CHILDREN, new GetChildrenRequest(path, false));
     }

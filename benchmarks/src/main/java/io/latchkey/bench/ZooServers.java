@@ -1,11 +1,13 @@
 package io.latchkey.bench;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 
 /**
  * Latchkey or ZooKeeper. Both read a zoo.cfg, so that they have the same settings.
@@ -48,6 +50,15 @@ record ZooServers(List<String> command, BenchEnsemble.Timing timing) implements 
             Files.writeString(home.resolve("data/myid"), Integer.toString(index + 1));
         }
         return Files.writeString(home.resolve("zoo.cfg"), cfg);
+    }
+
+    /** Returns the URL of the server's HTTP port, which is open only if HTTP is enabled. */
+    static String httpUrl(ServerProcess server) throws IOException {
+        Properties settings = new Properties();
+        try (InputStream in = Files.newInputStream(server.home().resolve("zoo.cfg"))) {
+            settings.load(in);
+        }
+        return "http://127.0.0.1:" + settings.getProperty("admin.serverPort");
     }
 
     @Override

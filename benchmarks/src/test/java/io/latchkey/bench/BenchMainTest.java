@@ -54,6 +54,12 @@ class BenchMainTest {
                     failover --dir /no/where                   | --dir /no/where is not a directory
                     --target etcd writes delivery              | with etcd, the only suites are: delivery, waiting
                     --target a:1 --against etcd all            | with etcd, the only suites are: delivery, waiting
+                    cli --rounds 0                             | --rounds must be between 1 and 1000, but is 0
+                    cold --seconds 7                           | --seconds must be a positive multiple of 5, but is 7
+                    compare                                    | Missing required parameter: 'COMMIT'
+                    nacos /no/where                            | must be an unpacked Nacos 3 distribution
+                    nacos /no/where --nodes 2                  | --nodes must be 1 or 3, but is 2
+                    redisson --warm-up -1                      | --warm-up must be between 0 and 600
                     --no-such-option writes                    | Unknown option
                     """)
     void a_mistake_gets_one_line(String args, String message) {

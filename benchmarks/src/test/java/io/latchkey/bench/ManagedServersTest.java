@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
@@ -57,6 +59,58 @@ class ManagedServersTest {
             holder.open();
             holder.awaitOpen();
             assertThat(Integer.parseInt(server.statusValue("Connections: "))).isGreaterThanOrEqualTo(120);
+        }
+    }
+
+    @Test
+    void a_contended_run_counts_only_changes_of_the_holder_as_handoffs() throws Exception {
+        try (LockRun alone = new LockRun(LockUser.CURATOR, List.of(zookeeper), 1, true)) {
+            long operations = 0;
+            while (operations < 10) {
+                operations += alone.run(0, 0.3, zookeeper::cpuSeconds).operations();
+            }
+            assertThat(alone.handoffShare()).isPositive().isLessThanOrEqualTo(0.1);
+        }
+        deleteTree("/locks");
+    }
+
+    @Test
+    void a_push_ends_only_when_every_subscriber_has_the_value() throws Exception {
+        AtomicInteger received = new AtomicInteger();
+        ConfigUser.Factory counting = servers -> new ConfigUser() {
+            private final ConfigUser real = ConfigUser.LATCHKEY.open(servers);
+
+            @Override
+            public void publish(String key, String value) throws Exception {
+                assertThat(received.get() % 5)
+                        .as("deliveries of the previous value")
+                        .isZero();
+                real.publish(key, value);
+            }
+
+            @Override
+            public void subscribe(String key, Consumer<String> listener) throws Exception {
+                real.subscribe(key, value -> {
+                    received.incrementAndGet();
+                    listener.accept(value);
+                });
+            }
+
+            @Override
+            public void close() throws IOException {
+                real.close();
+            }
+        };
+        try (ConfigRun run = new ConfigRun(counting, zookeeper)) {
+            assertThat(run.pushes(5, 0, 3).slices()).hasSize(3);
+        }
+        assertThat(received).hasValue(15);
+        deleteTree("/config");
+    }
+
+    private static void deleteTree(String path) throws Exception {
+        try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
+            ZKUtil.deleteRecursive(client, path);
         }
     }
 
