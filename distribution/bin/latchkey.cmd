@@ -16,7 +16,7 @@ if "%~1" == "server" goto server
 if "%~1" == "dev" goto server
 rem The JVM runs last, so its exit code becomes this script's. Arguments are not stored in a variable, because cmd would
 rem expand special characters in them a second time.
-"%_LATCHKEY_JAVA%" -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 %LATCHKEY_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
+"%_LATCHKEY_JAVA%" -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dfile.encoding=UTF-8 %LATCHKEY_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
 exit /b %errorlevel%
 :server
 "%_LATCHKEY_JAVA%" "@%_LATCHKEY_HOME%\conf\jvm.options" %LATCHKEY_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*

@@ -132,7 +132,7 @@ class ArchiveIT {
                 .noneMatch(line -> line.contains("logback.classic.LoggerContext"))
                 .noneMatch(line -> line.contains("sun.security.ssl.SSLContextImpl"))
                 .noneMatch(line -> line.contains("java.lang.management.ManagementFactory"))
-                .anyMatch(line -> line.contains(" picocli.CommandLine source: shared objects file"));
+                .anyMatch(line -> line.contains(" java.net.http.HttpClient source: shared objects file"));
     }
 
     /** As after a first start by the wrong user. */
