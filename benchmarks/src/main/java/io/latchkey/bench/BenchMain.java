@@ -52,17 +52,22 @@ import picocli.CommandLine.ParameterException;
         },
         footer = {
             "",
-            "Suites: writes (1 and 16 clients, 1 and 16 outstanding, 100 B and 1 KB), reads, mixed (90 %% reads),",
-            "        watches (one write until 1,000 and 5,000 watchers have their event), delivery (from publishing a value until",
-            "        each of 1,000 applications has it), locks (create, list, delete), all;",
-            "        waiting (those of the writes whose clients wait for each one)",
+            "Suites:",
+            "  writes    1 and 16 clients, 1 and 16 requests in flight, 100 B and 1 KB",
+            "  waiting   the writes with one request in flight",
+            "  reads     1 and 16 clients, 1 and 16 requests in flight",
+            "  mixed     90%% reads",
+            "  watches   one write, until 1,000 or 5,000 watchers have their event",
+            "  delivery  one published value, until each of 1,000 subscribers has it",
+            "  locks     create, list and delete",
+            "  all       every suite except waiting",
             "",
             "Examples:",
             "  latchkey-bench --target 127.0.0.1:2181 writes reads",
             "  latchkey-bench --target a:2181,b:2181,c:2181 --against d:2181 --rounds 9 mixed",
             "  latchkey-bench --versus-zookeeper all                  # both started here, one node each",
             "  latchkey-bench --versus-zookeeper --nodes 1,3 writes   # then three processes each",
-            "  latchkey-bench --target zookeeper --against zookeeper all   # how far the figures can be trusted",
+            "  latchkey-bench --target zookeeper --against zookeeper all   # measurement noise",
             "  latchkey-bench --target latchkey-with-users --against latchkey writes reads   # cost of"
                     + " permission checks",
             "  latchkey-bench --target latchkey --against etcd --nodes 3 delivery",
@@ -90,7 +95,10 @@ public final class BenchMain implements Callable<Integer> {
                     + " With etcd, the only suites are delivery and waiting; with redis, only waiting.")
     private @Nullable String target;
 
-    @Option(names = "--against", paramLabel = "TARGET", description = "What to compare it with, in turns.")
+    @Option(
+            names = "--against",
+            paramLabel = "TARGET",
+            description = "The target to compare with, in alternating rounds.")
     private @Nullable String against;
 
     @Option(
@@ -109,8 +117,7 @@ public final class BenchMain implements Callable<Integer> {
             names = "--rounds",
             defaultValue = "12",
             paramLabel = "N",
-            description =
-                    "Slices per workload and target, beside those that are thrown away. Default: ${DEFAULT-VALUE}.")
+            description = "Measured rounds per workload. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -133,14 +140,14 @@ public final class BenchMain implements Callable<Integer> {
             names = "--dir",
             paramLabel = "DIR",
             description = "Where started servers keep their data; it must be a real disk to mean anything."
-                    + " Default: the folder for temporary files.")
+                    + " Default: the temporary directory.")
     private @Nullable Path dir;
 
     @Option(
             names = "--etcd",
             defaultValue = "etcd",
             paramLabel = "FILE",
-            description = "The program of etcd. Default: ${DEFAULT-VALUE}, as found on the PATH.")
+            description = "The etcd executable. Default: ${DEFAULT-VALUE}, as found on the PATH.")
     private String etcd = "";
 
     @Option(names = "--jar", hidden = true, required = true)
@@ -193,6 +200,8 @@ public final class BenchMain implements Callable<Integer> {
         String second = versusZookeeper ? "zookeeper" : against;
         check(!versusZookeeper || (target == null && against == null), "--versus-zookeeper names both targets already");
         if (first == null) {
+            String word = suites.isEmpty() ? Suite.DELIVERY : suites.get(0).toLowerCase(Locale.ROOT);
+            check(Suite.NAMES.contains(word), "unknown command or suite '" + word + "'");
             throw usage("give --target or --versus-zookeeper");
         }
         check(rounds >= 1 && rounds <= 1_000, "--rounds is 1 to 1000, not " + rounds);
@@ -309,7 +318,7 @@ public final class BenchMain implements Callable<Integer> {
         try {
             measurement.run(new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, data));
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + " (data and logs are kept below " + data + ")", e);
+            throw new IOException(e.getMessage() + " (data and logs are retained in " + data + ")", e);
         }
         deleteAll(data);
     }
@@ -357,7 +366,7 @@ public final class BenchMain implements Callable<Integer> {
                     machine: %s, %d cores, %s %s
                     java: %s %s
                     disk: %s, appending %d B and syncing takes %.0f us (p50), %.0f us (p99)
-                    Java of servers started here: %s; sync before every acknowledgement
+                    JVM options, unless the benchmark states otherwise: %s
                     """.formatted(
                             processor(),
                             Runtime.getRuntime().availableProcessors(),

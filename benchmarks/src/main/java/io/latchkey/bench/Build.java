@@ -62,7 +62,8 @@ record Build(Path jar, Path jvmOptions) {
     private static Path find(Path dir, String name) throws IOException {
         try (Stream<Path> files = Files.find(dir, SEARCH_DEPTH, (file, attributes) -> file.endsWith(name))) {
             return files.min(Comparator.comparingInt(Path::getNameCount))
-                    .orElseThrow(() -> new IOException(dir + " does not contain " + name + "; build it first"))
+                    .orElseThrow(() ->
+                            new IOException(dir + " does not contain " + name + "; run its bin/latchkey to build it"))
                     .toAbsolutePath();
         }
     }

@@ -15,8 +15,9 @@ import picocli.CommandLine.Parameters;
         name = "cold",
         usageHelpWidth = 110,
         description = {
-            "Measures three new servers of Latchkey (A) and ZooKeeper (B) from their first request, in intervals of",
-            "five seconds. Only one cluster runs at a time, so that neither compiles during the other's interval.",
+            "Measures three new servers of Latchkey (A) and ZooKeeper (B) from their first request.",
+            "Reports intervals of five seconds. Only one cluster runs at a time, so that neither compiles during the",
+            "other's interval.",
             ""
         })
 final class ColdStartCommand extends MeasuringCommand {
@@ -80,6 +81,13 @@ final class ColdStartCommand extends MeasuringCommand {
         check(
                 seconds > 0 && seconds % INTERVAL_SECONDS == 0,
                 "--seconds must be a positive multiple of " + INTERVAL_SECONDS + ", but is " + seconds);
+    }
+
+    @Override
+    void prepare() throws IOException, InterruptedException {
+        if (revision != null) {
+            build(revision); // Cached for the measurement.
+        }
     }
 
     @Override

@@ -49,6 +49,11 @@ final class CompareCommand extends MeasuringCommand {
     }
 
     @Override
+    void prepare() throws IOException, InterruptedException {
+        build(revision); // Cached for the measurement.
+    }
+
+    @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         ServerProcessLauncher earlier = launcher.with(build(revision));
         try (BenchEnsemble a = launcher.start("latchkey", "A", SERVERS);
@@ -67,7 +72,8 @@ final class CompareCommand extends MeasuringCommand {
         System.out.println(
                 regressions.isEmpty()
                         ? "\nNo workload is significantly slower."
-                        : "\nSlower than " + revision + ": " + String.join("; ", regressions));
+                        : "\nMore than 5% slower than " + revision + " in three quarters of the rounds: "
+                                + String.join("; ", regressions));
     }
 
     static boolean isRegression(MeasurementSeries current, MeasurementSeries earlier) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "failover",
         usageHelpWidth = 110,
         description = {
-            "Takes the leader of three servers away under load, and measures how long writes are not answered.",
+            "Kills or pauses the leader of three servers under load, and measures the write outage.",
             "",
             "Four clients, two on each of the other servers, write every other millisecond, whether they are",
             "answered or not. The time is from the signal until the first write sent after it is answered.",

@@ -22,6 +22,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
     /** Validates the options before anything is started. */
     void checkOptions() {}
 
+    /** Locates or builds the programs to measure, before any directory is created for their servers. */
+    void prepare() throws IOException, InterruptedException {}
+
     /** Runs the measurement and prints the results. */
     abstract void measure(ServerProcessLauncher launcher) throws Exception;
 
@@ -50,6 +53,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         checkOptions();
+        prepare();
         tool().measureIn(dir(), this::measure);
         return exitCode();
     }

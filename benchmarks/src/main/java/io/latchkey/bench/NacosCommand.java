@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
         name = "nacos",
         usageHelpWidth = 110,
         description = {
-            "Compares Latchkey with a Nacos 3 server, each with its own Java client: startup, publishing in",
-            "alternating rounds, pushing a value to many subscribers, and the servers' CPU time and memory.",
+            "Compares Latchkey with a Nacos 3 server, each with its own Java client.",
+            "Measures startup, publishing, pushing a value to many subscribers, and the servers' CPU time and memory.",
             "",
             "Both run with the JVM options that they ship with, and Nacos uses its embedded database. Requires Linux,",
             "and about 10 GB of memory for three servers.",

@@ -25,12 +25,11 @@ import picocli.CommandLine.Parameters;
         name = "recipes",
         usageHelpWidth = 110,
         description = {
-            "Measures locks through their client libraries: lock-client on three Latchkey servers (A), and Curator's",
-            "InterProcessMutex on three ZooKeeper servers (B), in turns in one run.",
+            "Compares lock-client on three Latchkey servers (A) with Curator's mutex on three ZooKeeper servers (B).",
             "",
-            "Cycles: each client acquires and releases its own lock. Hand-overs: all contend for one lock; the time is",
-            "from giving it back until the next client has it. Waiters: how that depends on the length of the queue.",
-            "Refused: transactions of a try to take a lock that is held.",
+            "cycles: each client acquires and releases its own lock. handovers: all clients contend for one lock, and",
+            "the latency is from a release until the next client holds it. waiters: how that depends on the queue's",
+            "length. refused: the transactions caused by a failed attempt to acquire a held lock.",
             ""
         })
 final class RecipesCommand extends MeasuringCommand {

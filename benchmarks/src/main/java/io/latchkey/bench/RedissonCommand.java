@@ -1,6 +1,7 @@
 package io.latchkey.bench;
 
 import io.latchkey.bench.Comparison.SliceRunner;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +36,12 @@ final class RedissonCommand extends MeasuringCommand {
     }
 
     @Override
+    void prepare() throws IOException {
+        System.out.print(RedisServers.version());
+    }
+
+    @Override
     void measure(ServerProcessLauncher launcher) throws Exception {
-        System.out.println(RedisServers.version());
         try (BenchEnsemble defaults = launcher.start("redis", RedisServers.DEFAULTS, "defaults", 1);
                 BenchEnsemble durable = launcher.start("redis", RedisServers.FSYNC_ALWAYS, "durable", 1);
                 BenchEnsemble one = launcher.start("latchkey", "one", 1);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "tail",
         description =
-                "Attributes the slowest 1% of writes from 16 synchronous clients to JVM pauses or CPU contention.")
+                "Attributes the slowest 1%% of writes from 16 synchronous clients to JVM pauses or CPU contention.")
 final class TailCommand extends ServersCommand {
     private static final int CLIENTS = 16;
     private static final int BYTES = 100;

@@ -56,6 +56,7 @@ class BenchMainTest {
                     --target a:1 --against etcd all            | with etcd, the only suites are: delivery, waiting
                     cli --rounds 0                             | --rounds must be between 1 and 1000, but is 0
                     cold --seconds 7                           | --seconds must be a positive multiple of 5, but is 7
+                    comprae main                               | unknown command or suite 'comprae'
                     compare                                    | Missing required parameter: 'COMMIT'
                     nacos /no/where                            | must be an unpacked Nacos 3 distribution
                     nacos /no/where --nodes 2                  | --nodes must be 1 or 3, but is 2
