@@ -13,13 +13,14 @@ import org.junit.jupiter.api.Test;
 
 /** There is one launcher for shells, and one for Windows. */
 class LaunchersTest {
-    private static final Pattern OPTION = Pattern.compile("(-XX:[+:\\w=]+|--sun-[\\w=-]+)");
+    private static final Pattern OPTION = Pattern.compile("(-XX:[-+:\\w=]+|--sun-[\\w=-]+)");
 
     private static Stream<String> options(String launcher) {
         return OPTION.matcher(launcher)
                 .results()
                 .map(MatchResult::group)
-                .filter(option -> !option.matches("-XX:(ArchiveClasses|SharedArchive).*")) // cmd keeps no archive
+                // The Windows launcher has no class archive.
+                .filter(option -> !option.matches("-XX:(ArchiveClasses|SharedArchive|\\w+ClassList).*"))
                 .distinct();
     }
 
