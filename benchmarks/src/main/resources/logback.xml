@@ -7,6 +7,10 @@
   </appender>
   <!-- Reports the timer of each Redisson client as a leak. -->
   <logger name="io.netty.util.HashedWheelTimer" level="OFF"/>
+  <!-- Apollo's client cannot be stopped, so it keeps warning about servers that a later measurement kills. -->
+  <logger name="com.ctrip.framework" level="ERROR"/>
+  <!-- Nacos' client logs the interruption of its own threads as an error when the JVM exits. -->
+  <logger name="com.alibaba.nacos.common.notify.NotifyCenter" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="out"/>
   </root>

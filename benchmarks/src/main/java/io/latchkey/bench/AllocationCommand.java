@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Measures the servers' memory allocation, which is largely independent of other load on the machine. */
 @Command(
         name = "allocation",
-        description = "Counts the bytes that each server allocates for a write, and the time of its collections.")
+        description = "Measures heap allocation, garbage collection time and disk traffic per write.")
 final class AllocationCommand extends ServersCommand {
     private static final double MICROS_IN_MILLI = 1e3;
 
@@ -34,28 +34,29 @@ final class AllocationCommand extends ServersCommand {
             names = "--seconds",
             defaultValue = "10",
             paramLabel = "S",
-            description = "How long to count for each workload, after as long without; six times as long before the"
-                    + " first one. Default: ${DEFAULT-VALUE}.")
+            description = "Measured seconds per workload. The warm-up takes as long, and six times as long before the"
+                    + " first workload. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     /** The measurements of one server. */
-    private record AllocationSample(String mode, long bytes, long collectingMillis) {
+    private record AllocationSample(String mode, long bytes, long collectingMillis, double diskBytes) {
         static AllocationSample of(ServerProcess server, JvmMemoryProbe memory) throws IOException {
-            return new AllocationSample(server.mode(), memory.allocatedBytes(), memory.collectingMillis());
+            return new AllocationSample(
+                    server.mode(), memory.allocatedBytes(), memory.collectingMillis(), server.writtenBytes());
         }
     }
 
     @Override
     void checkOptions() {
         super.checkOptions();
-        check(nodes == 1 || nodes == 3, "--nodes is 1 or 3, not " + nodes);
-        check(seconds > 0, "--seconds is more than 0, not " + seconds);
+        check(nodes == 1 || nodes == 3, "--nodes must be 1 or 3, but is " + nodes);
+        check(seconds > 0, "--seconds must be positive, but is " + seconds);
     }
 
     @Override
     String tableHeader() {
-        return "| servers | workload | bytes a write: leader | each follower | collecting, us a write |\n"
-                + "| --- | --- | ---: | ---: | ---: |";
+        return "| servers | workload | heap B/write, leader | heap B/write, follower | GC us/write"
+                + " | disk B/write, per server |\n| --- | --- | ---: | ---: | ---: | ---: |";
     }
 
     @Override
@@ -90,6 +91,7 @@ final class AllocationCommand extends ServersCommand {
             double leader = 0;
             double followers = 0;
             double collecting = 0;
+            double disk = 0;
             for (int i = 0; i < nodes; i++) {
                 double bytes = after.get(i).bytes() - before.get(i).bytes();
                 if (after.get(i).mode().equals("follower")) {
@@ -98,16 +100,18 @@ final class AllocationCommand extends ServersCommand {
                     leader += bytes;
                 }
                 collecting += after.get(i).collectingMillis() - before.get(i).collectingMillis();
+                disk += (after.get(i).diskBytes() - before.get(i).diskBytes()) / nodes;
             }
             System.out.printf(
                     Locale.ROOT,
-                    "| %d x %s | %s | %,.0f | %,.0f | %.2f |%n",
+                    "| %d x %s | %s | %,.0f | %,.0f | %.2f | %,.0f |%n",
                     nodes,
                     kind,
                     workload.get().name(),
                     leader / writes,
                     followers / writes,
-                    collecting * MICROS_IN_MILLI / writes);
+                    collecting * MICROS_IN_MILLI / writes,
+                    disk / writes);
         } finally {
             for (JvmMemoryProbe memory : memories) {
                 memory.close();

@@ -57,7 +57,7 @@ final class BenchConnection {
         try {
             channel = SocketChannel.open(server);
         } catch (IOException | java.nio.channels.UnresolvedAddressException e) {
-            throw new IOException("can't connect to " + server + ": " + e, e);
+            throw new IOException("cannot connect to " + server + ": " + e, e);
         }
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.write(ByteBuffer.wrap(ZkRequestFrames.connect(SESSION_TIMEOUT_MS, extended)));
@@ -69,13 +69,13 @@ final class BenchConnection {
         fill();
         int length = in.flip().getInt();
         if (length < 36 || length > 1024) {
-            throw new IOException(server + " does not answer as a ZooKeeper server does");
+            throw new IOException(server + " did not respond with the ZooKeeper protocol");
         }
         in.clear().limit(length);
         fill();
         in.flip().getInt();
         if (in.getInt() <= 0) {
-            throw new IOException(server + " gave no session");
+            throw new IOException(server + " did not create a session");
         }
         in.position(CONNECT_RESPONSE_BYTES);
         pushSupported = in.remaining() >= 2 * Integer.BYTES
@@ -189,7 +189,7 @@ final class BenchConnection {
         }
         Request request = pending.poll();
         if (request == null || request.xid() != xid) {
-            throw new IOException(server + " sent reply " + xid + " where " + request + " was due");
+            throw new IOException(server + " sent reply " + xid + " where " + request + " was expected");
         }
         if (ending && pending.isEmpty()) {
             ended = true;

@@ -22,6 +22,7 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         implements AutoCloseable {
     private static final long READY_WITHIN_NANOS = 300_000_000_000L;
     private static final long POLL_MS = 5;
+    private static final long LEADER_POLL_MS = 500;
 
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
 
@@ -141,11 +142,31 @@ record BenchEnsemble(String name, ServerKind kind, List<InetSocketAddress> serve
         for (ServerProcess process : processes) {
             while (!kind.serves(process)) {
                 if (System.nanoTime() > deadline || processes.stream().anyMatch(p -> !p.isAlive())) {
-                    throw new IOException(name + " does not serve at " + process.address + "; see server.log");
+                    throw new IOException(name + " is not serving at " + process.address + "; see server.log");
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }
         }
+    }
+
+    /**
+     * Returns the leader once two consecutive polls report the same single one. A former leader that was frozen still
+     * reports itself as the leader for a moment after it resumes.
+     */
+    ServerProcess awaitLeader() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + READY_WITHIN_NANOS;
+        List<ServerProcess> previous = List.of();
+        while (System.nanoTime() < deadline) {
+            List<ServerProcess> leaders = processes.stream()
+                    .filter(server -> server.mode().equals("leader"))
+                    .toList();
+            if (leaders.size() == 1 && leaders.equals(previous)) {
+                return leaders.get(0);
+            }
+            previous = leaders;
+            TimeUnit.MILLISECONDS.sleep(LEADER_POLL_MS);
+        }
+        throw new IOException(describe() + " has no leader");
     }
 
     /** Kills the servers and deletes their directories, so that new ones can start there. */

@@ -36,6 +36,7 @@ import picocli.CommandLine.ParameterException;
             FailoverCommand.class,
             GrowthCommand.class,
             NacosCommand.class,
+            PushCommand.class,
             RecipesCommand.class,
             RecoveryCommand.class,
             RedissonCommand.class,
@@ -91,7 +92,8 @@ public final class BenchMain implements Callable<Integer> {
             names = "--target",
             paramLabel = "TARGET",
             description = "What to measure: HOST:PORT[,HOST:PORT...] of running servers,"
-                    + " or 'latchkey', 'latchkey-with-users', 'zookeeper', 'etcd' or 'redis' to start that here."
+                    + " or 'latchkey', 'latchkey-with-users', 'latchkey-without-io-uring', 'zookeeper', 'etcd' or"
+                    + " 'redis' to start such servers locally."
                     + " With etcd, the only suites are delivery and waiting; with redis, only waiting.")
     private @Nullable String target;
 
@@ -124,22 +126,22 @@ public final class BenchMain implements Callable<Integer> {
             names = "--seconds",
             defaultValue = "0.5",
             paramLabel = "S",
-            description = "Measured time of a slice, at most 10; a fifth more to warm up. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Measured seconds per slice, at most 10, after a warm-up of a fifth of that. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
             description =
-                    "Time under load before anything is measured, for each target, 0 to 600, and a fifteenth of it"
-                            + " before each workload: Java needs a minute or so to compile a server's code."
-                            + " Default: 60 if servers are started here, otherwise 15.")
+                    "Seconds of unmeasured load on each target for JIT compilation, 0 to 600, and a fifteenth of that"
+                            + " before each workload. Default: 60 for servers that this tool starts, otherwise 15.")
     private @Nullable Double warmUp;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where started servers keep their data; it must be a real disk to mean anything."
+            description = "Data directory of started servers. Use a real disk to include the cost of fsync."
                     + " Default: the temporary directory.")
     private @Nullable Path dir;
 
@@ -198,17 +200,21 @@ public final class BenchMain implements Callable<Integer> {
     public Integer call() throws Exception {
         String first = versusZookeeper ? "latchkey" : target;
         String second = versusZookeeper ? "zookeeper" : against;
-        check(!versusZookeeper || (target == null && against == null), "--versus-zookeeper names both targets already");
+        check(
+                !versusZookeeper || (target == null && against == null),
+                "--versus-zookeeper cannot be combined with --target or --against");
         if (first == null) {
             String word = suites.isEmpty() ? Suite.DELIVERY : suites.get(0).toLowerCase(Locale.ROOT);
             check(Suite.NAMES.contains(word), "unknown command or suite '" + word + "'");
-            throw usage("give --target or --versus-zookeeper");
+            throw usage("--target or --versus-zookeeper is required");
         }
-        check(rounds >= 1 && rounds <= 1_000, "--rounds is 1 to 1000, not " + rounds);
-        check(seconds >= 0.1 && seconds <= 10, "--seconds is 0.1 to 10, not " + seconds);
-        check(warmUp == null || (warmUp >= 0 && warmUp <= 600), "--warm-up is 0 to 600, not " + warmUp);
+        check(rounds >= 1 && rounds <= 1_000, "--rounds must be between 1 and 1000, but is " + rounds);
+        check(seconds >= 0.1 && seconds <= 10, "--seconds must be between 0.1 and 10, but is " + seconds);
+        check(
+                warmUp == null || (warmUp >= 0 && warmUp <= 600),
+                "--warm-up must be between 0 and 600, but is " + warmUp);
         for (int n : nodes) {
-            check(n == 1 || n == 3, "--nodes is 1, 3 or 1,3, not " + n);
+            check(n == 1 || n == 3, "--nodes must be 1, 3 or 1,3, but is " + n);
         }
         List<Supplier<Workload>> workloads = workloads();
         checkSuites(first);
@@ -238,7 +244,7 @@ public final class BenchMain implements Callable<Integer> {
     }
 
     private List<Supplier<Workload>> workloads() {
-        check(!suites.isEmpty(), "name a suite: " + String.join(", ", Suite.NAMES));
+        check(!suites.isEmpty(), "a suite is required: " + String.join(", ", Suite.NAMES));
         List<Supplier<Workload>> workloads = new ArrayList<>();
         for (String suite : suites) {
             try {
@@ -255,7 +261,7 @@ public final class BenchMain implements Callable<Integer> {
         check(
                 suites.stream().allMatch(suite -> known.contains(suite.toLowerCase(Locale.ROOT))),
                 "with " + where + ", the only suites are: " + String.join(", ", known));
-        check(!where.equals(ServerProcessLauncher.REDIS) || nodes.equals(List.of(1)), "redis is one server: --nodes 1");
+        check(!where.equals(ServerProcessLauncher.REDIS) || nodes.equals(List.of(1)), "with redis, --nodes must be 1");
     }
 
     private BenchEnsemble ensemble(String addresses) {
@@ -288,7 +294,7 @@ public final class BenchMain implements Callable<Integer> {
             throws IOException, InterruptedException {
         String first = other == null ? one : ServerProcessLauncher.counterpartOf(other, one);
         String second = other == null ? null : ServerProcessLauncher.counterpartOf(one, other);
-        System.err.println("starting servers below " + launcher.dir() + " ...");
+        System.err.println("starting servers in " + launcher.dir() + " ...");
         try (BenchEnsemble a = ServerProcessLauncher.starts(first) ? launcher.start(first, "A", n) : ensemble(first);
                 BenchEnsemble b = second == null
                         ? null

@@ -10,7 +10,7 @@ abstract class ClosedLoopWrites extends NettyLoad {
     ClosedLoopWrites(DataWorkload plan) {
         super(plan.name());
         if (plan.depth() != 1 || !plan.isOnlyWrites()) {
-            throw new IllegalArgumentException("these clients can't do this: " + plan.name());
+            throw new IllegalArgumentException("unsupported workload: " + plan.name());
         }
         sentNanos = new long[plan.clients()];
     }

@@ -48,7 +48,7 @@ record Comparison(BenchEnsemble first, @Nullable BenchEnsemble second, int round
             out.println("| --- | ---: | ---: | ---: | ---: |");
         } else {
             out.printf(
-                    "A = %s, B = %s; ratios are A / B (quartiles in brackets), %s each in turns%n%n",
+                    "A = %s, B = %s; ratios are A / B (quartiles in parentheses), alternating, %s each%n%n",
                     first.describe(), second.describe(), slices);
             out.println("| workload | A ops/s | B ops/s | **ratio** | A p50 us | B p50 us | A p99 us | B p99 us"
                     + " | A CPU s/1,000 | B CPU s/1,000 | **CPU ratio** |");

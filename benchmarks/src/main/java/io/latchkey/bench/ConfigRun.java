@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ final class ConfigRun implements AutoCloseable {
 
     private final ConfigUser.Factory kind;
     private final BenchEnsemble servers;
-    private final List<ConfigUser> clients = new ArrayList<>();
+    private final List<ConfigSubscriber> clients = new ArrayList<>();
     private final AtomicLong sequence = new AtomicLong();
 
     /** One published value, and the subscribers that do not have it yet. */
@@ -35,8 +36,6 @@ final class ConfigRun implements AutoCloseable {
             }
         }
     }
-
-    private volatile Delivery delivery = new Delivery("", new HashSet<>(), new CompletableFuture<>());
 
     ConfigRun(ConfigUser.Factory kind, BenchEnsemble servers) {
         this.kind = kind;
@@ -71,52 +70,77 @@ final class ConfigRun implements AutoCloseable {
         return (warmUp, measured) -> load.run(warmUp, measured, servers::cpuSeconds);
     }
 
-    /**
-     * Connects subscribers to one key and publishes to them. Each slice is one value, and its latency ends when the last
-     * subscriber has that value. Its CPU time also covers a pause, in which clients acknowledge or resubscribe.
-     */
-    MeasurementSeries pushes(int count, double warmUpSeconds, int rounds) throws Exception {
-        ConfigUser publisher = connect();
-        publisher.publish(PUSHED_KEY, nextValue());
-        for (int i = 0; i < count; i++) {
-            int id = i;
-            connect().subscribe(PUSHED_KEY, value -> delivery.received(id, value));
-        }
-        long warmAt = System.nanoTime() + (long) (warmUpSeconds * 1e9);
-        while (System.nanoTime() - warmAt < 0) {
-            push(publisher, count);
-        }
-        List<Slice> slices = new ArrayList<>();
-        while (slices.size() < rounds) {
-            slices.add(push(publisher, count));
-        }
-        return new MeasurementSeries(slices);
+    /** Connects subscribers of the publisher's kind. */
+    Pusher pusher(int subscribers) throws Exception {
+        return pusher(subscribers, () -> kind.open(servers));
     }
 
-    private Slice push(ConfigUser publisher, int subscribers) throws IOException, InterruptedException {
-        Set<Integer> missing = ConcurrentHashMap.newKeySet();
-        IntStream.range(0, subscribers).forEach(missing::add);
-        Delivery next = new Delivery(nextValue(), missing, new CompletableFuture<>());
-        delivery = next;
-        double cpuBefore = servers.cpuSeconds();
-        long start = System.nanoTime();
-        long nanos;
-        try {
-            publisher.publish(PUSHED_KEY, next.value());
-            nanos = next.completedAtNanos().get(DELIVERY_TIMEOUT_SECONDS, TimeUnit.SECONDS) - start;
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException(
-                    servers.name() + ": " + missing.size() + " subscribers did not receive a value: " + e, e);
+    /** Connects a publisher, and subscribers to its key. */
+    Pusher pusher(int subscribers, Callable<ConfigSubscriber> connect) throws Exception {
+        Pusher pusher = new Pusher(connect(), subscribers);
+        for (int i = 0; i < subscribers; i++) {
+            int id = i;
+            ConfigSubscriber subscriber = connect.call();
+            clients.add(subscriber);
+            subscriber.subscribe(PUSHED_KEY, value -> pusher.delivery.received(id, value));
         }
-        TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE_NANOS_MIN, nanos));
-        return Slice.ofOne(nanos, servers.cpuSeconds() - cpuBefore);
+        return pusher;
+    }
+
+    /** Publishes values to the subscribers of one key. */
+    final class Pusher {
+        private final ConfigUser publisher;
+        private final int subscribers;
+        private volatile Delivery delivery = new Delivery("", new HashSet<>(), new CompletableFuture<>());
+
+        private Pusher(ConfigUser publisher, int subscribers) throws Exception {
+            this.publisher = publisher;
+            this.subscribers = subscribers;
+            publisher.publish(PUSHED_KEY, nextValue());
+        }
+
+        /** Returns one slice per round, after unmeasured pushes for the warm-up time. */
+        MeasurementSeries run(double warmUpSeconds, int rounds) throws IOException, InterruptedException {
+            long warmAt = System.nanoTime() + (long) (warmUpSeconds * 1e9);
+            while (System.nanoTime() - warmAt < 0) {
+                push();
+            }
+            List<Slice> slices = new ArrayList<>();
+            while (slices.size() < rounds) {
+                slices.add(push());
+            }
+            return new MeasurementSeries(slices);
+        }
+
+        /**
+         * Publishes one value. The latency ends when the last subscriber has that value. The CPU time also covers a pause,
+         * in which clients acknowledge or resubscribe.
+         */
+        Slice push() throws IOException, InterruptedException {
+            Set<Integer> missing = ConcurrentHashMap.newKeySet();
+            IntStream.range(0, subscribers).forEach(missing::add);
+            Delivery next = new Delivery(nextValue(), missing, new CompletableFuture<>());
+            delivery = next;
+            double cpuBefore = servers.cpuSeconds();
+            long start = System.nanoTime();
+            long nanos;
+            try {
+                publisher.publish(PUSHED_KEY, next.value());
+                nanos = next.completedAtNanos().get(DELIVERY_TIMEOUT_SECONDS, TimeUnit.SECONDS) - start;
+            } catch (InterruptedException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IOException(
+                        servers.name() + ": " + missing.size() + " subscribers did not receive a value: " + e, e);
+            }
+            TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE_NANOS_MIN, nanos));
+            return Slice.ofOne(nanos, servers.cpuSeconds() - cpuBefore);
+        }
     }
 
     @Override
     public void close() throws IOException {
-        for (ConfigUser client : clients) {
+        for (ConfigSubscriber client : clients) {
             client.close();
         }
     }

@@ -19,12 +19,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** A configuration client with a dedicated connection, as one application instance has. */
-interface ConfigUser extends AutoCloseable {
+interface ConfigUser extends ConfigSubscriber {
     Factory LATCHKEY = LatchkeyUser::new;
     Factory NACOS = NacosUser::new;
-
-    /** The namespace or group of all keys. */
-    String NAMESPACE = "bench";
 
     /** Creates clients of one library. */
     interface Factory {
@@ -33,12 +30,6 @@ interface ConfigUser extends AutoCloseable {
 
     /** Publishes a value, blocking until the server acknowledges it. */
     void publish(String key, String value) throws Exception;
-
-    /** Subscribes to a key. The listener is called on one of the client's threads with each new value. */
-    void subscribe(String key, Consumer<String> listener) throws Exception;
-
-    @Override
-    void close() throws IOException;
 
     /** Uses Latchkey's client. */
     final class LatchkeyUser implements ConfigUser {

@@ -43,7 +43,7 @@ record EtcdServers(String program) implements ServerKind {
             process = new ProcessBuilder(program, "--version").start();
         } catch (IOException e) {
             throw new IOException(
-                    "'%s' can't be run. Install etcd (apt-get install etcd-server), or name its program by --etcd FILE"
+                    "cannot run '%s'. Install etcd (apt-get install etcd-server), or pass its path with --etcd FILE"
                             .formatted(program),
                     e);
         }
@@ -101,7 +101,7 @@ record EtcdServers(String program) implements ServerKind {
         if (workload instanceof DataWorkload data) {
             return EtcdWrites.open(servers, data);
         }
-        throw new IllegalArgumentException("no clients of etcd can do this: " + workload.name());
+        throw new IllegalArgumentException("etcd does not support this workload: " + workload.name());
     }
 
     /** The writes of a {@link DataWorkload}, against etcd. */

@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
         description = {
             "Kills or pauses the leader of three servers under load, and measures the write outage.",
             "",
-            "Four clients, two on each of the other servers, write every other millisecond, whether they are",
-            "answered or not. The time is from the signal until the first write sent after it is answered.",
-            "A server that has lost its leader may close its clients' connections: those are counted, and the",
-            "writes whose outcome is not known then; the clients connect again at once.",
+            "Four clients, two on each follower, write every two milliseconds without waiting for responses.",
+            "The outage lasts from the signal until the first later write is acknowledged. A server without a",
+            "leader may close client connections; the clients reconnect immediately, and the closed connections",
+            "and the writes with an unknown outcome are counted.",
             ""
         })
 final class FailoverCommand extends MeasuringCommand {
@@ -39,27 +39,27 @@ final class FailoverCommand extends MeasuringCommand {
             names = "--kills",
             defaultValue = "20",
             paramLabel = "N",
-            description = "How often the leader gets SIGKILL. Default: ${DEFAULT-VALUE}.")
+            description = "Number of times to kill the leader with SIGKILL. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
     @Option(
             names = "--freezes",
             defaultValue = "5",
             paramLabel = "N",
-            description = "How often it gets SIGSTOP, and SIGCONT later. Default: ${DEFAULT-VALUE}.")
+            description = "Number of times to pause the leader with SIGSTOP. Default: ${DEFAULT-VALUE}.")
     private int freezes;
 
     @Option(
             names = "--of",
             split = ",",
             paramLabel = "KIND",
-            description = "latchkey, zookeeper, or both with a comma between. Default: latchkey.")
+            description = "Comma-separated products to measure: latchkey, zookeeper. Default: latchkey.")
     private List<String> kinds = List.of("latchkey");
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where servers keep their data. Default: the folder for temporary files.")
+            description = "Data directory of the servers. Default: the temporary directory.")
     private @Nullable Path dir;
 
     @Override
@@ -70,13 +70,16 @@ final class FailoverCommand extends MeasuringCommand {
 
     @Override
     void checkOptions() {
-        check(kills >= 0 && freezes >= 0 && kills + freezes > 0, "there is nothing to do");
-        check(KINDS.containsAll(kinds), "--of is latchkey or zookeeper, not " + String.join(",", kinds));
+        check(
+                kills >= 0 && freezes >= 0 && kills + freezes > 0,
+                "--kills and --freezes must not be negative, and one of them must be positive");
+        check(KINDS.containsAll(kinds), "--of must be latchkey or zookeeper, but is " + String.join(",", kinds));
     }
 
     @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        System.out.println("| servers | leader | times | median ms | least | most | connections lost | writes lost |");
+        System.out.println(
+                "| servers | leader | times | median ms | min ms | max ms | connections lost | unknown outcomes |");
         System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (String kind : kinds) {
             try (BenchEnsemble ensemble = start(kind, launcher)) {
@@ -147,7 +150,6 @@ final class FailoverCommand extends MeasuringCommand {
     static final class Failover {
         private static final int WRITERS_PER_SERVER = 2;
         private static final long SETTLE_MS = 500;
-        private static final int POLLS_MAX = 100;
         private static final long RESPONSE_TIMEOUT_SECONDS = 60;
 
         /** The fault injected into the leader. */
@@ -186,7 +188,7 @@ final class FailoverCommand extends MeasuringCommand {
         }
 
         private Outage injectFault(Fault fault) throws IOException, InterruptedException {
-            ServerProcess leader = leader();
+            ServerProcess leader = ensemble.awaitLeader();
             List<SteadyWriter> writers = new ArrayList<>();
             try {
                 for (ServerProcess server : ensemble.processes()) {
@@ -217,26 +219,6 @@ final class FailoverCommand extends MeasuringCommand {
             }
         }
 
-        /**
-         * Waits until there is exactly one leader and returns it. A thawed server may briefly believe that it still
-         * leads.
-         */
-        private ServerProcess leader() throws IOException, InterruptedException {
-            ServerProcess before = null;
-            for (int i = 0; i < POLLS_MAX; i++) {
-                List<ServerProcess> leaders = ensemble.processes().stream()
-                        .filter(server -> server.mode().equals("leader"))
-                        .toList();
-                ServerProcess now = leaders.size() == 1 ? leaders.get(0) : null;
-                if (now != null && now == before) {
-                    return now;
-                }
-                before = now;
-                TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
-            }
-            throw new IOException(ensemble.describe() + " has no leader");
-        }
-
         private static void apply(ServerProcess leader, Fault fault) throws IOException, InterruptedException {
             switch (fault) {
                 case KILLED -> leader.kill();
@@ -258,7 +240,7 @@ final class FailoverCommand extends MeasuringCommand {
             try {
                 return future.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (TimeoutException e) {
-                throw new IOException("no write was answered for " + RESPONSE_TIMEOUT_SECONDS + " s", e);
+                throw new IOException("no write was acknowledged for " + RESPONSE_TIMEOUT_SECONDS + " s", e);
             } catch (ExecutionException e) {
                 throw new IllegalStateException(e);
             }
@@ -373,7 +355,7 @@ final class FailoverCommand extends MeasuringCommand {
 
             @Override
             public void onEvent(BenchConnection connection) throws IOException {
-                throw new IOException("an event, though nothing is watched");
+                throw new IOException("received an unexpected event");
             }
 
             @Override

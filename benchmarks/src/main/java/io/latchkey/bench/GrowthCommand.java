@@ -16,9 +16,8 @@ import picocli.CommandLine.Parameters;
 /** Measures write cost and memory usage as one dimension of the data grows tenfold. */
 @Command(
         name = "growth",
-        description =
-                "Measures what a write costs one server, and how much memory it needs, when there are ten times as"
-                        + " many znodes, children, watches, keys or waiters, and ten times as many again.")
+        description = "Measures one server's CPU time per write and its memory, while the number of znodes, children,"
+                + " watches, keys or waiters grows in steps of a factor of ten.")
 final class GrowthCommand extends MeasuringCommand {
     private static final double MICROS = 1e6;
     private static final double MIB = 1 << 20;
@@ -27,21 +26,22 @@ final class GrowthCommand extends MeasuringCommand {
             arity = "0..*",
             paramLabel = "WHAT",
             converter = DimensionConverter.class,
-            description = "znodes, children, watches, keys or waiters; without it, all of them.")
+            description = "znodes, children, watches, keys or waiters. Default: all.")
     private List<GrowthDimension> which = List.of(GrowthDimension.values());
 
     @Option(
             names = "--most",
             defaultValue = "10000000",
             paramLabel = "N",
-            description = "Leave out greater sizes. Default: ${DEFAULT-VALUE}, which takes some minutes and 6 GB.")
+            description =
+                    "The largest size to measure. Default: ${DEFAULT-VALUE}, which takes several minutes and 6 GB.")
     private int most;
 
     @Option(
             names = "--seconds",
             defaultValue = "3",
             paramLabel = "S",
-            description = "How long to measure each size. Default: ${DEFAULT-VALUE}.")
+            description = "Measured seconds per size. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
@@ -61,7 +61,7 @@ final class GrowthCommand extends MeasuringCommand {
 
     @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        System.out.println("\n| what | how many | writes/s | server CPU us a write | live heap MB |");
+        System.out.println("\n| dimension | count | writes/s | server CPU us/write | live heap MB |");
         System.out.println("| --- | ---: | ---: | ---: | ---: |");
         for (GrowthDimension growing : which) {
             for (int size : growing.sizes()) {

@@ -83,7 +83,7 @@ abstract class LoadGenerator implements AutoCloseable {
         long deadline = System.nanoTime() + RESPONSE_TIMEOUT_NANOS;
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new IOException(name + ": " + what + " did not come within 30 s");
+                throw new IOException(name + ": timed out after 30 s waiting for " + what);
             }
             poll(10);
         }

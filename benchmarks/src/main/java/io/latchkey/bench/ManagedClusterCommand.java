@@ -16,21 +16,21 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
             names = "--nodes",
             defaultValue = "3",
             paramLabel = "N",
-            description = "Servers. Default: ${DEFAULT-VALUE}.")
+            description = "Number of servers. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(
             names = "--znodes",
             defaultValue = "1000000",
             paramLabel = "N",
-            description = "Znodes to make first. Default: ${DEFAULT-VALUE}.")
+            description = "Number of znodes to create first. Default: ${DEFAULT-VALUE}.")
     private int znodes;
 
     @Option(
             names = "--size",
             defaultValue = "100",
             paramLabel = "BYTES",
-            description = "Data of each, which can't be compressed. Default: ${DEFAULT-VALUE}.")
+            description = "Bytes of incompressible data per znode. Default: ${DEFAULT-VALUE}.")
     private int size;
 
     /** Runs the measurement and prints the results. */
@@ -49,7 +49,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
 
     @Override
     final void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        System.err.println("starting servers below " + launcher.dir() + " ...");
+        System.err.println("starting servers in " + launcher.dir() + " ...");
         try (BenchEnsemble ensemble = launcher.startReady(nodes, flags())) {
             populate(ensemble);
             awaitSnapshots(ensemble);
@@ -114,7 +114,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
 
         @Override
         public String name() {
-            return "making %,d znodes of %d B".formatted(count, size);
+            return "creating %,d znodes of %d B".formatted(count, size);
         }
 
         @Override

@@ -119,7 +119,7 @@ final class NacosCommand extends MeasuringCommand {
     private Pushes push(ConfigUser.Factory kind, BenchEnsemble servers, Path javaHome) throws Exception {
         System.err.println("pushing to subscribers of " + servers.name() + " ...");
         try (ConfigRun run = new ConfigRun(kind, servers)) {
-            MeasurementSeries series = run.pushes(subscribers, options.warmUpSeconds(), options.rounds());
+            MeasurementSeries series = run.pusher(subscribers).run(options.warmUpSeconds(), options.rounds());
             return new Pushes(series, servers.residentBytes(), servers.liveHeapBytes(javaHome));
         }
     }

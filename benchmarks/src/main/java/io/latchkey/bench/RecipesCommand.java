@@ -57,7 +57,7 @@ final class RecipesCommand extends MeasuringCommand {
             names = "--rounds",
             defaultValue = "9",
             paramLabel = "N",
-            description = "Slices per line and kind. Default: ${DEFAULT-VALUE}.")
+            description = "Measured rounds per workload. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -65,8 +65,8 @@ final class RecipesCommand extends MeasuringCommand {
             defaultValue = "90",
             paramLabel = "S",
             description = {
-                "Time that each kind runs before a line is measured, in slices too, at most 600:",
-                "servers that have just started spend more on compiling than on locks.",
+                "Seconds of unmeasured load on each target before each workload, at most 600.",
+                "New servers spend more CPU time on JIT compilation than on locks.",
                 "Default: ${DEFAULT-VALUE}."
             })
     private double warmUp;
@@ -76,13 +76,13 @@ final class RecipesCommand extends MeasuringCommand {
             defaultValue = "1",
             paramLabel = "S",
             description =
-                    "Measured time of a slice, at most 20; half of it more to warm up. Default: ${DEFAULT-VALUE}.")
+                    "Measured seconds per slice, at most 20, after a warm-up of half of that. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where servers keep their data. Default: the folder for temporary files.")
+            description = "Data directory of the servers. Default: the temporary directory.")
     private @Nullable Path dir;
 
     @Option(
@@ -101,10 +101,10 @@ final class RecipesCommand extends MeasuringCommand {
 
     @Override
     void checkOptions() {
-        check(rounds >= 1 && rounds <= 1_000, "--rounds is 1 to 1000, not " + rounds);
-        check(seconds >= 0.1 && seconds <= 20, "--seconds is 0.1 to 20, not " + seconds);
-        check(warmUp >= 0 && warmUp <= 600, "--warm-up is 0 to 600, not " + warmUp);
-        check(otherJar == null || Files.isReadable(otherJar), "--against " + otherJar + " can't be read");
+        check(rounds >= 1 && rounds <= 1_000, "--rounds must be between 1 and 1000, but is " + rounds);
+        check(seconds >= 0.1 && seconds <= 20, "--seconds must be between 0.1 and 20, but is " + seconds);
+        check(warmUp >= 0 && warmUp <= 600, "--warm-up must be between 0 and 600, but is " + warmUp);
+        check(otherJar == null || Files.isReadable(otherJar), "--against " + otherJar + " is not readable");
     }
 
     @Override
@@ -112,7 +112,7 @@ final class RecipesCommand extends MeasuringCommand {
         try (BenchEnsemble a = launcher.start("latchkey", "A", SERVERS);
                 BenchEnsemble b = other(launcher)) {
             System.out.printf(
-                    "ratios are A / B, with quartiles; %d slices of %.1f s in turns, after %.0f s of each%n%n",
+                    "ratios are A / B, with quartiles; %d alternating slices of %.1f s, after a warm-up of %.0f s%n%n",
                     rounds, seconds, warmUp);
             System.out.println("| | A per s | B per s | **ratio** | A p50 us | B p50 us | **p50 ratio** | A CPU s/1,000"
                     + " | B CPU s/1,000 | **CPU ratio** |");
@@ -122,7 +122,7 @@ final class RecipesCommand extends MeasuringCommand {
                 users("cycles, 16 clients", a, b, 16, false);
             }
             if (isWanted(Scenario.HANDOVERS)) {
-                users("hand-overs, 32 clients", a, b, CONTENDERS, true);
+                users("handoffs, 32 clients", a, b, CONTENDERS, true);
             }
             if (isWanted(Scenario.WAITERS)) {
                 waiters(a);
@@ -164,7 +164,7 @@ final class RecipesCommand extends MeasuringCommand {
         try (WaiterRun many = new WaiterRun(a, MANY_WAITERS);
                 WaiterRun few = new WaiterRun(a, FEW_WAITERS)) {
             compare(
-                    "hand-overs, A: 10,000 waiters, B: Latchkey too, 10 waiters",
+                    "handoffs, A: 10,000 waiters, B: Latchkey too, 10 waiters",
                     (warmUp, measured) -> many.run(warmUp, measured, a::cpuSeconds),
                     (warmUp, measured) -> few.run(warmUp, measured, a::cpuSeconds));
         }
@@ -203,10 +203,11 @@ final class RecipesCommand extends MeasuringCommand {
             long before = server.zxid();
             for (int i = 0; i < REFUSALS; i++) {
                 if (other.tryAcquire()) {
-                    throw new IOException("a held lock was given away");
+                    throw new IOException("a second client acquired a held lock");
                 }
             }
-            System.out.printf("%s: %d refused tries made %d transactions%n", name, REFUSALS, server.zxid() - before);
+            System.out.printf(
+                    "%s: %d failed attempts caused %d transactions%n", name, REFUSALS, server.zxid() - before);
             holder.release();
         }
     }
@@ -235,7 +236,7 @@ final class RecipesCommand extends MeasuringCommand {
             }
             int waiting = lock.inspect().size() - 1; // Ordered after all their requests.
             if (waiting < waiters) {
-                throw new IOException("only " + waiting + " of " + waiters + " stand in the queue");
+                throw new IOException("only " + waiting + " of " + waiters + " clients are waiting");
             }
             kept = first;
             paused = true;

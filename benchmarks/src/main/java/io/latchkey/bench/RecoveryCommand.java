@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 /** Measures how long servers with a large data set take to serve again after kill -9, including JVM startup. */
 @Command(
         name = "recovery",
-        description = "Measures the restart of servers after kill -9: from the start of the process, or of all, until"
-                + " the last of them serves.")
+        description = "Measures the time until one server or all servers are serving again after kill -9.")
 final class RecoveryCommand extends ManagedClusterCommand {
     @Option(
             names = "--rounds",
@@ -28,8 +27,8 @@ final class RecoveryCommand extends ManagedClusterCommand {
 
     @Override
     void measure(BenchEnsemble ensemble) throws IOException, InterruptedException {
-        System.out.println(described() + ", killed with -9 and started again; seconds until all serve\n");
-        System.out.println("| restarted | median s | worst s | CPU s of each |");
+        System.out.println(described() + ", restarted after kill -9; seconds until all are serving\n");
+        System.out.println("| restarted | median s | worst s | CPU s per server |");
         System.out.println("| --- | ---: | ---: | ---: |");
         List<ServerProcess> all = ensemble.processes();
         if (nodes() > 1) {

@@ -78,7 +78,7 @@ final class ServerProcess {
     long zxid() throws IOException {
         String text = statusValue(ZXID);
         if (text.isEmpty()) {
-            throw new IOException("the server at " + address + " does not serve");
+            throw new IOException("the server at " + address + " is not serving");
         }
         return Long.decode(text);
     }
@@ -127,11 +127,20 @@ final class ServerProcess {
 
     /** Returns the resident set size, including mapped files. Requires Linux. */
     double residentBytes() throws IOException {
-        String line = Files.readAllLines(Path.of("/proc/" + pid() + "/status")).stream()
-                .filter(each -> each.startsWith("VmRSS:"))
+        return 1024 * procValue("status", "VmRSS:");
+    }
+
+    /** Returns the bytes that the process has written to storage, or NaN if the kernel does not report them. */
+    double writtenBytes() throws IOException {
+        return Files.exists(Path.of("/proc/self/io")) ? procValue("io", "write_bytes:") : Double.NaN;
+    }
+
+    private double procValue(String file, String name) throws IOException {
+        String line = Files.readAllLines(Path.of("/proc/" + pid(), file)).stream()
+                .filter(each -> each.startsWith(name))
                 .findFirst()
                 .orElseThrow(() -> new IOException("server process " + pid() + " has exited"));
-        return 1024 * Double.parseDouble(line.replaceAll("\\D", ""));
+        return Double.parseDouble(line.replaceAll("\\D", ""));
     }
 
     /** Returns the live heap after a garbage collection, as reported by jcmd. */

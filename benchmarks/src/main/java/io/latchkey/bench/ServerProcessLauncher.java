@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Starts server processes under equal conditions. Latchkey and ZooKeeper use the same JVM, heap, garbage collector and
@@ -29,14 +30,17 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     /** The heap and garbage collector of every server, overriding the options file. */
     static final List<String> COMMON_JVM_OPTIONS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
 
-    /** Restores the JVM's default for ZooKeeper, because the options file tunes the compiler for Latchkey's code. */
-    private static final String DEFAULT_INLINING = "-XX:FreqInlineSize=325";
+    /** The options that tune the JIT compiler for Latchkey's code, and would be unfair to ZooKeeper. */
+    private static final Pattern COMPILER_TUNING = Pattern.compile("-XX:(Tier\\d|FreqInlineSize).*");
 
     private static final String LATCHKEY = "latchkey";
     /** Latchkey with its HTTP port, which is required to create users. */
     private static final String WITH_HTTP = "latchkey-with-http";
     /** Latchkey with a user, so that every request is authorized. */
     private static final String WITH_USERS = "latchkey-with-users";
+
+    /** Latchkey with epoll and ordinary file writes, as in most containers. */
+    private static final String WITHOUT_IO_URING = "latchkey-without-io-uring";
 
     private static final String ZOOKEEPER = "zookeeper";
     static final String ETCD = "etcd";
@@ -64,7 +68,8 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
 
     /** Returns whether the target name denotes servers that this tool starts. */
     static boolean starts(String target) {
-        return List.of(LATCHKEY, WITH_HTTP, WITH_USERS, ZOOKEEPER, ETCD, REDIS).contains(target);
+        return List.of(LATCHKEY, WITH_HTTP, WITH_USERS, WITHOUT_IO_URING, ZOOKEEPER, ETCD, REDIS)
+                .contains(target);
     }
 
     /** Returns the suites that the target supports. */
@@ -99,9 +104,8 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             return start(kind, RedisServers.FSYNC_ALWAYS, side, nodes);
         }
         List<String> command = kind.equals(ZOOKEEPER)
-                ? jvm(DEFAULT_INLINING, "-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
-                : jvm(server(kind.equals(LATCHKEY) ? List.of() : FirstUser.FLAGS)
-                        .toArray(String[]::new));
+                ? withoutCompilerTuning().jvm("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
+                : jvm(server(flagsOf(kind)).toArray(String[]::new));
         BenchEnsemble servers = start(kind, new ZooServers(command, timing), side, nodes);
         if (!kind.equals(WITH_USERS)) {
             return servers;
@@ -113,6 +117,26 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
             servers.close();
             throw e;
         }
+    }
+
+    private static List<String> flagsOf(String kind) {
+        return switch (kind) {
+            case WITH_HTTP, WITH_USERS -> FirstUser.FLAGS;
+            case WITHOUT_IO_URING -> List.of("--engine-io-uring", "false");
+            default -> List.of();
+        };
+    }
+
+    /** Returns a copy whose servers use the JVM's default compiler settings. */
+    ServerProcessLauncher withoutCompilerTuning() throws IOException {
+        if (!Files.isReadable(jvmOptions)) {
+            return this;
+        }
+        List<String> kept = Files.readAllLines(jvmOptions).stream()
+                .filter(COMPILER_TUNING.asMatchPredicate().negate())
+                .toList();
+        Path options = Files.write(dir.resolve("untuned.options"), kept);
+        return new ServerProcessLauncher(javaHome, classPath, jar, options, etcd, dir);
     }
 
     /** Starts servers of any kind in the subdirectory {@code side}. */
@@ -174,7 +198,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
 
     private Path checkedJar() throws IOException {
         if (!Files.isReadable(jar)) {
-            throw new IOException("latchkey can't be started: " + jar + " is missing; build it with"
+            throw new IOException("cannot start Latchkey: " + jar + " is missing; build it with"
                     + " mvn -Dquick -DskipTests package");
         }
         return jar;
@@ -235,7 +259,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
                 response = client.send(request, BodyHandlers.ofString());
             }
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("no user could be made: " + response.body());
+                throw new IOException("cannot create a user: " + response.body());
             }
         }
     }

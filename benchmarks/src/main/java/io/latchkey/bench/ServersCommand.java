@@ -11,7 +11,7 @@ abstract class ServersCommand extends MeasuringCommand {
             split = ",",
             defaultValue = "latchkey,zookeeper",
             paramLabel = "KIND",
-            description = "Whose servers. Default: ${DEFAULT-VALUE}.")
+            description = "Comma-separated products to measure: latchkey, zookeeper. Default: ${DEFAULT-VALUE}.")
     private List<String> kinds = List.of();
 
     /** Returns the first two lines of the table. */
@@ -32,7 +32,7 @@ abstract class ServersCommand extends MeasuringCommand {
     void checkOptions() {
         check(
                 FailoverCommand.KINDS.containsAll(kinds),
-                "--of is latchkey or zookeeper, not " + String.join(",", kinds));
+                "--of must be latchkey or zookeeper, but is " + String.join(",", kinds));
     }
 
     @Override

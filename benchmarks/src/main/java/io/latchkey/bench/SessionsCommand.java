@@ -37,27 +37,28 @@ final class SessionsCommand extends ServersCommand {
             names = "--count",
             defaultValue = "50000",
             paramLabel = "N",
-            description = "Sessions. Each server has a third of them, and needs as many open files (ulimit -n)."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of sessions. Each server has a third of them, and needs as many file descriptors (ulimit -n)."
+                            + " Default: ${DEFAULT-VALUE}.")
     private int count;
 
     @Option(
             names = "--seconds",
             defaultValue = "20",
             paramLabel = "S",
-            description = "How long they are idle. Default: ${DEFAULT-VALUE}.")
+            description = "Seconds that the sessions stay idle. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
     @Override
     void checkOptions() {
         super.checkOptions();
-        check(count >= NODES, "--count is at least " + NODES + ", not " + count);
-        check(seconds >= 1, "--seconds is at least 1, not " + seconds);
+        check(count >= NODES, "--count must be at least " + NODES + ", but is " + count);
+        check(seconds >= 1, "--seconds must be at least 1, but is " + seconds);
     }
 
     @Override
     String tableHeader() {
-        return "| 3 servers | sessions | opened/s | server CPU us to open | heap KB of each | cores while idle |\n"
+        return "| 3 servers | sessions | opened/s | server CPU us to open | heap KB per session | cores while idle |\n"
                 + "| --- | ---: | ---: | ---: | ---: | ---: |";
     }
 
@@ -159,7 +160,7 @@ final class SessionsCommand extends ServersCommand {
         private void await(String word) throws IOException {
             String said = words.readLine();
             if (!word.equals(said)) {
-                throw new IOException("the process that holds sessions has ended; it says why above");
+                throw new IOException("the client process exited; see its error above");
             }
         }
 

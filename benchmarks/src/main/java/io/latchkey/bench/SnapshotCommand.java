@@ -9,10 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures the write slowdown while a server writes a large snapshot. */
-@Command(
-        name = "snapshot",
-        description =
-                "Measures how long writes take while a server writes a snapshot, and while none does, in one run.")
+@Command(name = "snapshot", description = "Compares write latency during snapshots with write latency between them.")
 final class SnapshotCommand extends ManagedClusterCommand {
     private static final long POLL_INTERVAL_NANOS = 5_000_000;
     private static final double SLICE_SECONDS = 1;
@@ -21,14 +18,14 @@ final class SnapshotCommand extends ManagedClusterCommand {
             names = "--seconds",
             defaultValue = "60",
             paramLabel = "S",
-            description = "How long to measure. Default: ${DEFAULT-VALUE}.")
+            description = "Measured seconds. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
     @Option(
             names = "--clients",
             defaultValue = "4",
             paramLabel = "N",
-            description = "Clients that write, each waiting for its answer. Default: ${DEFAULT-VALUE}.")
+            description = "Number of clients, each with one write in flight. Default: ${DEFAULT-VALUE}.")
     private int clients;
 
     @Option(
@@ -54,10 +51,10 @@ final class SnapshotCommand extends ManagedClusterCommand {
             }
         }
         System.out.printf("%s; %s for %d s%n%n", described(), writes.name(), seconds);
-        System.out.println("| while | writes | p50 us | p99 us | p99.9 us |");
+        System.out.println("| period | writes | p50 us | p99 us | p99.9 us |");
         System.out.println("| --- | ---: | ---: | ---: | ---: |");
-        print("no snapshot is written", writes.without);
-        print("a server writes one", writes.with);
+        print("between snapshots", writes.without);
+        print("during a snapshot", writes.with);
         System.out.printf(
                 Locale.ROOT,
                 "%n%d snapshots; write p99 with a snapshot is %.2f times that without%n",

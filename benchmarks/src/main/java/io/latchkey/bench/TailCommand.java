@@ -39,7 +39,7 @@ final class TailCommand extends ServersCommand {
             names = "--seconds",
             defaultValue = "10",
             paramLabel = "S",
-            description = "How long to measure, after six times as long without. Default: ${DEFAULT-VALUE}.")
+            description = "Measured seconds, after a warm-up of six times as long. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     /** An interval on the system-wide monotonic clock. */
@@ -110,13 +110,13 @@ final class TailCommand extends ServersCommand {
     @Override
     void checkOptions() {
         super.checkOptions();
-        check(nodes == 1 || nodes == 3, "--nodes is 1 or 3, not " + nodes);
-        check(seconds > 0, "--seconds is more than 0, not " + seconds);
+        check(nodes == 1 || nodes == 3, "--nodes must be 1 or 3, but is " + nodes);
+        check(seconds > 0, "--seconds must be positive, but is " + seconds);
     }
 
     @Override
     String tableHeader() {
-        return "| servers | p50 us | p99 us | p99.9 us | slowest: in a pause | no processor free | both | neither |\n"
+        return "| servers | p50 us | p99 us | p99.9 us | slowest: in a pause | no idle CPU | both | neither |\n"
                 + "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |";
     }
 

@@ -115,7 +115,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
         response = null;
         pollUntil(() -> response != null, "an answer");
         if (response == null) {
-            throw new IllegalStateException("waited for an answer and has none");
+            throw new IllegalStateException("no response after waiting for one");
         }
         return response;
     }
@@ -135,7 +135,7 @@ final class ZkLoadGenerator extends LoadGenerator implements BenchConnection.Lis
             throws IOException {
         if (error != 0 && !mayFail) {
             throw new IOException(
-                    workload.name() + ": the server answered " + error + " " + KeeperException.Code.get(error));
+                    workload.name() + ": the server returned error " + error + " " + KeeperException.Code.get(error));
         }
         if (request.tag() == CALL) {
             response = ByteBuffer.allocate(body.remaining()).put(body).flip();

@@ -31,26 +31,26 @@ class BenchMainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-                    writes                                     | give --target or --versus-zookeeper
-                    --target a:1                               | name a suite: reads, mixed
+                    writes                                     | --target or --versus-zookeeper is required
+                    --target a:1                               | a suite is required: reads, mixed
                     --target a:1 sings                         | unknown suite 'sings'
                     --target a writes                          | 'a' is not HOST:PORT
                     --target a:70000 writes                    | 'a:70000' is not HOST:PORT
                     --target a:1,,b:2 writes                   | '' is not HOST:PORT
-                    --versus-zookeeper --target a:1 writes     | names both targets already
-                    --versus-zookeeper --nodes 2 writes        | --nodes is 1, 3 or 1,3, not 2
-                    --target a:1 --rounds 0 writes             | --rounds is 1 to 1000, not 0
-                    --target a:1 --seconds 60 writes           | --seconds is 0.1 to 10, not 60
+                    --versus-zookeeper --target a:1 writes     | cannot be combined with --target
+                    --versus-zookeeper --nodes 2 writes        | --nodes must be 1, 3 or 1,3, but is 2
+                    --target a:1 --rounds 0 writes             | --rounds must be between 1 and 1000, but is 0
+                    --target a:1 --seconds 60 writes           | --seconds must be between 0.1 and 10, but is 60
                     --target latchkey --dir /no/where writes   | --dir /no/where is not a directory
-                    allocation --of etcd                       | --of is latchkey or zookeeper, not etcd
-                    allocation --nodes 2                       | --nodes is 1 or 3, not 2
-                    failover --kills 0 --freezes 0             | there is nothing to do
-                    failover --of etcd                         | --of is latchkey or zookeeper, not etcd
-                    sessions --count 0                         | --count is at least 3, not 0
-                    sessions --seconds 0                       | --seconds is at least 1, not 0
-                    sessions --of etcd                         | --of is latchkey or zookeeper, not etcd
-                    tail --nodes 5                             | --nodes is 1 or 3, not 5
-                    --target redis --nodes 3 waiting           | redis is one server: --nodes 1
+                    allocation --of etcd                       | --of must be latchkey or zookeeper, but is etcd
+                    allocation --nodes 2                       | --nodes must be 1 or 3, but is 2
+                    failover --kills 0 --freezes 0             | one of them must be positive
+                    failover --of etcd                         | --of must be latchkey or zookeeper, but is etcd
+                    sessions --count 0                         | --count must be at least 3, but is 0
+                    sessions --seconds 0                       | --seconds must be at least 1, but is 0
+                    sessions --of etcd                         | --of must be latchkey or zookeeper, but is etcd
+                    tail --nodes 5                             | --nodes must be 1 or 3, but is 5
+                    --target redis --nodes 3 waiting           | with redis, --nodes must be 1
                     failover --dir /no/where                   | --dir /no/where is not a directory
                     --target etcd writes delivery              | with etcd, the only suites are: delivery, waiting
                     --target a:1 --against etcd all            | with etcd, the only suites are: delivery, waiting
@@ -60,6 +60,7 @@ class BenchMainTest {
                     compare                                    | Missing required parameter: 'COMMIT'
                     nacos /no/where                            | must be an unpacked Nacos 3 distribution
                     nacos /no/where --nodes 2                  | --nodes must be 1 or 3, but is 2
+                    push --rounds 0                            | --rounds must be between 1 and 1000, but is 0
                     redisson --warm-up -1                      | --warm-up must be between 0 and 600
                     --no-such-option writes                    | Unknown option
                     """)
@@ -81,13 +82,13 @@ class BenchMainTest {
     @Test
     void a_server_that_is_not_there_gets_one_line() {
         assertThat(run("--target", "127.0.0.1:1", "reads")).isEqualTo(1);
-        assertThat(err.toString()).startsWith("latchkey-bench: can't connect to");
+        assertThat(err.toString()).startsWith("latchkey-bench: cannot connect to");
     }
 
     @Test
     void it_is_told_how_to_get_etcd() {
         assertThat(run("--target", "etcd", "--etcd", "/no/etcd", "delivery")).isEqualTo(1);
-        assertThat(err.toString()).contains("'/no/etcd' can't be run", "apt-get install etcd-server", "--etcd FILE");
+        assertThat(err.toString()).contains("cannot run '/no/etcd'", "apt-get install etcd-server", "--etcd FILE");
     }
 
     @Test

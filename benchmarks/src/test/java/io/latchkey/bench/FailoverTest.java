@@ -2,21 +2,20 @@ package io.latchkey.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against three real Apache ZooKeepers: what is measured can be measured of both kinds. */
+/** Runs the benchmarks that kill servers against three Apache ZooKeeper servers. */
 class FailoverTest {
     @TempDir
     Path dir;
 
     @Test
-    void a_leader_is_killed_and_frozen_and_all_serve_afterwards() throws IOException, InterruptedException {
-        // none of them runs long enough for Java's optimizing compiler to pay
+    void a_leader_is_killed_and_frozen_and_all_serve_afterwards() throws Exception {
+        // The servers do not run long enough to benefit from C2.
         Path options = Files.writeString(dir.resolve("options"), "-XX:TieredStopAtLevel=1");
         ServerProcessLauncher launcher = new ServerProcessLauncher(
                 Path.of(System.getProperty("java.home")),
@@ -32,12 +31,23 @@ class FailoverTest {
             assertThat(killed)
                     .singleElement()
                     .satisfies(outage -> assertThat(outage.millis()).isGreaterThanOrEqualTo(1));
-            // its silence must be noticed first
+            // The followers must first time out.
             assertThat(frozen)
                     .singleElement()
                     .satisfies(outage -> assertThat(outage.millis()).isGreaterThanOrEqualTo(500));
             ensemble.awaitServing(); // fails if one of them never does
             assertThat(ensemble.processes()).hasSize(3).allMatch(ServerProcess::isAlive);
+
+            List<Long> pids = pids(ensemble);
+            assertThat(PushCommand.afterKills(ensemble, 2).slices()).hasSize(2);
+            assertThat(pids(ensemble))
+                    .as("the subscriber moves to the other follower, so both are killed and only the leader remains")
+                    .filteredOn(pids::contains)
+                    .hasSize(1);
         }
+    }
+
+    private static List<Long> pids(BenchEnsemble ensemble) {
+        return ensemble.processes().stream().map(ServerProcess::pid).toList();
     }
 }

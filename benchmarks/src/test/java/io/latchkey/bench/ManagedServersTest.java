@@ -102,7 +102,7 @@ class ManagedServersTest {
             }
         };
         try (ConfigRun run = new ConfigRun(counting, zookeeper)) {
-            assertThat(run.pushes(5, 0, 3).slices()).hasSize(3);
+            assertThat(run.pusher(5).run(0, 3).slices()).hasSize(3);
         }
         assertThat(received).hasValue(15);
         deleteTree("/config");
@@ -208,8 +208,18 @@ class ManagedServersTest {
         ServerProcessLauncher broken = new ServerProcessLauncher(launcher.javaHome(), "", jar, options, "etcd", dir);
         assertThatThrownBy(() -> broken.start("latchkey", "B", 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("latchkey does not serve")
+                .hasMessageContaining("latchkey is not serving")
                 .hasMessageContaining("server.log");
+    }
+
+    @Test
+    void zookeeper_gets_the_shipped_options_without_the_compiler_tuning() throws IOException {
+        Path shipped = Path.of("../distribution/conf/jvm.options");
+        ServerProcessLauncher tuned = launcher.with(new Build(launcher.jar(), shipped));
+        assertThat(Files.readString(shipped)).contains("-XX:Tier3", "-XX:FreqInlineSize");
+        assertThat(Files.readString(tuned.withoutCompilerTuning().jvmOptions()))
+                .contains("-XX:MaxGCPauseMillis")
+                .doesNotContain("-XX:Tier", "-XX:FreqInlineSize");
     }
 
     private static String address() {
