@@ -33,8 +33,7 @@ final class GrowthCommand extends MeasuringCommand {
             names = "--most",
             defaultValue = "10000000",
             paramLabel = "N",
-            description =
-                    "The largest size to measure. Default: ${DEFAULT-VALUE}, which takes several minutes and 6 GB.")
+            description = "The largest size to measure. Default: ${DEFAULT-VALUE}, which takes several minutes.")
     private int most;
 
     @Option(
@@ -46,9 +45,9 @@ final class GrowthCommand extends MeasuringCommand {
 
     @Option(
             names = "--heap",
-            defaultValue = "6g",
+            defaultValue = "10g",
             paramLabel = "SIZE",
-            description = "The server's -Xmx. Default: ${DEFAULT-VALUE}.")
+            description = "The server's -Xmx. The data must fit in about half of it. Default: ${DEFAULT-VALUE}.")
     private String heap = "";
 
     /** Converts a name, ignoring case. */
@@ -99,13 +98,16 @@ final class GrowthCommand extends MeasuringCommand {
 
         private final GrowthDimension growing;
         private final int size;
-        private int added;
+        /** The next item of each client. Equal shares keep every client within the limits of one connection. */
+        private final int[] next;
+
         private int answered;
         private long written;
 
         GrowthWorkload(GrowthDimension growing, int size) {
             this.growing = growing;
             this.size = size;
+            this.next = IntStream.range(0, growing.clients(size)).toArray();
         }
 
         boolean isGrown() {
@@ -119,7 +121,7 @@ final class GrowthCommand extends MeasuringCommand {
 
         @Override
         public int clients() {
-            return growing.clients(size);
+            return next.length;
         }
 
         @Override
@@ -134,8 +136,9 @@ final class GrowthCommand extends MeasuringCommand {
 
         @Override
         public void issue(ZkLoadGenerator loop, BenchConnection client) {
-            if (added < size) {
-                client.send(ADD, growing.add(added++));
+            if (next[client.id] < size) {
+                client.send(ADD, growing.add(next[client.id]));
+                next[client.id] += next.length;
             } else if (isGrown() && client.id == 0) {
                 client.send(WRITE, growing.write(size, written++));
             }
@@ -192,7 +195,7 @@ final class GrowthCommand extends MeasuringCommand {
         },
 
         WATCHES("watches", 1_000, 1_000_000) {
-            /** One connection may have at most 200,000. */
+            /** One connection may have 200,000 watches, and a persistent watch counts as two. */
             @Override
             int clients(int size) {
                 return 1 + size / 100_000;
