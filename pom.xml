@@ -429,6 +429,31 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.11.2</version>
+          <executions>
+            <execution>
+              <!-- The public packages of all libraries, for the documentation site. Run by bin/docs. -->
+              <id>site</id>
+              <configuration>
+                <sourceFileIncludes>
+                  <include>io/latchkey/client/*.java</include>
+                  <include>io/latchkey/client/metrics/*.java</include>
+                  <include>io/latchkey/client/session/*.java</include>
+                  <include>io/latchkey/microprofile/*.java</include>
+                  <include>io/latchkey/spring/*.java</include>
+                  <include>io/latchkey/test/*.java</include>
+                </sourceFileIncludes>
+                <doctitle>Latchkey Java API</doctitle>
+                <windowtitle>Latchkey Java API</windowtitle>
+                <header><![CDATA[<a href="{@docRoot}/../index.html">Documentation</a>]]></header>
+                <bottom>Licensed under the Apache License 2.0.</bottom>
+                <use>false</use>
+                <doclint>none</doclint>
+                <quiet>true</quiet>
+                <notimestamp>true</notimestamp>
+                <detectOfflineLinks>false</detectOfflineLinks>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

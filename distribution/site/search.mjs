@@ -1,0 +1,39 @@
+// MiniSearch options. VitePress sends these functions to the browser as text, so they must not use outer variables.
+
+/**
+ * Splits a text into words. Chinese has no spaces, so it is split into overlapping pairs of characters. Unlike a
+ * dictionary, this gives the same terms in Node.js and in every browser.
+ *
+ * @param {string} text
+ * @param {string} [field] absent for a query
+ */
+const tokenize = (text, field) =>
+  (text.replace(/&#?\w+;/g, " ").match(/\p{sc=Han}+|[\p{sc=Latin}\p{N}]+/gu) ?? []).flatMap((run) => {
+    if (!/^\p{sc=Han}{2}/u.test(run)) return [run];
+    const pairs = Array.from(run.slice(1), (_, at) => run.slice(at, at + 2));
+    // The index also has single characters, because some are words.
+    return field ? [...pairs, ...run] : pairs;
+  });
+
+/**
+ * Drops the filler words of a question, and removes English inflections so that "locks" finds "locking".
+ *
+ * @param {string} term
+ */
+const processTerm = (term) => {
+  const word = term.toLowerCase();
+  const filler = /^(an?|and|are|be|can|do|does|for|how|i|in|is|it|my|of|on|or|should|the|to|what|when|which|why|with)$/;
+  return filler.test(word) ? null : word.replace(/(?<=[a-z]{3})(ing|ed|es|e|(?<!s)s)$/, "");
+};
+
+export const miniSearch = {
+  options: { tokenize, processTerm },
+  searchOptions: {
+    /** @type {(term: string) => number} */
+    fuzzy: (term) => (term.length > 5 ? 1 : 0),
+    /** @type {(term: string, at: number, terms: string[]) => boolean} Only the last word can be incomplete. */
+    prefix: (_term, at, terms) => at === terms.length - 1,
+    /** @type {(id: string) => number} The guides rank above the reference and the internals. */
+    boostDocument: (id) => (/\/(reference|inside|repository)\/|\/contents\.html/.test(id) ? 0.5 : 1),
+  },
+};
