@@ -162,6 +162,18 @@ http:
   #oidcAuthority: /etc/latchkey/company-ca.crt
   #oidcAuthorityPasswordFile: /etc/latchkey/company-ca.password
 
+#bootstrap:
+#  # If no user exists, the server creates this administrator and revokes anonymous access before it accepts clients.
+#  # Existing users are never changed. Store the password in a file that only the server can read.
+#  adminUser: admin
+#  adminPasswordFile: /etc/latchkey/admin.password
+
+#log:
+#  # Minimum level of log events: error, warn, info or debug.
+#  level: info
+#  # Format of the log on standard error: text, or json for one object per line.
+#  format: text
+
 # Omit this section for a single server.
 #peers:
 #  # All servers of the cluster, including this one. After the first membership change (latchkey members), the cluster

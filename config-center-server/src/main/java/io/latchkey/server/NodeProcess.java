@@ -89,11 +89,19 @@ public final class NodeProcess {
     private @Nullable Throwable runUntilStopped(Vertx vertx, NodeRun run, CompletableFuture<?> end)
             throws InterruptedException, ExecutionException {
         CompletableFuture<Void> fatal = new CompletableFuture<>();
-        String node = vertx.deployVerticle(
-                        new NodeVerticle(config, NodeEnvironment.local(), run, fatal::completeExceptionally))
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get();
+        String node;
+        try {
+            node = vertx.deployVerticle(
+                            new NodeVerticle(config, NodeEnvironment.local(), run, fatal::completeExceptionally))
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get();
+        } catch (ExecutionException e) {
+            if (fatal.isDone()) { // The engine failed while startup waited for a leader.
+                return cause(e);
+            }
+            throw e;
+        }
         started = true;
         try {
             CompletableFuture.anyOf(end, fatal).get();

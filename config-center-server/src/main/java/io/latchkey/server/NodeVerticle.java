@@ -21,6 +21,8 @@ import io.latchkey.server.http.support.HttpUsage;
 import io.latchkey.server.http.support.PortUnavailableException;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.membership.Feature;
 import io.latchkey.server.membership.FeatureLevels;
 import io.latchkey.server.membership.MemberReportedValuesFile;
 import io.latchkey.server.monitoring.ClusterEventGossip;
@@ -39,6 +41,7 @@ import io.latchkey.server.peer.VertxPeerTransport;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.rollout.RolloutDriver;
+import io.latchkey.server.security.account.AdminBootstrap;
 import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.account.SessionReaper;
 import io.latchkey.server.security.authn.PasswordChecker;
@@ -55,6 +58,7 @@ import io.latchkey.zab.runtime.engine.ReplicatedServer;
 import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.Storage;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -100,6 +104,8 @@ public final class NodeVerticle extends VerticleBase {
 
     private @Nullable IoUringDiskIo diskLoops;
     private volatile @Nullable ZabServer engine;
+    private volatile boolean portsOpen;
+    private final Promise<Throwable> engineFailure = Promise.promise();
     private final ActiveAlerts attention = new ActiveAlerts();
     private @Nullable PasswordChecker passwordChecker;
     private final DeliveryTable deliveries;
@@ -144,9 +150,11 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(ignored -> vertx.executeBlocking(this::openStorage))
                 .compose(this::checkPorts)
                 .compose(this::startPeers)
+                .compose(this::bootstrapAdmin)
                 .compose(this::startClients)
                 .compose(this::startLockWatch)
                 .compose(serving -> startHttp(serving).onSuccess(ignored -> startBackgroundTasks(serving)))
+                .onSuccess(ignored -> portsOpen = true)
                 .onSuccess(ignored ->
                         log.info("{}", components.summary(clientPort(), clientTlsPort(), httpPort(), nacosPort())))
                 .recover(problem -> stop().eventually(
@@ -177,7 +185,7 @@ public final class NodeVerticle extends VerticleBase {
     /** Returns whether the node serves clients. After startup, it must first find a leader or be elected. */
     public boolean isReady() {
         ZabServer serving = engine;
-        return clients != null && serving != null && serving.status().state().serving();
+        return portsOpen && serving != null && serving.status().state().serving();
     }
 
     private Storage openStorage() throws IOException {
@@ -258,13 +266,36 @@ public final class NodeVerticle extends VerticleBase {
                         .withDataLimit(capacity::bytesMax, new WritePriorities(components.pending))
                         .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),
                 components.writeRules(capacity, features),
-                onFatal);
+                this::onEngineFailure);
         close = made;
         engine = made;
         return vertx.executeBlocking(() -> {
             made.start();
             return made;
         });
+    }
+
+    private void onEngineFailure(Throwable problem) {
+        onFatal.accept(problem);
+        engineFailure.tryComplete(problem);
+    }
+
+    /** Runs before the client and HTTP ports open, because they require no authentication while no user exists. */
+    private Future<ZabServer> bootstrapAdmin(ZabServer engine) {
+        AdminBootstrap.Account account = config.protection().firstAdmin();
+        if (account == null) {
+            return Future.succeededFuture(engine);
+        }
+        ClusterMembers members = components.membership();
+        LocalTreeView view = LocalTreeView.attach(context, engine);
+        AdminBootstrap created = new AdminBootstrap(
+                vertx,
+                view,
+                account,
+                passwords()::hashPassword,
+                tree -> features.unsupportedReason(Feature.USERS, members.of(tree)));
+        engineFailure.future().onSuccess(created::abort);
+        return view.onThisLoop(created.run()).map(engine);
     }
 
     /** Warns about a dangerous setting, which stays in effect for the lifetime of this node. */

@@ -16,6 +16,7 @@ import io.latchkey.server.peer.EnsembleConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerCredentials;
+import io.latchkey.server.security.account.AdminBootstrap;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.authn.SaslUsers;
 import io.latchkey.server.security.oidc.OidcConfig;
@@ -73,6 +74,7 @@ public record ServerConfig(
      * @param sasl the SASL accounts of the client port, in addition to regular users
      * @param webhookProxy null if webhooks connect directly
      * @param webhookAuthority the private CAs of webhook receivers, or null
+     * @param firstAdmin the user to create if none exists, or null
      */
     public record SecurityConfig(
             ServerTls.@Nullable Config http,
@@ -81,7 +83,8 @@ public record ServerConfig(
             @Nullable OidcConfig provider,
             SaslUsers sasl,
             WebhookNetwork.@Nullable Proxy webhookProxy,
-            @Nullable KeyStoreSource webhookAuthority) {}
+            @Nullable KeyStoreSource webhookAuthority,
+            AdminBootstrap.@Nullable Account firstAdmin) {}
 
     /** A TLS port for the client protocol. */
     public record ClientPort(String address, int port, ServerTls.Config tls) {}
@@ -268,9 +271,9 @@ public record ServerConfig(
                 settings.addProblem(
                         Settings.HTTP_ADDRESS,
                         "\"" + address
-                                + "\" is reachable from other hosts, which requires TLS and a user. Start once with 127.0.0.1, create"
-                                + " the first user (latchkey users add NAME --role admin), then set http.tlsCertificate and"
-                                + " http.tlsKey. To run without TLS, set http.insecure: true");
+                                + "\" is reachable from other hosts, which requires TLS and a user: set http.tlsCertificate and"
+                                + " http.tlsKey. For the first user, set bootstrap.adminPasswordFile, or start once with 127.0.0.1"
+                                + " and run: latchkey users add NAME --role admin. To run without TLS, set http.insecure: true");
             }
         }
 

@@ -78,8 +78,15 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     }
 
     private @Nullable String read(Setting<Path> setting, Path file) {
+        String text = readUnstripped(setting, file);
+        return text == null ? null : text.strip();
+    }
+
+    /** Returns the content of a setting's file, or reports a problem and returns null. */
+    @Nullable
+    String readUnstripped(Setting<Path> setting, Path file) {
         try {
-            return Files.readString(file).strip();
+            return Files.readString(file);
         } catch (IOException e) {
             addProblem(setting, "cannot read " + file + ": " + IoErrorMessages.describe(e));
             return null;

@@ -36,7 +36,8 @@ record TlsConfigReader(SettingsValidator settings) {
                 provider(),
                 saslUsers(),
                 webhookProxy(),
-                settings.authority(Settings.HTTP_WEBHOOK_AUTHORITY));
+                settings.authority(Settings.HTTP_WEBHOOK_AUTHORITY),
+                new BootstrapConfigReader(settings).read());
     }
 
     private WebhookNetwork.@Nullable Proxy webhookProxy() {

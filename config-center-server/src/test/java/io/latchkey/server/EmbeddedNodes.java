@@ -77,13 +77,22 @@ public final class EmbeddedNodes implements AutoCloseable {
     }
 
     private void start(int id, ServerConfig config, NodeEnvironment machine) throws Exception {
+        Waiting.get(deploy(id, config, machine));
+        if (servers.isEmpty()) {
+            Waiting.until("it leads itself", node(id)::isReady);
+        }
+    }
+
+    /** Starts a server without waiting for its ports to open. */
+    CompletableFuture<?> deploy(int id, ServerConfig config) {
+        return deploy(id, config, NodeEnvironment.local());
+    }
+
+    private CompletableFuture<?> deploy(int id, ServerConfig config, NodeEnvironment machine) {
         Vertx vertx = NodeProcess.vertx(config);
         NodeVerticle verticle = new NodeVerticle(config, machine, fatal::add);
         nodes.put(id, new Node(vertx, verticle));
-        Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
-        if (servers.isEmpty()) {
-            Waiting.until("it leads itself", verticle::isReady);
-        }
+        return vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture();
     }
 
     /** What {@link #start} starts a node with. */

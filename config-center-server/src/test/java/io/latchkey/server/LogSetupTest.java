@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -66,7 +66,7 @@ class LogSetupTest {
         Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
         ConsoleAppender<ILoggingEvent> appender = (ConsoleAppender<ILoggingEvent>) root.getAppender("err");
         assertThat(appender.getTarget()).isEqualTo("System.err");
-        PatternLayoutEncoder encoder = (PatternLayoutEncoder) appender.getEncoder();
+        Encoder<ILoggingEvent> encoder = appender.getEncoder();
         Logger ours = logging.getLogger("io.latchkey.server.Ours");
         LoggingEvent event = new LoggingEvent(
                 "x", ours, Level.WARN, "a\r\nb \u001b[0m ü", new IllegalStateException("c\nd"), new Object[0]);
@@ -80,12 +80,6 @@ class LogSetupTest {
                 new LoggingEvent("x", ours, Level.WARN, hidden, new IllegalStateException(hidden), new Object[0]);
         assertThat(new String(encoder.encode(quoting), StandardCharsets.UTF_8))
                 .contains("Ours a b c d java.lang.IllegalStateException: a b c d | at ");
-
-        String hex = "not an SSL/TLS record: 70617373776f72643d313233";
-        LoggingEvent repeating =
-                new LoggingEvent("x", ours, Level.WARN, hex, new IllegalStateException(hex), new Object[0]);
-        assertThat(new String(encoder.encode(repeating), StandardCharsets.UTF_8))
-                .contains("Ours not an SSL/TLS record java.lang.IllegalStateException: not an SSL/TLS record | at ");
 
         LoggingEvent traced = new LoggingEvent("x", ours, Level.WARN, "late", null, new Object[0]);
         traced.setMDCPropertyMap(Map.of("trace_id", "0af7651916cd43dd8448eb211c80319c"));

@@ -2,6 +2,7 @@ package io.latchkey.cli.server;
 
 import io.latchkey.cli.LatchkeyCommand;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.LogSetup;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.ServerConfig;
@@ -65,6 +66,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
         try {
             ResolvedSettings settings =
                     SettingsLoader.load(arguments.file(), context.environment(), arguments.settings());
+            LogSetup.apply(settings);
             config = ServerConfig.of(settings);
             settings.notices().forEach(notice -> log().warn("{}", notice));
         } catch (ConfigException e) {

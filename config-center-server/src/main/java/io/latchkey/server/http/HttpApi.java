@@ -235,10 +235,11 @@ public final class HttpApi {
             }
             return reads.until(() -> attached.state().serving())
                     .compose(ignored -> new AccessStore().of(attached.tree()).isOpen()
-                            ? Future.failedFuture(new IOException(
-                                    "http.address " + shared.config().address()
-                                            + " is reachable from other hosts, but no user exists. Start with http.address: 127.0.0.1, create the"
-                                            + " first user (latchkey users add NAME --role admin), and restart"))
+                            ? Future.failedFuture(
+                                    new IOException(
+                                            "http.address " + shared.config().address()
+                                                    + " is reachable from other hosts, but no user exists. Set bootstrap.adminPasswordFile, or start with"
+                                                    + " http.address: 127.0.0.1, create the first user (latchkey users add NAME --role admin), and restart"))
                             : Future.succeededFuture());
         }
 

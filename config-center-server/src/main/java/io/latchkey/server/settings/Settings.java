@@ -337,6 +337,24 @@ public final class Settings {
             "CA certificates for verifying the identity provider (PEM, PKCS#12 or JKS); defaults to the JVM"
                     + " truststore");
 
+    public static final Setting<Path> BOOTSTRAP_ADMIN_PASSWORD_FILE = path(
+            "bootstrap.adminPasswordFile",
+            "file containing the first administrator's password; if no user exists, the server creates this user and"
+                    + " revokes anonymous access before it accepts clients");
+    public static final Setting<String> BOOTSTRAP_ADMIN_USER =
+            setting("bootstrap.adminUser", SettingType.text(1, 100), "admin", "name of the first administrator");
+
+    public static final Setting<String> LOG_LEVEL = setting(
+            "log.level",
+            SettingType.oneOf("error", "warn", "info", "debug"),
+            "info",
+            "minimum level of log events: error, warn, info or debug");
+    public static final Setting<String> LOG_FORMAT = setting(
+            "log.format",
+            SettingType.oneOf("text", "json"),
+            "text",
+            "log format: text, or json for one object per line");
+
     public static final Setting<SortedMap<Integer, MemberSpec>> PEERS_SERVERS = setting(
             "peers.servers",
             SettingType.servers(),
