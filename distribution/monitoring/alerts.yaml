@@ -1,4 +1,5 @@
 # Prometheus alerting rules. List this file under rule_files. Every server reports all locks, so lock rules use max().
+# bin/release points each runbook_url at the project URL and version. In a clone, read docs/run/runbook.md.
 groups:
   - name: latchkey
     rules:
@@ -10,6 +11,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydown
           summary: "{{ $labels.instance }} is down"
           description: >-
             Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays
@@ -19,6 +21,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynoleader
           summary: "{{ $labels.instance }} has no leader"
           description: >-
             Writes and lock requests are blocked until a quorum of servers is connected. Check which servers are down.
@@ -27,6 +30,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynotserving
           summary: "{{ $labels.instance }} is not serving clients"
           description: See /readyz?verbose on its HTTP port for the reason.
       - alert: LatchkeyLeaderChanges
@@ -34,6 +38,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyleaderchanges
           summary: "{{ $labels.instance }} has seen {{ $value | printf \"%.0f\" }} leader changes in 15 minutes"
           description: Check for slow disks, CPU saturation and an unstable network.
       - alert: LatchkeySlowDisk
@@ -41,6 +46,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyslowdisk
           summary: Journal fsync latency is {{ $value | humanizeDuration }} on {{ $labels.instance }}
           description: Every write waits for an fsync. Move the journal to a dedicated disk (data.logDir).
       - alert: LatchkeyDiskHangs
@@ -48,6 +54,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydiskhangs
           summary: A journal write has stalled on {{ $labels.instance }}
           description: >-
             Writes continue as long as a quorum of servers has working disks. Check the volumes of data.dir and
@@ -57,6 +64,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeybehind
           summary: "{{ $labels.instance }} has lagged behind the leader for {{ $value | humanizeDuration }}"
           description: Fault tolerance is reduced until the server catches up. Check its disk, network and CPU.
       - alert: LatchkeyWritesLost
@@ -64,6 +72,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteslost
           summary: Writes on {{ $labels.instance }} have an unknown outcome after leader changes
           description: >-
             No acknowledged write is lost, but clients received no result for these writes. Investigate the leader
@@ -73,6 +82,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydisknearlyfull
           summary: "{{ $labels.instance }} is read-only because its disk is nearly full"
           description: Free disk space. The server then accepts writes again automatically.
       - alert: LatchkeyDamagedData
@@ -82,6 +92,7 @@ groups:
             or (latchkey_repaired_transactions_total > 0 and on (job, instance) process_uptime_seconds < 86400)
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydamageddata
           summary: "{{ $labels.instance }} recovered lost or corrupt data from other servers"
           description: No data was lost, but the disk may be failing. See the server log and /readyz?verbose.
       - alert: LatchkeyAuditFile
@@ -89,6 +100,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyauditfile
           summary: "{{ $labels.instance }} cannot write its audit log file"
           description: >-
             Missing records are written later if the servers still retain them. See /readyz?verbose for the file and
@@ -98,6 +110,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyauditsyslog
           summary: "{{ $labels.instance }} cannot send its audit log to syslog"
           description: >-
             Missing records are sent later if the servers still retain them. See /readyz?verbose for the error.
@@ -106,12 +119,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywebhookfailing
           summary: "Webhook {{ $labels.webhook }} cannot deliver events"
           description: "Each event is retried for about one hour. Run 'latchkey webhooks list' for the error."
       - alert: LatchkeyWebhookEventsLost
         expr: max by (job, webhook) (increase(latchkey_webhook_lost_events_total[1h])) > 0
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywebhookeventslost
           summary: "Webhook {{ $labels.webhook }} lost events in the last hour"
           description: "Its queue was full or all attempts failed. Run 'latchkey releases NS' to see what changed."
       - alert: LatchkeyNoBackup
@@ -122,6 +137,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynobackup
           summary: No backup has been taken for two days
           description: Check the job that runs 'latchkey backup'.
       - alert: LatchkeyRefusals
@@ -129,6 +145,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyrefusals
           summary: "{{ $labels.instance }} has rejected clients {{ $value | printf \"%.0f\" }} times in 5 minutes"
           description: >-
             The server log shows which limit was reached. Raise it, or look for a client that leaks connections.
@@ -140,6 +157,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemory
           summary: Data uses {{ $value | humanizePercentage }} of the data limit
           description: Increase the heap (-Xmx) or free memory ('latchkey memory') before writes are rejected.
       - alert: LatchkeyMemoryFull
@@ -147,6 +165,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemoryfull
           summary: The data limit is reached, and writes that add data are rejected
           description: Free memory ('latchkey memory'), or increase the heap (-Xmx) with a rolling restart.
       - alert: LatchkeyFileDescriptors
@@ -154,6 +173,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyfiledescriptors
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors"
           description: >-
             The server rejects connections before it runs out. Raise LimitNOFILE in the systemd unit, or look for a
@@ -163,6 +183,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynamespacememory
           summary: >-
             Namespace {{ or $labels.config_namespace $labels.namespace }} uses {{ $value | humanizePercentage }} of
             its memory limit
@@ -172,6 +193,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyclocksdiffer
           summary: Clock skew between {{ $labels.instance }} and another server is {{ $value | humanizeDuration }}
           description: >-
             See /readyz?verbose for the other server, and synchronize the clocks. Timestamps and expiry use the
@@ -181,6 +203,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydeadlock
           summary: "{{ $value }} deadlocks block client threads"
           description: "Run 'latchkey locks --deadlocks' to list the holders and waiters."
       - alert: LatchkeyPossibleDeadlock
@@ -188,6 +211,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeypossibledeadlock
           summary: "A possible deadlock has lasted more than 5 minutes"
           description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
       - alert: LatchkeyHoldersDie
@@ -195,6 +219,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyholdersdie
           summary: Lock holders are crashing or stalling
           description: >-
             Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and
@@ -203,12 +228,14 @@ groups:
         expr: max by (job) (latchkey_rollouts_attention) > 0
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyrolloutneedsattention
           summary: "{{ $value }} rollouts were rolled back, paused or cancelled automatically"
           description: "Run 'latchkey status' to list them, and 'latchkey rollout status' for the reason."
       - alert: LatchkeyCertificateExpires
         expr: latchkey_certificate_expiry_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeycertificateexpires
           summary: >-
             The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }} ({{ $labels.port
             }}.tlsCertificate)

@@ -17,6 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: latchkey, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydown"
               summary: "b is down"
               description: "Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays available while it has a quorum."
       - {alertname: LatchkeyNotServing, eval_time: 20m}
@@ -33,6 +34,7 @@ tests:
         exp_alerts: &down
           - exp_labels: {severity: critical, job: latchkey, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydown"
               summary: "a is down"
               description: "Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays available while it has a quorum."
       - {alertname: LatchkeyDown, eval_time: 25h, exp_alerts: *down}
@@ -54,6 +56,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyfiledescriptors"
               summary: "a uses 90% of its file descriptors"
               description: "The server rejects connections before it runs out. Raise LimitNOFILE in the systemd unit, or look for a client that leaks connections."
 
@@ -68,6 +71,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyclocksdiffer"
               summary: "Clock skew between a and another server is 2h 0m 0s"
               description: "See /readyz?verbose for the other server, and synchronize the clocks. Timestamps and expiry use the leader's clock."
 
@@ -83,6 +87,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynoleader"
               summary: "a has no leader"
               description: "Writes and lock requests are blocked until a quorum of servers is connected. Check which servers are down."
       - {alertname: LatchkeyNotServing, eval_time: 13m}
@@ -91,6 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynotserving"
               summary: "a is not serving clients"
               description: "See /readyz?verbose on its HTTP port for the reason."
 
@@ -107,6 +113,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyleaderchanges"
               summary: "b has seen 15 leader changes in 15 minutes"
               description: "Check for slow disks, CPU saturation and an unstable network."
       - alertname: LatchkeyWritesLost
@@ -114,6 +121,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteslost"
               summary: "Writes on b have an unknown outcome after leader changes"
               description: "No acknowledged write is lost, but clients received no result for these writes. Investigate the leader changes."
 
@@ -134,6 +142,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyslowdisk"
               summary: "Journal fsync latency is 990.1ms on b"
               description: "Every write waits for an fsync. Move the journal to a dedicated disk (data.logDir)."
       - alertname: LatchkeyDiskNearlyFull
@@ -141,6 +150,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydisknearlyfull"
               summary: "b is read-only because its disk is nearly full"
               description: "Free disk space. The server then accepts writes again automatically."
 
@@ -160,6 +170,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydiskhangs"
               summary: "A journal write has stalled on a"
               description: "Writes continue as long as a quorum of servers has working disks. Check the volumes of data.dir and data.logDir."
       - {alertname: LatchkeyNoLeader, eval_time: 20m}
@@ -169,6 +180,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeybehind"
               summary: "b has lagged behind the leader for 1m 30s"
               description: "Fault tolerance is reduced until the server catches up. Check its disk, network and CPU."
       - {alertname: LatchkeyDiskHangs, eval_time: 40m}
@@ -190,11 +202,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydamageddata"
               summary: "a recovered lost or corrupt data from other servers"
               description: "No data was lost, but the disk may be failing. See the server log and /readyz?verbose."
           - &aside
             exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydamageddata"
               summary: "b recovered lost or corrupt data from other servers"
               description: "No data was lost, but the disk may be failing. See the server log and /readyz?verbose."
       - {alertname: LatchkeyDamagedData, eval_time: 25h, exp_alerts: [*aside]}
@@ -203,6 +217,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyauditfile"
               summary: "b cannot write its audit log file"
               description: "Missing records are written later if the servers still retain them. See /readyz?verbose for the file and the error."
       - alertname: LatchkeyAuditSyslog
@@ -210,6 +225,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyauditsyslog"
               summary: "b cannot send its audit log to syslog"
               description: "Missing records are sent later if the servers still retain them. See /readyz?verbose for the error."
 
@@ -226,6 +242,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, webhook: ci}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywebhookfailing"
               summary: "Webhook ci cannot deliver events"
               description: "Each event is retried for about one hour. Run 'latchkey webhooks list' for the error."
       - {alertname: LatchkeyWebhookEventsLost, eval_time: 30m, exp_alerts: []}
@@ -234,6 +251,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, webhook: ci}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywebhookeventslost"
               summary: "Webhook ci lost events in the last hour"
               description: "Its queue was full or all attempts failed. Run 'latchkey releases NS' to see what changed."
       - {alertname: LatchkeyWebhookEventsLost, eval_time: 3h, exp_alerts: []}
@@ -254,6 +272,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynobackup"
               summary: "No backup has been taken for two days"
               description: "Check the job that runs 'latchkey backup'."
 
@@ -268,6 +287,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyrefusals"
               summary: "a has rejected clients 300 times in 5 minutes"
               description: "The server log shows which limit was reached. Raise it, or look for a client that leaks connections."
 
@@ -286,6 +306,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemory"
               summary: "Data uses 80% of the data limit"
               description: "Increase the heap (-Xmx) or free memory ('latchkey memory') before writes are rejected."
       - {alertname: LatchkeyMemoryFull, eval_time: 20m}
@@ -295,6 +316,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemoryfull"
               summary: "The data limit is reached, and writes that add data are rejected"
               description: "Free memory ('latchkey memory'), or increase the heap (-Xmx) with a rolling restart."
 
@@ -313,6 +335,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey, namespace: kube, config_namespace: wild}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeynamespacememory"
               summary: "Namespace wild uses 75% of its memory limit"
               description: "At 100 percent, writes that add data to it are rejected. See /readyz?verbose for remedies."
 
@@ -333,6 +356,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydeadlock"
               summary: "2 deadlocks block client threads"
               description: "Run 'latchkey locks --deadlocks' to list the holders and waiters."
       - alertname: LatchkeyPossibleDeadlock
@@ -340,6 +364,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeypossibledeadlock"
               summary: "A possible deadlock has lasted more than 5 minutes"
               description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
       - alertname: LatchkeyHoldersDie
@@ -347,6 +372,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyholdersdie"
               summary: "Lock holders are crashing or stalling"
               description: "Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and network."
 
@@ -361,6 +387,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b, port: peers}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeycertificateexpires"
               summary: "The certificate of b expires in 2d 0h 0m 0s (peers.tlsCertificate)"
               description: "Replace the certificate file; the server reloads it automatically. Servers cannot connect to each other with an expired peer certificate."
 
@@ -376,6 +403,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyrolloutneedsattention"
               summary: "1 rollouts were rolled back, paused or cancelled automatically"
               description: "Run 'latchkey status' to list them, and 'latchkey rollout status' for the reason."
       - {alertname: LatchkeyRolloutNeedsAttention, eval_time: 71m, exp_alerts: []}

@@ -28,6 +28,7 @@ class ReleaseTest {
             "LICENSE",
             "CHANGELOG.md",
             "docs/use/spring.md",
+            "distribution/monitoring/alerts.yaml",
             "admin-ui/vendor/admin-ui.cdx.json",
             "integrations/python/latchkey.py",
             "integrations/python/pyproject.toml",
@@ -48,7 +49,8 @@ class ReleaseTest {
             cp pom.xml "$to/lock-client-1.0.0.pom"
             cp docs/use/spring.md "$to/lock-client-1.0.0.jar"
             cd distribution/target
-            touch latchkey-1.0.0.tar.gz latchkey_1.0.0_all.deb latchkey.cdx.json ../image/target/latchkey-1.0.0-image.tar
+            cp ../monitoring/alerts.yaml latchkey-1.0.0.tar.gz
+            touch latchkey_1.0.0_all.deb latchkey.cdx.json ../image/target/latchkey-1.0.0-image.tar
             """;
 
     @TempDir
@@ -120,6 +122,9 @@ class ReleaseTest {
         assertThat(files.get(maven + ".jar"))
                 .contains("<version>1.0.0</version>")
                 .doesNotContain("SNAPSHOT");
+        assertThat(files.get("latchkey-1.0.0.tar.gz"))
+                .contains("runbook_url: https://example.org/latchkey/blob/v1.0.0/docs/run/runbook.md#latchkeydown")
+                .doesNotContain("latchkey.invalid");
         assertThat(files.get("release-notes.md"))
                 .startsWith("# Latchkey 1.0.0\n")
                 .contains("](https://example.org/latchkey/blob/v1.0.0/docs/run/upgrade.md)");
