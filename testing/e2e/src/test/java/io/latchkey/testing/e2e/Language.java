@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 /** A language for which there is a library over HTTP and a page with programs, and what runs them. */
 enum Language {
-    PYTHON("python", "python", "py", "python3", """
+    PYTHON("python", "%s_without_library.py", "py", "python3", """
             with Lock("taken/1") as lock:
                 print("has it", flush=True)
                 input()
                 lock.keep_alive()
                 print("has it still" if lock.valid() else "lost it")
             """),
-    NODE("node", "js", "mjs", "node", """
+    NODE("node", "%s-without-library.mjs", "mjs", "node", """
             await withLock("taken/1", async (lock) => {
               console.log("has it");
               await new Promise((done) => process.stdin.once("data", done));
@@ -31,14 +31,14 @@ enum Language {
             """);
 
     private final String folder;
-    private final String fence;
+    private final String sampleFile;
     private final String suffix;
     private final String interpreter;
     private final String looks;
 
-    Language(String folder, String fence, String suffix, String interpreter, String looks) {
+    Language(String folder, String sampleFile, String suffix, String interpreter, String looks) {
         this.folder = folder;
-        this.fence = fence;
+        this.sampleFile = sampleFile;
         this.suffix = suffix;
         this.interpreter = interpreter;
         this.looks = looks;
@@ -46,23 +46,19 @@ enum Language {
 
     /** The first program, which looks whether it has its lock, once somebody presses Enter. */
     String looking() throws IOException {
-        String program = program(0);
+        String program = sample("lock");
         String use = "\n" + looks.substring(0, looks.indexOf('('));
         return program.substring(0, program.indexOf(use) + 1) + looks;
     }
 
-    /** One of the programs on the page that need nothing beside them. */
-    String program(int place) throws IOException {
-        return shown(fence, place);
+    /** Returns the sample that uses no library for a task, {@code lock} or {@code watch}. */
+    String sample(String task) throws IOException {
+        return Files.readString(ROOT.resolve("samples/src/main").resolve(folder).resolve(sampleFile.formatted(task)));
     }
 
-    /** One of those that use the library. */
+    /** Returns one of the guide's examples, which use the library. */
     String example(int place) throws IOException {
-        return shown(suffix, place);
-    }
-
-    private String shown(String fence, int place) throws IOException {
-        return Pattern.compile("(?s)```" + fence + "\n(.*?)```")
+        return Pattern.compile("(?s)```" + suffix + "\n(.*?)```")
                 .matcher(Files.readString(ROOT.resolve("docs/use").resolve(folder + ".md")))
                 .results()
                 .map(found -> found.group(1))

@@ -54,7 +54,7 @@ class OtherLanguagesIT {
     @EnumSource
     void workers_wait_for_their_lock_work_and_give_it_back(Language language) throws Exception {
         String lock = "orders#42/ä b%3F?";
-        String worker = language.program(0).replace("nightly-report", lock);
+        String worker = language.sample("lock").replace("nightly-report", lock);
         String example = here(language.example(0)).replace("nightly-report", lock);
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease java = client.lock(lock).acquire();
@@ -95,7 +95,7 @@ class OtherLanguagesIT {
     void followers_see_each_release_whole_also_after_the_server_was_away(Language language) throws Exception {
         String namespace = "followed-by-" + language;
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
-                Program page = language.start(dir, "follower", language.program(1), cluster.api(1), namespace);
+                Program page = language.start(dir, "follower", language.sample("watch"), cluster.api(1), namespace);
                 Program library = language.driver(dir, cluster.api(1), SESSION_SECONDS)) {
             library.tell("view " + namespace);
             List<Program> both = List.of(page, library);
@@ -156,14 +156,15 @@ class OtherLanguagesIT {
             exchange.close();
         });
         other.start();
-        String worker = language.program(0);
+        String worker = language.sample("lock");
         String example = language.example(0);
         for (String path : List.of("/moved", "/signed-out")) {
             String words = path.equals("/moved") ? address + "/elsewhere/" : "the token has ended";
             try (Program page = language.start(dir, "refused", worker, address + path);
                     Program library = language.start(
                             dir, "refused-too", example.replace("http://localhost:8080", address + path));
-                    Program follower = language.start(dir, "stays", language.program(1), address + path, "orders")) {
+                    Program follower =
+                            language.start(dir, "stays", language.sample("watch"), address + path, "orders")) {
                 for (Program each : List.of(page, library)) {
                     assertThat(each.awaitEnd()).isNotZero();
                     assertThat(each.said()).contains(words);
