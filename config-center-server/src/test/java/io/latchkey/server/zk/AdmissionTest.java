@@ -20,7 +20,7 @@ class AdmissionTest {
     }
 
     @Test
-    void of_new_connections_only_so_many_come_in_a_second() {
+    void new_connections_are_rate_limited_with_a_burst_of_one_second() {
         ZkServer.ConnectionLimiter admission =
                 new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 100, nanos::get);
         assertThat(admitted(admission, 500)).isEqualTo(100);
@@ -32,7 +32,7 @@ class AdmissionTest {
     }
 
     @Test
-    void of_one_address_only_so_many_stay_and_the_refusal_has_zookeepers_words() {
+    void connections_per_address_are_limited_with_zookeepers_message() {
         ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 2, 10, 0, nanos::get);
         assertThat(admitted(admission, 2)).isEqualTo(2);
         assertThat(admission.admit("10.0.0.1")).startsWith("Too many connections from 10.0.0.1 - max is 2");
@@ -40,7 +40,7 @@ class AdmissionTest {
     }
 
     @Test
-    void of_all_clients_only_so_many_stay_as_the_heap_has_room_for() {
+    void total_connections_are_limited_by_heap_capacity() {
         ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(3, 0, 10, 0, nanos::get);
         assertThat(admitted(admission, 5)).isEqualTo(3);
         assertThat(admission.admit("10.0.0.9"))
@@ -51,7 +51,7 @@ class AdmissionTest {
     }
 
     @Test
-    void without_a_limit_all_come() {
+    void all_connections_are_admitted_without_limits() {
         assertThat(admitted(new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 0, nanos::get), 5_000))
                 .isEqualTo(5_000);
     }

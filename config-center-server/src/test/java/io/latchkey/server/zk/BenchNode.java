@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** One server in this process, as the lock client's tests want it. */
+/** An in-process server for the lock client's tests. */
 public final class BenchNode implements TestServer {
     private final TestNode node;
     private final int port;
@@ -29,12 +29,12 @@ public final class BenchNode implements TestServer {
         this(TestNode.engineConfig(), System::currentTimeMillis);
     }
 
-    /** @param wallClockMs the leader's, in ms since 1970 */
+    /** @param wallClockMs the leader's clock, in epoch milliseconds */
     public BenchNode(LongSupplier wallClockMs) {
         this(TestNode.engineConfig(), wallClockMs);
     }
 
-    /** @param wallClockMs the leader's, in ms since 1970 */
+    /** @param wallClockMs the leader's clock, in epoch milliseconds */
     public BenchNode(EngineConfig engine, LongSupplier wallClockMs) {
         node = TestNode.start(config(0), engine, wallClockMs);
         port = node.port();
@@ -79,17 +79,17 @@ public final class BenchNode implements TestServer {
         return port;
     }
 
-    /** Of the last transaction. */
+    /** Returns the zxid of the last transaction. */
     public long zxid() {
         return tree().zxid();
     }
 
-    /** With all that anybody has been told of. */
+    /** Returns a tree that includes every write that a client has observed. */
     public DataTree tree() {
         return with(recorder -> Recorder.await(recorder.sync(node.engine())));
     }
 
-    /** One that is there for a moment only: it remembers every tree that it is told of. */
+    /** Uses a short-lived recorder, because a recorder retains every tree that it receives. */
     private <T> T with(Function<Recorder, T> use) {
         Recorder recorder = new Recorder();
         node.engine().subscribe(recorder);
@@ -105,14 +105,14 @@ public final class BenchNode implements TestServer {
         return node.engine();
     }
 
-    /** Begins to watch over all locks, as a whole node does. */
+    /** Starts the lock monitor, as a full server does. */
     public LockMonitor watchLocks() {
         return TestNode.await(LockMonitor.start(node.vertx(), node.engine())
                 .toCompletionStage()
                 .toCompletableFuture());
     }
 
-    /** A figure of those that the word mntr tells. */
+    /** Returns a metric from the output of {@code mntr}. */
     public int figure(String name) {
         try (RawClient client = new RawClient(port)) {
             client.sendBytes("mntr".getBytes(StandardCharsets.US_ASCII));
@@ -144,7 +144,7 @@ public final class BenchNode implements TestServer {
         request(new Request.Delete(path, Request.ANY_VERSION));
     }
 
-    /** Does as the server's own. */
+    /** Submits a request as the server. */
     public void request(Request request) {
         var unused = with(recorder -> recorder.request(node.engine(), request));
     }

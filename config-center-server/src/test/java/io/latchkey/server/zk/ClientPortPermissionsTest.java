@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Everybody sends every request of the client port, and gets what {@code docs/run/security.md} says. */
+/** Checks every client port operation, for each kind of caller, against {@code docs/run/security.md}. */
 @Tag("access-28")
 class ClientPortPermissionsTest {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -43,12 +43,11 @@ class ClientPortPermissionsTest {
     @BeforeAll
     static void start() throws Exception {
         node = TestNode.start(List.of(new ClientPortAuthorizer()));
-        for (String folder :
-                List.of("/config/orders", "/config/orders/pool.max", "/locks/orders", "/locks/orders/17")) {
-            create(folder, "ours");
+        for (String path : List.of("/config/orders", "/config/orders/pool.max", "/locks/orders", "/locks/orders/17")) {
+            create(path, "ours");
         }
-        for (String folder : List.of("", "/users", "/roles", "/tokens")) {
-            create("/latchkey/access" + folder, "");
+        for (String path : List.of("", "/users", "/roles", "/tokens")) {
+            create("/latchkey/access" + path, "");
         }
         create("/latchkey/access/roles/anonymous", "{\"rules\":[]}");
         create("/latchkey/access/users/root", "{\"roles\":[\"admin\"]}");
@@ -66,7 +65,7 @@ class ClientPortPermissionsTest {
                 .isTrue();
     }
 
-    /** The text of a new token with these rules. */
+    /** Creates a token with these rules and returns its text. */
     private static String token(String rules) {
         TokenFormat token = TokenFormat.generate(RANDOM);
         create("/latchkey/access/roles/of-" + token.id(), "{\"rules\":[" + rules + "]}");
@@ -77,24 +76,24 @@ class ClientPortPermissionsTest {
     }
 
     @Test
-    void each_request_takes_what_the_manual_says() throws Exception {
+    void each_operation_requires_the_documented_permission() throws Exception {
         TreeSet<String> described = new TreeSet<>();
         String viewer = token(VIEWER);
         String other = token(OTHERS);
         for (PermissionTable.Line line : PermissionTable.read()) {
-            String right = token("\"" + line.rule() + "\"");
+            String permitted = token("\"" + line.rule() + "\"");
             for (String request : line.byClientPort()) {
                 described.add(request);
                 OpCode op = OpCode.valueOf(request.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
-                boolean free = line.rule().isEmpty();
-                assertThat(isRefused(op, null)).as("%s by nobody", request).isEqualTo(!free);
-                assertThat(isRefused(op, other))
+                boolean unrestricted = line.rule().isEmpty();
+                assertThat(isDenied(op, null)).as("%s by nobody", request).isEqualTo(!unrestricted);
+                assertThat(isDenied(op, other))
                         .as("%s by another team", request)
-                        .isEqualTo(!free);
-                assertThat(isRefused(op, viewer))
+                        .isEqualTo(!unrestricted);
+                assertThat(isDenied(op, viewer))
                         .as("%s by a viewer", request)
-                        .isEqualTo(!free && !line.rule().startsWith("read"));
-                assertThat(!free && isRefused(op, right))
+                        .isEqualTo(!unrestricted && !line.rule().startsWith("read"));
+                assertThat(!unrestricted && isDenied(op, permitted))
                         .as("%s by who may %s", request, line.rule())
                         .isFalse();
             }
@@ -106,7 +105,7 @@ class ClientPortPermissionsTest {
     }
 
     @Test
-    void a_token_that_is_none_gets_nothing() throws Exception {
+    void unknown_token_fails_authentication_and_closes_the_connection() throws Exception {
         try (RawClient client = new RawClient(node.port())) {
             client.connectExtended(0, 0, new byte[16], 1);
             String revoked = TokenFormat.generate(RANDOM).text();
@@ -115,7 +114,7 @@ class ClientPortPermissionsTest {
         }
     }
 
-    /** As ZooKeeper's protocol names it. */
+    /** Returns the operation's name in the ZooKeeper protocol. */
     private static String name(OpCode op) {
         return Pattern.compile("_(.)")
                 .matcher(op.name().toLowerCase(Locale.ROOT))
@@ -126,7 +125,7 @@ class ClientPortPermissionsTest {
         return new AuthPacket(0, ClientAuthenticator.SCHEME, token.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isRefused(OpCode op, String token) throws Exception {
+    private static boolean isDenied(OpCode op, String token) throws Exception {
         try (RawClient client = new RawClient(node.port())) {
             client.connectExtended(0, 0, new byte[16], 1);
             if (token != null) {
@@ -139,15 +138,15 @@ class ClientPortPermissionsTest {
             } else if (op == OpCode.CHECK) {
                 client.send(OpCode.MULTI, new MultiOperationRecord(List.of(Op.check(path, -1))));
             } else {
-                client.send(op, NoPermissionsTest.ask(op, path).body());
+                client.send(op, NoPermissionsTest.probe(op, path).body());
             }
             RawClient.Reply reply = client.read();
-            return reply.err() == ErrorCode.NO_AUTH.code() || tellsOf(reply.body(), ErrorCode.NO_AUTH);
+            return reply.err() == ErrorCode.NO_AUTH.code() || containsError(reply.body(), ErrorCode.NO_AUTH);
         }
     }
 
-    /** Whether a part of the answer has this error: the parts of a multi have their own. */
-    private static boolean tellsOf(byte[] body, ErrorCode error) {
+    /** Returns whether the body contains this error, because each result of a multi has its own error code. */
+    private static boolean containsError(byte[] body, ErrorCode error) {
         byte[] code = ByteBuffer.allocate(Integer.BYTES).putInt(error.code()).array();
         for (int i = 0; i + code.length <= body.length; i++) {
             if (Arrays.equals(body, i, i + code.length, code, 0, code.length)) {

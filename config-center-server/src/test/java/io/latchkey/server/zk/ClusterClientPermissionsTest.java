@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Clients of one server, who got their rights at another and work with clients of a third. */
+/** Client port permissions that are granted on one server and enforced on the others. */
 class ClusterClientPermissionsTest extends ThreeServerTestBase {
     private static final String TOKEN = "latchkey";
     private static final byte[] ONE = {1};
@@ -62,10 +62,10 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     private TestCertificate robot;
 
     @Override
-    protected Map<Setting<?>, String> settings(int id, Path folder) throws Exception {
+    protected Map<Setting<?>, String> settings(int id, Path dir) throws Exception {
         if (certificate == null) {
-            certificate = TestCertificate.make(folder, "server", "ip:127.0.0.1,dns:localhost");
-            robot = TestCertificate.make(folder, "robot", "dns:robot");
+            certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost");
+            robot = TestCertificate.make(dir, "robot", "dns:robot");
         }
         tlsPorts.put(id, Ports.free());
         return Map.of(
@@ -94,16 +94,16 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     @Test
     @Tag("access-19")
     @Tag("access-23")
-    void a_lock_passes_on_to_another_server_when_a_third_revokes_its_owners_token() throws Exception {
-        JsonObject owners = token("owner", "lock shop/");
-        try (LockClient owner = locks(2, owners);
+    void revoking_the_holders_token_passes_the_lock_to_a_client_of_another_server() throws Exception {
+        JsonObject ownerToken = token("owner", "lock shop/");
+        try (LockClient owner = locks(2, ownerToken);
                 LockClient next = locks(3, token("next", "lock shop/"))) {
             LockLease held = owner.lock("shop/1").acquire();
             assertThat(next.lock("shop/1").tryAcquire()).isEmpty();
             assertThatThrownBy(() -> next.lock("billing/1").acquire())
                     .isInstanceOf(LatchkeyException.class)
                     .hasMessageContaining("NO_AUTH");
-            assertThat(status(1, "DELETE", ACCESS + "tokens/" + owners.getString("id"), BY_KEY))
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + ownerToken.getString("id"), BY_KEY))
                     .isEqualTo(204);
             assertThat(Waiting.get(held.lost())).isNotNull();
             next.lock("shop/1").acquire().close();
@@ -114,38 +114,38 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     @Tag("access-25")
     @Tag("access-34")
     @Tag("access-35")
-    void a_request_right_behind_a_sign_in_counts_and_a_transaction_counts_as_a_whole() throws Exception {
+    void auth_applies_to_the_next_request_and_a_denied_op_fails_the_whole_multi() throws Exception {
         String token = token("writer", "read path:/", "write path:/").getString("token");
         for (int id : ALL) {
-            String made = "/made-at-" + id;
-            String refused = "/refused-at-" + id;
+            String createdPath = "/made-at-" + id;
+            String deniedPath = "/refused-at-" + id;
             try (ZooKeeper client = signedIn(id, "digest", "ann:wrong horse")) {
-                assertThatThrownBy(() -> client.create(made, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                assertThatThrownBy(() -> client.create(createdPath, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                         .isInstanceOf(NoAuthException.class);
                 client.addAuthInfo(TOKEN, token.getBytes(StandardCharsets.UTF_8));
-                client.create(made, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.create(createdPath, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 List<Op> ops = List.of(
-                        Op.create(refused, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                        Op.create(deniedPath, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                         Op.setData("/latchkey/access/users/ann", ONE, -1));
                 assertThatThrownBy(() -> client.multi(ops)).isInstanceOf(NoAuthException.class);
             }
             int other = id % 3 + 1;
             sync(other);
             try (ZooKeeper client = signedIn(other, "ann")) {
-                assertThat(client.exists(made, false)).isNotNull();
-                assertThat(client.exists(refused, false)).isNull();
+                assertThat(client.exists(createdPath, false)).isNotNull();
+                assertThat(client.exists(deniedPath, false)).isNull();
             }
         }
     }
 
     @Test
     @Tag("access-26")
-    void a_watch_tells_of_changes_at_other_servers_what_one_may_read_by_then() throws Exception {
+    void watch_events_are_filtered_by_current_permissions_across_servers() throws Exception {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         String token = token("watcher", "read orders/seen").getString("token");
         try (ZooKeeper watcher = signedIn(2, TOKEN, token)) {
             Watcher watch = event -> {
-                if (event.getPath().startsWith("/config")) { // and not of their versions
+                if (event.getPath().startsWith("/config")) { // ignores the keys' history znodes
                     seen.add(event.getPath());
                 }
             };
@@ -162,11 +162,11 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         assertThat(seen).isEmpty();
     }
 
-    /** What comes back, without what is random. */
-    private String answer(int id, OpCode op, String path) throws IOException {
+    /** Returns the response without its random parts. */
+    private String response(int id, OpCode op, String path) throws IOException {
         try (RawClient client = new RawClient(clientPort(id))) {
             client.connectExtended(0, 0, new byte[16], 1);
-            client.send(op, NoPermissionsTest.ask(op, path).body());
+            client.send(op, NoPermissionsTest.probe(op, path).body());
             client.send(OpCode.CLOSE_SESSION);
             RawClient.Reply reply = client.read();
             String body = op == OpCode.SASL ? "" : new String(reply.body(), StandardCharsets.ISO_8859_1);
@@ -177,14 +177,14 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     @Test
     @Tag("access-27")
     @Tag("access-28")
-    void whichever_server_somebody_without_rights_asks_it_tells_nothing() throws Exception {
+    void unauthorized_client_gets_the_same_response_without_data_from_every_server() throws Exception {
         for (String path : List.of("/config/orders", "/latchkey/access/users")) {
             for (OpCode op : OpCode.values()) {
-                List<String> answers = new ArrayList<>();
+                List<String> responses = new ArrayList<>();
                 for (int id : ALL) {
-                    answers.add(answer(id, op, path));
+                    responses.add(response(id, op, path));
                 }
-                assertThat(answers.stream().distinct())
+                assertThat(responses.stream().distinct())
                         .singleElement()
                         .asString()
                         .doesNotContain("first", "ann", "pbkdf2");
@@ -194,7 +194,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-30")
-    void an_acl_that_names_a_certificate_counts_at_all_servers() throws Exception {
+    void x509_acl_is_enforced_on_every_server() throws Exception {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -205,7 +205,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
         put(1, ACCESS + "roles/robots", new JsonObject().put("rules", List.of("read path:/", "write path:/")), BY_KEY);
         put(1, ACCESS + "users/robot", new JsonObject().put("roles", List.of("robots")), BY_KEY);
-        // which may be asked for null
+        // unlike List.of, supports contains(null)
         List<ACL> own = Collections.singletonList(new ACL(Perms.ALL, new Id("x509", "CN=robot")));
         for (int id : ALL) {
             sync(id);
@@ -221,8 +221,8 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         }
     }
 
-    /** As a stock client does it, whose settings for SASL are those of the whole process. */
-    private static int signInBySasl(RawClient client, String name, String password) throws Exception {
+    /** Authenticates as the stock client does. The stock client is not used because its SASL settings are JVM-wide. */
+    private static int authenticateWithSasl(RawClient client, String name, String password) throws Exception {
         Subject subject = new Subject(false, Set.of(), Set.of(name), Set.of(password));
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty("zookeeper.fips-mode", "false");
@@ -237,16 +237,16 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-33")
-    void who_was_made_at_one_server_signs_in_at_another_at_once() throws Exception {
+    void new_user_can_immediately_authenticate_by_sasl_and_digest_on_every_server() throws Exception {
         GetDataRequest read = new GetDataRequest("/config/orders/first", false);
         for (int id : ALL) {
             String name = "kay" + id;
             try (RawClient bySasl = RawClient.opened(clientPort(id));
                     RawClient byDigest = RawClient.opened(clientPort(id))) {
-                makeForSasl(name);
-                assertThat(signInBySasl(bySasl, name, PASSWORD)).isZero();
+                createSaslUser(name);
+                assertThat(authenticateWithSasl(bySasl, name, PASSWORD)).isZero();
                 assertThat(bySasl.call(OpCode.GET_DATA, read).err()).isZero();
-                makeForSasl(name + "-too");
+                createSaslUser(name + "-too");
                 byte[] digest = (name + "-too:" + PASSWORD).getBytes(StandardCharsets.UTF_8);
                 assertThat(byDigest.call(OpCode.AUTH, new AuthPacket(0, "digest", digest))
                                 .err())
@@ -256,31 +256,31 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         }
     }
 
-    private void makeForSasl(String name) {
+    private void createSaslUser(String name) {
         assertThat(put(1, ACCESS + "users/" + name, user("viewer").put("sasl", true), BY_KEY)
                         .statusCode())
                 .isEqualTo(200);
     }
 
-    /** The others are closed without an answer, so that a client with the right password tries again. */
+    /** Throttled attempts are closed without a response, so that a client with the correct password retries. */
     @Test
     @Tag("access-11")
-    void each_server_answers_few_who_guess_passwords_by_sasl() throws Exception {
-        makeForSasl("una");
+    void each_server_throttles_sasl_password_guessing() throws Exception {
+        createSaslUser("una");
         for (int id : ALL) {
-            int answered = 0;
+            int rejected = 0;
             try {
-                while (answered < 100) {
+                while (rejected < 100) {
                     try (RawClient client = RawClient.opened(clientPort(id))) {
-                        assertThat(signInBySasl(client, "una", "horse " + answered))
+                        assertThat(authenticateWithSasl(client, "una", "horse " + rejected))
                                 .isEqualTo(ErrorCode.AUTH_FAILED.code());
-                        answered++;
+                        rejected++;
                     }
                 }
             } catch (EOFException e) {
-                // from now on they wait
+                // further attempts are throttled
             }
-            assertThat(answered).isBetween(1, 20);
+            assertThat(rejected).isBetween(1, 20);
             HttpResponse<String> owner = send(
                     id,
                     "GET",

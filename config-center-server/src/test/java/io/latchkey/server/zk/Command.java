@@ -20,9 +20,9 @@ import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 
 /**
- * One request of a played sequence.
+ * One request of a conformance scenario.
  *
- * @param client which of the clients sends it
+ * @param client the index of the client that sends it
  */
 record Command(int client, int type, Record... body) {
     private static final Set<OpCode> WRITES = Set.of(
@@ -41,7 +41,7 @@ record Command(int client, int type, Record... body) {
         return new Command(0, op.type(), body);
     }
 
-    /** The same, sent by another client. */
+    /** Returns the same request, sent by another client. */
     Command by(int sender) {
         return new Command(sender, type, body);
     }
@@ -53,13 +53,13 @@ record Command(int client, int type, Record... body) {
         return type == OpCode.SET_WATCHES.type() || type == OpCode.SET_WATCHES2.type() ? -8 : step;
     }
 
-    /** Whether it has a zxid of its own on every server. */
-    boolean counts(int err) {
+    /** Returns whether the request consumes a zxid on both servers. */
+    boolean consumesZxid(int err) {
         OpCode op = OpCode.of(type);
         return op != null && WRITES.contains(op) && err != MARSHALLING_ERROR;
     }
 
-    String tell(ConformanceTarget side, RawClient.Reply reply) {
+    String describe(ConformanceTarget target, RawClient.Reply reply) {
         OpCode op = OpCode.of(type);
         if (op == null) {
             return "body of " + reply.body().length;
@@ -68,23 +68,23 @@ record Command(int client, int type, Record... body) {
             case CREATE -> reply.as(new CreateResponse()).getPath();
             case CREATE2, CREATE_CONTAINER, CREATE_TTL -> {
                 Create2Response r = reply.as(new Create2Response());
-                yield r.getPath() + " " + side.tell(r.getStat());
+                yield r.getPath() + " " + target.describe(r.getStat());
             }
             case EXISTS, SET_DATA, SET_ACL ->
-                side.tell(reply.as(new SetDataResponse()).getStat());
+                target.describe(reply.as(new SetDataResponse()).getStat());
             case GET_DATA -> {
                 GetDataResponse r = reply.as(new GetDataResponse());
-                yield Arrays.toString(r.getData()) + " " + side.tell(r.getStat());
+                yield Arrays.toString(r.getData()) + " " + target.describe(r.getStat());
             }
             case GET_ACL -> {
                 GetACLResponse r = reply.as(new GetACLResponse());
-                yield r.getAcl() + " " + side.tell(r.getStat());
+                yield r.getAcl() + " " + target.describe(r.getStat());
             }
             case GET_CHILDREN, GET_EPHEMERALS ->
                 sorted(reply.as(new GetChildrenResponse()).getChildren());
             case GET_CHILDREN2 -> {
                 GetChildren2Response r = reply.as(new GetChildren2Response());
-                yield sorted(r.getChildren()) + " " + side.tell(r.getStat());
+                yield sorted(r.getChildren()) + " " + target.describe(r.getStat());
             }
             case GET_ALL_CHILDREN_NUMBER ->
                 Integer.toString(reply.as(new GetAllChildrenNumberResponse()).getTotalNumber());
@@ -95,7 +95,7 @@ record Command(int client, int type, Record... body) {
                         .toList());
             case MULTI, MULTI_READ ->
                 reply.as(new MultiResponse()).getResultList().stream()
-                        .map(r -> tell(side, r))
+                        .map(r -> describe(target, r))
                         .toList()
                         .toString();
             default -> Arrays.toString(reply.body());
@@ -108,16 +108,16 @@ record Command(int client, int type, Record... body) {
         return sorted.toString();
     }
 
-    private static String tell(ConformanceTarget side, OpResult result) {
+    private static String describe(ConformanceTarget target, OpResult result) {
         String type = "\n      " + result.getType() + " ";
         if (result instanceof OpResult.CreateResult r) {
-            return type + r.getPath() + (r.getStat() == null ? "" : side.tell(r.getStat()));
+            return type + r.getPath() + (r.getStat() == null ? "" : target.describe(r.getStat()));
         } else if (result instanceof OpResult.SetDataResult r) {
-            return type + side.tell(r.getStat());
+            return type + target.describe(r.getStat());
         } else if (result instanceof OpResult.ErrorResult r) {
             return type + r.getErr();
         } else if (result instanceof OpResult.GetDataResult r) {
-            return type + Arrays.toString(r.getData()) + side.tell(r.getStat());
+            return type + Arrays.toString(r.getData()) + target.describe(r.getStat());
         } else if (result instanceof OpResult.GetChildrenResult r) {
             return type + sorted(r.getChildren());
         }

@@ -31,7 +31,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetWatches2;
 import org.apache.zookeeper.proto.SyncRequest;
 
-/** Random requests below {@code /t}: mostly sensible, so that they meet; some that must be refused. */
+/** Random requests under {@code /t}. Most are valid and share few paths, so that they interact; some are invalid. */
 final class Commands {
     private static final String[] NAMES = {"a", "b"};
     private static final int[] DEPTHS = {0, 1, 1, 1, 1, 2, 2, 2, 3};
@@ -89,8 +89,8 @@ final class Commands {
         };
     }
 
-    /** In a multi, ZooKeeper calls a missing list a broken record, we call it an ACL that is not valid. */
-    private List<ACL> someAcl() {
+    /** In a multi, ZooKeeper reports a null ACL as a marshalling error, and Latchkey as an invalid ACL. */
+    private List<ACL> nonNullAcl() {
         List<ACL> acl = acl();
         return acl == null ? List.of() : acl;
     }
@@ -175,7 +175,7 @@ final class Commands {
 
     private Command createTtl() {
         int flags = random.nextInt(4) == 0 ? random.nextInt(8) : 5;
-        // without a time and without the flags for one, ZooKeeper 3.9.5 stops for ever
+        // ZooKeeper 3.9.5 hangs on a createTTL that has neither a TTL nor TTL flags.
         long ttlMs = List.of(1_000_000_000L, 0L, flags == 5 ? -1L : 1L).get(random.nextInt(3));
         return Command.of(OpCode.CREATE_TTL, new CreateTTLRequest(path(), data(), acl(), flags, ttlMs));
     }
@@ -197,7 +197,7 @@ final class Commands {
                             Op.create(
                                     path(),
                                     data(),
-                                    someAcl(),
+                                    nonNullAcl(),
                                     CreateMode.values()[random.nextInt(CreateMode.values().length)]);
                         case 3 -> Op.delete(path(), version());
                         case 4 -> Op.check(path(), version());

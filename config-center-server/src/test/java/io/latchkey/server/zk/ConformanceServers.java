@@ -8,7 +8,7 @@ import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.server.ServerMetrics;
 
-/** Apache ZooKeeper and ours, with a super user on each who cleans up. */
+/** An Apache ZooKeeper server and a Latchkey server, each with a super user session for cleanup. */
 final class ConformanceServers implements AutoCloseable {
     private final StockServer stock;
     private final TestNode node;
@@ -42,7 +42,7 @@ final class ConformanceServers implements AutoCloseable {
         return node.port();
     }
 
-    /** Leaves both as they were when they started, but for counters. */
+    /** Restores the initial state of both servers, except for counters. */
     void sweep() throws IOException {
         for (RawClient client : new RawClient[] {stockSweeper, nodeSweeper}) {
             sweep(client, "/zookeeper/quota");

@@ -14,8 +14,8 @@ import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
 
 /**
- * A server and some clients of it that do one thing at a time. What comes back is told in words that don't depend on
- * the server: a zxid by the step that caused it, a session by its client.
+ * A server and its clients, which send one request at a time. Responses are described in server-independent terms: a
+ * zxid by the step that caused it, and a session by its client.
  */
 final class ConformanceTarget implements AutoCloseable {
     private static final int PING_XID = -2;
@@ -42,7 +42,7 @@ final class ConformanceTarget implements AutoCloseable {
         }
     }
 
-    /** A new connection with a new session. */
+    /** Opens a new connection with a new session. */
     private void reopen(int client) throws IOException {
         clients[client] = new RawClient(port);
         ConnectResponse session = clients[client].connect(0, new byte[16], TestNode.PATIENT_SESSION_MS);
@@ -50,9 +50,7 @@ final class ConformanceTarget implements AutoCloseable {
         alias(ping(client));
     }
 
-    /**
-     * The zxid that uses up a step's number only on one of the servers goes by the name of the last one that counts.
-     */
+    /** Labels a zxid that only one of the servers consumes with the last write that both have in common. */
     private void alias(long zxid) {
         zxids.putIfAbsent(zxid, lastWrite);
     }
@@ -61,13 +59,13 @@ final class ConformanceTarget implements AutoCloseable {
         clients[client].sendFrame(RawClient.request(PING_XID, OpCode.PING.type()));
         RawClient.Reply reply = clients[client].read();
         while (reply.xid() != PING_XID) {
-            hear(client, reply);
+            recordEvent(client, reply);
             reply = clients[client].read();
         }
         return reply.zxid();
     }
 
-    private void hear(int client, RawClient.Reply event) {
+    private void recordEvent(int client, RawClient.Reply event) {
         WatcherEvent e = event.event();
         String type = EVENTS.getOrDefault(e.getType(), "type " + e.getType());
         String state = e.getState() == CONNECTED ? "" : " in state " + e.getState();
@@ -78,32 +76,32 @@ final class ConformanceTarget implements AutoCloseable {
         return zxids.getOrDefault(zxid, "unknown");
     }
 
-    /** What the client is told, and what events all clients get by it. */
+    /** Runs the command, and describes its response and the watch events that it triggers on all clients. */
     String play(int step, Command command) throws IOException {
         int client = command.client();
-        String told;
+        String outcome;
         try {
-            told = call(step, client, command);
+            outcome = call(step, client, command);
         } catch (EOFException | SocketException e) {
             clients[client].close();
-            told = "closed";
+            outcome = "closed";
             reopen(client);
         }
-        StringBuilder all = new StringBuilder(told);
-        boolean silence = true;
+        StringBuilder all = new StringBuilder(outcome);
+        boolean noEvents = true;
         for (int i = 0; i < clients.length; i++) {
             all.append(collect(i) ? "" : "\n    then client " + i + " is closed");
             if (!events.get(i).isEmpty()) {
-                silence = false;
+                noEvents = false;
                 Collections.sort(events.get(i));
                 all.append("\n    client ").append(i).append(" hears ").append(events.get(i));
                 events.get(i).clear();
             }
         }
-        return silence ? all.append("\n    nobody hears of it").toString() : all.toString();
+        return noEvents ? all.append("\n    nobody hears of it").toString() : all.toString();
     }
 
-    /** False if the server has closed the connection; then there is a new one. */
+    /** Collects pending events. Returns false, after reconnecting, if the server has closed the connection. */
     private boolean collect(int client) throws IOException {
         try {
             alias(ping(client));
@@ -124,31 +122,31 @@ final class ConformanceTarget implements AutoCloseable {
             before.add(reply);
             reply = clients[client].read();
         }
-        if (command.counts(reply.err())) {
+        if (command.consumesZxid(reply.err())) {
             lastWrite = "step " + step;
             zxids.put(reply.zxid(), lastWrite);
         }
         alias(reply.zxid());
         for (RawClient.Reply event : before) {
-            hear(client, event);
+            recordEvent(client, event);
         }
         String zxid = command.type() == OpCode.AUTH.type() ? Long.toString(reply.zxid()) : zxid(reply.zxid());
-        String told = (before.isEmpty() ? "" : "after events: ") + "err " + reply.err() + ", zxid " + zxid + ": "
-                + (reply.err() == 0 ? command.tell(this, reply) : "body of " + reply.body().length);
+        String outcome = (before.isEmpty() ? "" : "after events: ") + "err " + reply.err() + ", zxid " + zxid + ": "
+                + (reply.err() == 0 ? command.describe(this, reply) : "body of " + reply.body().length);
         if (command.type() == OpCode.CLOSE_SESSION.type() || reply.err() == AUTH_FAILED || isUnknown(reply)) {
-            told += ", then closed";
+            outcome += ", then closed";
             clients[client].expectClosed();
             clients[client].close();
             reopen(client);
         }
-        return told;
+        return outcome;
     }
 
     private static boolean isUnknown(RawClient.Reply reply) {
         return reply.err() == UNIMPLEMENTED && reply.zxid() == ReplyCodec.NO_ZXID;
     }
 
-    String tell(Stat s) {
+    String describe(Stat s) {
         return "created by " + zxid(s.getCzxid()) + ", changed by " + zxid(s.getMzxid()) + ", children by "
                 + zxid(s.getPzxid()) + ", versions " + s.getVersion() + " " + s.getCversion() + " " + s.getAversion()
                 + ", owner " + sessions.getOrDefault(s.getEphemeralOwner(), Long.toString(s.getEphemeralOwner()))

@@ -6,7 +6,7 @@ import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import io.latchkey.zab.tree.Submission;
 
-/** A real engine, but for what a test overrides. */
+/** Delegates to a real engine, except for the methods that a test overrides. */
 class DelegatingServer implements ZabServer {
     private final ZabServer real;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Answers to four-letter words: the same lines, which differ in their numbers only. */
+/** Conformance cases for four-letter words, whose output may differ only in its numbers. */
 final class FourLetterWordObservations {
     private static final Pattern NUMBER = Pattern.compile("0x[0-9a-f]+|-?\\d+(\\.\\d+)?(E-?\\d+)?");
 
@@ -26,26 +26,29 @@ final class FourLetterWordObservations {
             word("gtmk", "N"),
             word("srst", "Server stats reset."),
             word("crst", "Connection stats reset."),
-            on("a word with a line break behind it", "imok", port -> ask(port, "ruok\n")));
+            on("a word with a line break behind it", "imok", port -> sendWord(port, "ruok\n")));
 
     private FourLetterWordObservations() {}
 
-    static String ask(int port, String word) throws IOException {
+    static String sendWord(int port, String word) throws IOException {
         try (RawClient client = new RawClient(port)) {
             client.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
             return client.readText();
         }
     }
 
-    /** Asked while a client has an ephemeral node and a watch. Connections come in any order. */
-    private static Observation word(String word, String seen) {
-        return on(word, seen, port -> {
+    /**
+     * Sends the word while a client has an ephemeral znode and a watch. Lines are sorted, because connections are
+     * listed in any order.
+     */
+    private static Observation word(String word, String expected) {
+        return on(word, expected, port -> {
             try (RawClient client = RawClient.opened(port)) {
                 client.call(
                         OpCode.CREATE2,
                         Requests.create("/e", Requests.EPHEMERAL).body());
                 client.call(OpCode.EXISTS, Requests.watchExists("/e").body());
-                String text = ask(port, word).replaceAll("(version: ).*", "$1");
+                String text = sendWord(port, word).replaceAll("(version: ).*", "$1");
                 return String.join(
                         "\n",
                         new TreeSet<>(

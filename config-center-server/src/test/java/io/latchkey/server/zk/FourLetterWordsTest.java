@@ -20,7 +20,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Test;
 
 class FourLetterWordsTest {
-    private static String ask(TestNode node, String word) throws IOException {
+    private static String sendWord(TestNode node, String word) throws IOException {
         try (RawClient client = new RawClient(node.port())) {
             client.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
             return client.readText();
@@ -28,46 +28,47 @@ class FourLetterWordsTest {
     }
 
     @Test
-    void words_are_answered_in_the_form_that_tools_read() throws IOException {
+    void output_has_the_format_that_monitoring_tools_parse() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = RawClient.opened(node.port())) {
             client.call(OpCode.ADD_WATCH, new AddWatchRequest("/x", 1));
 
-            assertThat(ask(node, "ruok")).isEqualTo("imok");
-            assertThat(ask(node, "isro")).isEqualTo("rw");
-            assertThat(ask(node, "srvr"))
+            assertThat(sendWord(node, "ruok")).isEqualTo("imok");
+            assertThat(sendWord(node, "isro")).isEqualTo("rw");
+            assertThat(sendWord(node, "srvr"))
                     .matches("(?s)Zookeeper version: 3\\.9\\.\\d+-\\S+, built on 20\\d\\d-\\d\\d-\\d\\d .*")
                     .contains("Mode: standalone\n", "Node count: 4\n", "Zxid: 0x", "Latency min/avg/max: 0/")
                     .doesNotContain("Clients:");
-            assertThat(ask(node, "stat")).contains("Clients:\n /127.0.0.1:", "Connections: ");
-            assertThat(ask(node, "mntr"))
+            assertThat(sendWord(node, "stat")).contains("Clients:\n /127.0.0.1:", "Connections: ");
+            assertThat(sendWord(node, "mntr"))
                     .startsWith("zk_version\t3.9.5-latchkey, built on 20")
                     .contains("zk_server_state\tstandalone\n", "zk_watch_count\t1\n", "zk_znode_count\t4\n")
                     .contains("zk_global_sessions\t1\n", "zk_num_alive_connections\t")
                     .containsPattern("zk_cnt_fsynctime\t[1-9]");
-            assertThat(ask(node, "conf"))
+            assertThat(sendWord(node, "conf"))
                     .contains("clientPort=" + node.port() + "\n", "tickTime=2000\n", "dataDir=memory\ndataDirSize=0\n");
-            assertThat(ask(node, "envi"))
+            assertThat(sendWord(node, "envi"))
                     .startsWith("Environment:\nzookeeper.version=3.9.5-latchkey, built on 20")
                     .contains("\njava.version=" + Runtime.version() + "\n");
-            assertThat(ask(node, "cons")).contains(",sid=0x1", "to=40000");
-            assertThat(ask(node, "wchs")).isEqualTo("1 connections watching 1 paths\nTotal watches:1\n");
+            assertThat(sendWord(node, "cons")).contains(",sid=0x1", "to=40000");
+            assertThat(sendWord(node, "wchs")).isEqualTo("1 connections watching 1 paths\nTotal watches:1\n");
         }
     }
 
     @Test
-    void only_the_words_of_the_whitelist_are_answered() throws IOException {
+    void only_whitelisted_words_are_executed() throws IOException {
         try (TestNode node = TestNode.start(TestNode.config(Set.of("srvr"), 0, ZkLimits.DEFAULT, 1))) {
-            assertThat(ask(node, "srvr")).contains("Mode: standalone");
-            assertThat(ask(node, "http")).isEqualTo("none"); // nothing secret, and commands ask it
+            assertThat(sendWord(node, "srvr")).contains("Mode: standalone");
+            assertThat(sendWord(node, "http")).isEqualTo("none"); // not secret, and the CLI needs it
             for (String word : new String[] {"ruok", "mntr", "dump", "envi"}) {
-                assertThat(ask(node, word)).isEqualTo(word + " is not executed because it is not in the whitelist.\n");
+                assertThat(sendWord(node, word))
+                        .isEqualTo(word + " is not executed because it is not in the whitelist.\n");
             }
         }
     }
 
     @Test
-    void who_watches_what_is_told_by_session_and_by_path() throws IOException {
+    void wchc_and_wchp_list_watches_by_session_and_by_path() throws IOException {
         try (TestNode node = TestNode.start(TestNode.config(Set.of("*"), 0, ZkLimits.DEFAULT, 2));
                 RawClient one = new RawClient(node.port());
                 RawClient other = new RawClient(node.port())) {
@@ -75,20 +76,22 @@ class FourLetterWordsTest {
             String second = id(other);
             one.call(OpCode.EXISTS, new ExistsRequest("/b", true));
             one.call(OpCode.EXISTS, new ExistsRequest("/a", true));
-            one.call(OpCode.GET_CHILDREN, new GetChildrenRequest("/", true)); // which ZooKeeper does not tell either
+            one.call(
+                    OpCode.GET_CHILDREN,
+                    new GetChildrenRequest("/", true)); // ZooKeeper does not list child watches either
             other.call(OpCode.ADD_WATCH, new AddWatchRequest("/a", 1));
 
             String both = Stream.of(first, second).sorted().collect(Collectors.joining("\n\t", "\t", "\n"));
-            assertThat(ask(node, "wchp")).isEqualTo("/a\n" + both + "/b\n\t" + first + "\n\n");
-            assertThat(ask(node, "wchc"))
+            assertThat(sendWord(node, "wchp")).isEqualTo("/a\n" + both + "/b\n\t" + first + "\n\n");
+            assertThat(sendWord(node, "wchc"))
                     .contains(first + "\n\t/a\n\t/b\n", second + "\n\t/a\n")
                     .endsWith("\n\n");
-            assertThat(ask(node, "mntr")).contains("zk_watch_count\t4\n");
+            assertThat(sendWord(node, "mntr")).contains("zk_watch_count\t4\n");
 
             int xid = one.send(OpCode.CREATE, new CreateRequest("/b", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 0));
             assertThat(List.of(one.read().xid(), one.read().xid(), one.read().xid()))
                     .containsExactly(-1, -1, xid);
-            assertThat(ask(node, "mntr"))
+            assertThat(sendWord(node, "mntr"))
                     .contains("zk_sum_node_created_watch_count\t1\n", "zk_cnt_node_children_watch_count\t1\n");
         }
     }
@@ -98,12 +101,12 @@ class FourLetterWordsTest {
     }
 
     @Test
-    void sessions_and_their_ephemerals_are_told() throws IOException {
+    void dump_lists_sessions_and_their_ephemeral_znodes() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = new RawClient(node.port())) {
             String id = id(client);
             client.call(OpCode.CREATE, new CreateRequest("/e", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 1));
-            assertThat(ask(node, "dump"))
+            assertThat(sendWord(node, "dump"))
                     .isEqualTo("SessionTracker dump:\nGlobal Sessions(1):\n" + id + "\t30000ms\n"
                             + "ephemeral nodes dump:\nSessions with Ephemerals (1):\n" + id + ":\n\t/e\n"
                             + "Connections dump:\n");
@@ -111,64 +114,65 @@ class FourLetterWordsTest {
     }
 
     @Test
-    void figures_are_counted_anew_on_request() throws IOException {
+    void srst_and_crst_reset_the_statistics() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = RawClient.opened(node.port())) {
             for (int i = 0; i < 50; i++) {
                 client.call(OpCode.EXISTS, new ExistsRequest("/b", false));
             }
-            assertThat(figure(ask(node, "srvr"), "Received: (\\d+)")).isGreaterThan(50);
-            assertThat(ask(node, "cons")).contains(",lop=EXIS,", ",minlat=0,");
+            assertThat(metric(sendWord(node, "srvr"), "Received: (\\d+)")).isGreaterThan(50);
+            assertThat(sendWord(node, "cons")).contains(",lop=EXIS,", ",minlat=0,");
 
-            assertThat(ask(node, "srst")).isEqualTo("Server stats reset.\n");
-            assertThat(figure(ask(node, "srvr"), "Received: (\\d+)")).isLessThan(50);
+            assertThat(sendWord(node, "srst")).isEqualTo("Server stats reset.\n");
+            assertThat(metric(sendWord(node, "srvr"), "Received: (\\d+)")).isLessThan(50);
 
-            assertThat(figure(ask(node, "cons"), "recved=(\\d+),sent=\\d+,sid")).isGreaterThanOrEqualTo(50);
-            assertThat(ask(node, "crst")).isEqualTo("Connection stats reset.\n");
-            assertThat(ask(node, "cons")).contains("recved=0,sent=0,sid=0x1", ",lop=NA,");
+            assertThat(metric(sendWord(node, "cons"), "recved=(\\d+),sent=\\d+,sid"))
+                    .isGreaterThanOrEqualTo(50);
+            assertThat(sendWord(node, "crst")).isEqualTo("Connection stats reset.\n");
+            assertThat(sendWord(node, "cons")).contains("recved=0,sent=0,sid=0x1", ",lop=NA,");
         }
     }
 
-    private static int figure(String text, String pattern) {
+    private static int metric(String text, String pattern) {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         assertThat(matcher.find()).as(text).isTrue();
         return Integer.parseInt(matcher.group(1));
     }
 
     @Test
-    void the_trace_mask_is_what_the_eight_bytes_behind_the_word_say() throws IOException {
+    void stmk_sets_the_trace_mask_from_the_next_eight_bytes() throws IOException {
         try (TestNode node = TestNode.start()) {
-            assertThat(ask(node, "gtmk")).isEqualTo("306");
+            assertThat(sendWord(node, "gtmk")).isEqualTo("306");
             try (RawClient client = new RawClient(node.port())) {
                 client.sendBytes("stmk".getBytes(StandardCharsets.US_ASCII));
                 client.sendBytes(new byte[] {0, 0, 0, 0, 0, 0, 1, 2});
                 assertThat(client.readText()).isEqualTo("258");
             }
-            assertThat(ask(node, "gtmk")).isEqualTo("258");
+            assertThat(sendWord(node, "gtmk")).isEqualTo("258");
         }
     }
 
     @Test
-    void digests_of_the_same_transactions_are_told_by_all_servers() throws IOException {
+    void hash_reports_a_digest_at_every_128th_zxid() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = RawClient.opened(node.port())) {
-            assertThat(ask(node, "hash")).isEmpty();
+            assertThat(sendWord(node, "hash")).isEmpty();
             for (int i = 0; i < 128; i++) {
                 client.call(OpCode.SET_DATA, new SetDataRequest("/config", new byte[i], -1));
             }
-            assertThat(ask(node, "hash")).matches("[0-9a-f]*[08]0: -?\\d+\\n");
+            assertThat(sendWord(node, "hash")).matches("[0-9a-f]*[08]0: -?\\d+\\n");
         }
     }
 
     @Test
-    void the_size_of_a_server_without_directories_is_0() throws IOException {
+    void dirs_reports_zero_for_an_in_memory_server() throws IOException {
         try (TestNode node = TestNode.start()) {
-            assertThat(ask(node, "dirs")).isEqualTo("datadir_size: 0\nlogdir_size: 0\n");
+            assertThat(sendWord(node, "dirs")).isEqualTo("datadir_size: 0\nlogdir_size: 0\n");
         }
     }
 
     @Test
-    void a_word_is_one_only_at_the_start_of_a_connection() throws IOException {
+    void word_on_an_established_session_closes_the_connection() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = RawClient.opened(node.port())) {
             client.sendBytes("ruok".getBytes(StandardCharsets.US_ASCII));
@@ -177,12 +181,13 @@ class FourLetterWordsTest {
     }
 
     @Test
-    void a_server_without_a_quorum_says_so_and_serves_nobody() throws IOException {
+    void server_without_a_quorum_reports_not_serving_and_rejects_sessions() throws IOException {
         try (TestNode node = TestNode.startWithoutQuorum()) {
-            assertThat(ask(node, "ruok")).isEqualTo("imok");
-            assertThat(ask(node, "isro")).isEqualTo("null");
+            assertThat(sendWord(node, "ruok")).isEqualTo("imok");
+            assertThat(sendWord(node, "isro")).isEqualTo("null");
             for (String word : new String[] {"srvr", "stat", "mntr", "conf", "cons", "wchs", "dump"}) {
-                assertThat(ask(node, word)).isEqualTo("This ZooKeeper instance is not currently serving requests\n");
+                assertThat(sendWord(node, word))
+                        .isEqualTo("This ZooKeeper instance is not currently serving requests\n");
             }
             try (RawClient client = new RawClient(node.port())) {
                 client.sendFrame(Records.bytes(

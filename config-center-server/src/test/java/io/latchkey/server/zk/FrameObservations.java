@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.server.zk.Observation.fate;
+import static io.latchkey.server.zk.Observation.connectionState;
 import static io.latchkey.server.zk.Observation.next;
 import static io.latchkey.server.zk.Observation.on;
 import static io.latchkey.server.zk.Requests.create;
@@ -15,10 +15,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.apache.zookeeper.proto.CreateRequest;
 
-/** Bytes that no decent client sends, and frames at the limits: what is answered, and whether the connection is kept. */
+/** Conformance cases for malformed and maximum-size frames: the response, and whether the connection stays open. */
 final class FrameObservations {
     private static final int FRAME_BYTES_MAX = 1_048_575;
-    /** What a create of {@code /a} has beside its data. */
+    /** The size of a create request for {@code /a}, excluding its data. */
     private static final int CREATE_BYTES = 49;
 
     static final List<Observation> ALL = all();
@@ -27,7 +27,7 @@ final class FrameObservations {
 
     private static List<Observation> all() {
         List<Observation> all = new ArrayList<>(List.of(
-                // lengths
+                // Frame lengths
                 sent("a length of -1", "closed", "ffffffff"),
                 sent("the smallest length", "closed", "80000000"),
                 sent("the greatest length", "closed", "7fffffff"),
@@ -36,7 +36,7 @@ final class FrameObservations {
                 sent("a frame that ends within its header", "closed", "00000004" + "00000001"),
                 on("the longest frame", "reply to 1 err 0; open", port -> longFrame(port, FRAME_BYTES_MAX)),
                 on("a frame that is a byte longer", "closed", port -> longFrame(port, FRAME_BYTES_MAX + 1)),
-                // records
+                // Malformed records
                 sent("a path that ends behind its frame", "reply to 7 err -5; open", frame(3, "7fffffff" + "00")),
                 sent("a path of a length below -1", "", frame(3, "fffffffe" + "00")),
                 sent("a path that is not UTF-8", "", frame(3, "00000002" + "2fff" + "00")),
@@ -57,7 +57,7 @@ final class FrameObservations {
                         frame(14, "0000000e" + "00" + "ffffffff" + "ffffffff" + "01" + "ffffffff")),
                 sent("a multi of a request that there is not", "", frame(14, "000003e7" + "00" + "ffffffff")),
                 sent("a ping with a body", "open", frame(11, "0102")),
-                // requests that are not for clients, or that there are not
+                // Internal and unknown request types
                 sent("request 0", "reply to 7 err -6; closed", frame(0, "")),
                 sent("request 999", "reply to 7 err -6; closed", frame(999, "")),
                 sent(
@@ -65,22 +65,24 @@ final class FrameObservations {
                         "reply to 7 err -6; closed",
                         frame(13, "00000002" + "2f61" + "00000000")),
                 sent("createSession", "reply to 7 err -5; open", frame(-10, ""))
-                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
+                        .withKnownDifference(
+                                "reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
                 sent("the error transaction", "reply to 7 err -6; closed", frame(-1, "")),
                 sent("deleteContainer", "closed", frame(20, "00000002" + "2f61"))
-                        .butOurs("reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
-                // order and numbers
+                        .withKnownDifference(
+                                "reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
+                // Ordering and xids
                 on(
                         "any number is answered, twice too",
                         "reply to -77 err -101; reply to -77 err -101; open",
-                        port -> numbers(port, -77, -77)),
+                        port -> withXids(port, -77, -77)),
                 on(
                         "requests are answered in their order",
                         "reply to 3 err -101; reply to 2 err -101; open",
-                        port -> numbers(port, 3, 2)),
-                on("200 times a write, a ping and a read", "in order", FrameObservations::manyAtOnce),
+                        port -> withXids(port, 3, 2)),
+                on("200 times a write, a ping and a read", "in order", FrameObservations::pipelined),
                 on("a frame that comes byte by byte", "reply to 5 err -101; open", FrameObservations::byteByByte),
-                // what is no client at all
+                // Other protocols
                 first("an HTTP request", "closed", "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"),
                 first("a word that there is not", "closed", "abcd"),
                 first("a word in capitals", "closed", "RUOK"),
@@ -96,28 +98,28 @@ final class FrameObservations {
         return String.format("%08x%08x%08x%s", 8 + body.length() / 2, 7, type, body);
     }
 
-    /** What a client gets that has a session and sends these bytes, and whether it is kept. */
-    private static Observation sent(String name, String seen, String hex) {
-        return on(name, seen, port -> {
+    /** Sends the bytes on an established session, and observes the response and whether the connection stays open. */
+    private static Observation sent(String name, String expected, String hex) {
+        return on(name, expected, port -> {
             try (RawClient client = RawClient.opened(port)) {
                 client.sendBytes(HexFormat.of().parseHex(hex));
-                return nextAndFate(client);
+                return nextFrameAndState(client);
             }
         });
     }
 
-    private static String nextAndFate(RawClient client) throws IOException {
+    private static String nextFrameAndState(RawClient client) throws IOException {
         String next = next(client);
-        if (next.contains(" err -6; ")) { // ZooKeeper may still answer a ping before it closes
+        if (next.contains(" err -6; ")) { // ZooKeeper may still respond to a ping before it closes the connection.
             client.expectClosed();
             return next + "closed; ";
         }
-        return next.equals("closed; ") ? next : next + fate(client);
+        return next.equals("closed; ") ? next : next + connectionState(client);
     }
 
-    /** What comes until the server closes, for bytes with which no session begins. */
-    private static Observation first(String name, String seen, String text) {
-        return on(name, seen, port -> {
+    /** Sends the text instead of a connect request, and observes what the server does next. */
+    private static Observation first(String name, String expected, String text) {
+        return on(name, expected, port -> {
             try (RawClient client = new RawClient(port)) {
                 client.sendBytes(text.getBytes(StandardCharsets.ISO_8859_1));
                 return next(client);
@@ -133,22 +135,25 @@ final class FrameObservations {
                 throw new AssertionError("a frame of " + frame.length);
             }
             client.sendFrame(frame);
-            return nextAndFate(client);
+            return nextFrameAndState(client);
         } catch (SocketException e) {
-            return "closed; "; // before all was sent
+            return "closed; "; // closed before the whole frame was sent
         }
     }
 
-    private static String numbers(int port, int first, int second) throws IOException {
+    private static String withXids(int port, int first, int second) throws IOException {
         try (RawClient client = RawClient.opened(port)) {
             client.sendFrame(RawClient.request(first, 3, exists("/a").body()));
             client.sendFrame(RawClient.request(second, 3, exists("/a").body()));
-            return next(client) + next(client) + fate(client);
+            return next(client) + next(client) + connectionState(client);
         }
     }
 
-    /** All is sent before anything is read. A read has seen the write before it, and no zxid is lower than the last. */
-    private static String manyAtOnce(int port) throws IOException {
+    /**
+     * Sends all requests before reading a response. Each read must see the preceding write, and zxids must not
+     * decrease.
+     */
+    private static String pipelined(int port) throws IOException {
         try (RawClient client = RawClient.opened(port)) {
             for (int i = 0; i < 200; i++) {
                 client.sendFrame(RawClient.request(2 * i, 1, create("/n" + i).body()));
@@ -175,7 +180,7 @@ final class FrameObservations {
             for (byte b : HexFormat.of().parseHex("0000000f" + "00000005" + "00000003" + "00000002" + "2f61" + "00")) {
                 client.sendBytes(new byte[] {b});
             }
-            return nextAndFate(client);
+            return nextFrameAndState(client);
         }
     }
 }

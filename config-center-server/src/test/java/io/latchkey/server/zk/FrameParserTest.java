@@ -23,7 +23,7 @@ class FrameParserTest {
     }
 
     @Test
-    void frames_come_out_whole_wherever_the_stream_is_cut() {
+    void frames_are_reassembled_however_the_stream_is_split() {
         Random random = new Random(1);
         ByteBuf stream = Unpooled.buffer();
         List<Integer> sent = new ArrayList<>();
@@ -39,18 +39,18 @@ class FrameParserTest {
         while (stream.isReadable()) {
             parser.add(bytes(stream, 1 + random.nextInt(Math.min(600, stream.readableBytes()))));
             while (random.nextInt(8) > 0 && parser.next(reader)) {
-                takeOne(received);
+                readFrame(received);
             }
             parser.compact();
         }
         while (parser.next(reader)) {
-            takeOne(received);
+            readFrame(received);
         }
         assertThat(received).isEqualTo(sent);
         assertThat(parser.bufferedBytes()).isZero();
     }
 
-    private void takeOne(List<Integer> received) {
+    private void readFrame(List<Integer> received) {
         int words = reader.remaining() / 4;
         for (int k = 0; k < words; k++) {
             assertThat(reader.int32()).isEqualTo(received.size());
@@ -59,7 +59,7 @@ class FrameParserTest {
     }
 
     @Test
-    void a_length_that_no_frame_has_is_refused_before_anything_is_allocated() {
+    void invalid_frame_length_is_rejected_before_allocation() {
         for (int length : new int[] {-1, Integer.MIN_VALUE, 1_001, 64 << 20, Integer.MAX_VALUE}) {
             FrameParser p = new FrameParser(allocator, 1_000);
             long before = allocator.metric().usedHeapMemory();
@@ -72,7 +72,7 @@ class FrameParserTest {
     }
 
     @Test
-    void who_takes_the_port_for_another_is_known_by_his_first_bytes() {
+    void http_and_tls_clients_are_identified_by_their_first_bytes() {
         for (Map.Entry<String, Integer> first : Map.of("sent an HTTP request", 0x47455420, "attempted TLS", 0x16030100)
                 .entrySet()) {
             FrameParser p = new FrameParser(allocator, 1_000);
@@ -82,7 +82,7 @@ class FrameParserTest {
     }
 
     @Test
-    void a_frame_that_is_announced_and_does_not_come_takes_no_memory() {
+    void incomplete_frame_does_not_allocate_its_declared_length() {
         long before = allocator.metric().usedHeapMemory();
         parser.add(Unpooled.buffer().writeInt(1_000).writeByte(1));
         assertThat(parser.next(reader)).isFalse();

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who would rather be at the leader, and comes to a server that is none, or not yet. */
+/** Clients that prefer the leader and connect to a follower, or to a server in an election. */
 class LeaderPreferenceTest {
     private static final int SEEKS_LEADER = 1;
-    private static final int A_MOMENT_MS = 200;
+    private static final int SHORT_TIMEOUT_MS = 200;
     private static final ServerState FOLLOWING = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 1, 2);
     private static final ServerState LEADING = new ServerState(1, Role.LEADING, Phase.BROADCAST, 2, 1);
-    private static final ServerState BETWEEN = new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, true);
+    private static final ServerState IN_ELECTION = new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, true);
 
     private OtherRoleServer server;
     private TestNode node;
@@ -46,52 +46,52 @@ class LeaderPreferenceTest {
         return ByteBuffer.wrap(client.connectExtended(0, 0, new byte[16], 2, flags));
     }
 
-    private void connectInVainBetweenLeaders() throws IOException {
-        server.play(BETWEEN);
-        client.socket().setSoTimeout(A_MOMENT_MS);
+    private void connectDuringElection() throws IOException {
+        server.reportState(IN_ELECTION);
+        client.socket().setSoTimeout(SHORT_TIMEOUT_MS);
         assertThatThrownBy(() -> connect(SEEKS_LEADER)).isInstanceOf(SocketTimeoutException.class);
         client.socket().setSoTimeout(0);
     }
 
-    private static void assertSentAway(ByteBuffer answer) {
-        assertThat(answer.getInt(Integer.BYTES)).as("timeout").isZero();
-        assertThat(answer.getLong(2 * Integer.BYTES)).as("session").isZero();
-        assertThat(flags(answer)).isEqualTo(1);
+    private static void assertRejected(ByteBuffer response) {
+        assertThat(response.getInt(Integer.BYTES)).as("timeout").isZero();
+        assertThat(response.getLong(2 * Integer.BYTES)).as("session").isZero();
+        assertThat(flags(response)).isEqualTo(1);
     }
 
-    private static int flags(ByteBuffer answer) {
-        return answer.getInt(answer.capacity() - Integer.BYTES);
+    private static int flags(ByteBuffer response) {
+        return response.getInt(response.capacity() - Integer.BYTES);
     }
 
     @Test
-    void a_follower_sends_them_away_without_a_session() throws IOException {
-        server.play(FOLLOWING);
+    void follower_rejects_a_client_that_prefers_the_leader_without_a_session() throws IOException {
+        server.reportState(FOLLOWING);
         long zxid = server.last().tree().zxid();
-        assertSentAway(connect(SEEKS_LEADER));
+        assertRejected(connect(SEEKS_LEADER));
         client.expectClosed();
         assertThat(server.last().tree().zxid()).isEqualTo(zxid);
     }
 
     @Test
-    void a_follower_serves_who_does_not_mind() throws IOException {
-        server.play(FOLLOWING);
-        ByteBuffer answer = connect(0);
-        assertThat(answer.getLong(2 * Integer.BYTES)).as("session").isNotZero();
-        assertThat(flags(answer)).isZero();
+    void follower_accepts_a_client_without_leader_preference() throws IOException {
+        server.reportState(FOLLOWING);
+        ByteBuffer response = connect(0);
+        assertThat(response.getLong(2 * Integer.BYTES)).as("session").isNotZero();
+        assertThat(flags(response)).isZero();
     }
 
     @Test
-    void between_two_leaders_they_wait_for_the_next_one() throws IOException {
-        connectInVainBetweenLeaders();
-        server.play(FOLLOWING);
-        assertSentAway(ByteBuffer.wrap(client.readFrame()));
+    void connect_during_an_election_waits_and_is_rejected_if_the_server_follows() throws IOException {
+        connectDuringElection();
+        server.reportState(FOLLOWING);
+        assertRejected(ByteBuffer.wrap(client.readFrame()));
         client.expectClosed();
     }
 
     @Test
-    void who_has_waited_stays_if_it_leads_then() throws IOException {
-        connectInVainBetweenLeaders();
-        server.play(LEADING);
+    void connect_during_an_election_waits_and_is_accepted_if_the_server_leads() throws IOException {
+        connectDuringElection();
+        server.reportState(LEADING);
         assertThat(ByteBuffer.wrap(client.readFrame()).getLong(2 * Integer.BYTES))
                 .as("session")
                 .isNotZero();

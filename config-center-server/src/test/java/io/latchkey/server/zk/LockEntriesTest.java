@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is told what, against a look at every entry after each transaction. */
+/** Compares lock notifications with a full scan of the entries after each transaction. */
 class LockEntriesTest {
     private static final int SESSIONS = 4;
     private static final String[] KINDS = {"lock-", "__WRIT__", "__READ__", "__READ__"};
@@ -30,11 +30,11 @@ class LockEntriesTest {
     private final List<Connection> connections = new ArrayList<>();
     private int attempts;
 
-    /** One of a session, which may have had others. */
+    /** One connection of a session, which may have had earlier connections. */
     private static final class Connection implements LockEntries.Listener {
         final long session;
         final Map<String, LockEntry> known = new HashMap<>();
-        final Map<String, EntryState> told = new HashMap<>();
+        final Map<String, EntryState> notified = new HashMap<>();
 
         Connection(long session) {
             this.session = session;
@@ -47,7 +47,7 @@ class LockEntriesTest {
 
         @Override
         public void onEntry(LockEntry entry, long zxid) {
-            assertThat(told.put(entry.path(), entry.state()))
+            assertThat(notified.put(entry.path(), entry.state()))
                     .as("told once of %s", entry)
                     .isNull();
         }
@@ -55,7 +55,7 @@ class LockEntriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void everybody_is_told_of_each_change_once(long seed) {
+    void each_entry_state_change_is_notified_exactly_once(long seed) {
         Random random = new Random(seed);
         for (int i = 1; i <= SESSIONS; i++) {
             connections.add(new Connection(i));
@@ -67,85 +67,85 @@ class LockEntriesTest {
         assertThat(entries.isEmpty()).isTrue();
     }
 
-    private LockEntry enter(Connection of, String name, CreateMode mode) {
+    private LockEntry enter(Connection connection, String name, CreateMode mode) {
         Request create = new Request.Create("/locks/0/" + name, null, Acl.OPEN, mode);
-        String path = ((Result.Created) submit(of.session, create)).path();
-        LockEntry entry = LockEntry.of(path, of.session, leader.tree());
-        of.known.put(path, entry);
+        String path = ((Result.Created) submit(connection.session, create)).path();
+        LockEntry entry = LockEntry.of(path, connection.session, leader.tree());
+        connection.known.put(path, entry);
         entries.add(
-                entry, of, leader.tree()); // as those do who come back with an entry that they have made by themselves
+                entry, connection, leader.tree()); // like a client that rejoins with an entry that it created itself
         return entry;
     }
 
     @Test
-    void who_came_earlier_under_a_later_number_is_told_later() {
+    void earlier_entry_with_a_higher_sequence_number_is_granted_later() {
         Connection ann = new Connection(1);
         Connection bob = new Connection(2);
         connections.addAll(List.of(ann, bob));
         connections.forEach(c -> leader.open(c.session));
         leader.in(0).create("/locks/0");
         LockEntry holder = enter(ann, "_c_a-lock-", CreateMode.EPHEMERAL_SEQUENTIAL);
-        LockEntry byHand = enter(bob, "_c_b-lock-0000000042", CreateMode.EPHEMERAL);
+        LockEntry manual = enter(bob, "_c_b-lock-0000000042", CreateMode.EPHEMERAL);
         LockEntry next = enter(ann, "_c_c-lock-", CreateMode.EPHEMERAL_SEQUENTIAL);
-        submit(ann.session, new Request.Delete(holder.path(), -1)); // who is told what is looked at there
+        submit(ann.session, new Request.Delete(holder.path(), -1)); // submit verifies the notifications
         assertThat(ann.known.get(next.path()).state()).isEqualTo(EntryState.GRANTED);
         submit(ann.session, new Request.Delete(next.path(), -1));
-        assertThat(bob.known.get(byHand.path()).state()).isEqualTo(EntryState.GRANTED);
+        assertThat(bob.known.get(manual.path()).state()).isEqualTo(EntryState.GRANTED);
     }
 
-    private void step(Random random, Connection of) {
-        if (leader.tree().session(of.session) == null) {
-            leader.open(of.session);
-            of.known.clear();
+    private void step(Random random, Connection connection) {
+        if (leader.tree().session(connection.session) == null) {
+            leader.open(connection.session);
+            connection.known.clear();
             return;
         }
         int dice = random.nextInt(20);
         if (dice < 9) {
-            acquire(random, of);
+            acquire(random, connection);
         } else if (dice == 9) {
-            reconnect(of);
+            reconnect(connection);
         } else if (dice == 10) {
-            entries.removeAll(of); // as its connection does when its session ends
-            submit(0, new Request.ExpireSession(of.session));
+            entries.removeAll(connection); // as the connection does when its session expires
+            submit(0, new Request.ExpireSession(connection.session));
         } else {
-            remove(random, of, dice < 17 ? of.session : 0);
+            remove(random, connection, dice < 17 ? connection.session : 0);
         }
     }
 
-    private void acquire(Random random, Connection of) {
+    private void acquire(Random random, Connection connection) {
         String queue = "/locks/" + random.nextInt(2);
         String prefix = "_c_" + ++attempts + "-" + KINDS[random.nextInt(KINDS.length)];
-        Request.NewEntry wanted = new Request.NewEntry(queue, 1, prefix, null);
-        boolean tries = random.nextInt(4) == 0;
-        Result result = submit(of.session, new Request.Acquire(List.of(wanted), Acl.OPEN, tries, false));
-        if (result instanceof Result.Multi made
-                && made.ops().get(made.ops().size() - 1) instanceof Result.Created created) {
-            LockEntry entry = LockEntry.of(created.path(), of.session, leader.tree());
+        Request.NewEntry newEntry = new Request.NewEntry(queue, 1, prefix, null);
+        boolean onlyIfFree = random.nextInt(4) == 0;
+        Result result = submit(connection.session, new Request.Acquire(List.of(newEntry), Acl.OPEN, onlyIfFree, false));
+        if (result instanceof Result.Multi multi
+                && multi.ops().get(multi.ops().size() - 1) instanceof Result.Created created) {
+            LockEntry entry = LockEntry.of(created.path(), connection.session, leader.tree());
             assertThat(entry.state()).isNotEqualTo(EntryState.GONE);
-            assertThat(tries && entry.state() != EntryState.GRANTED).isFalse();
-            // now and then something happens before the answer is written
+            assertThat(onlyIfFree && entry.state() != EntryState.GRANTED).isFalse();
+            // Sometimes another transaction commits before the response is written.
             DataTree before = leader.tree();
             if (random.nextInt(5) == 0) {
-                remove(random, of, 0);
+                remove(random, connection, 0);
             }
-            of.known.put(entry.path(), entry);
-            entries.add(entry, of, leader.tree());
-            settle(of, before != leader.tree());
+            connection.known.put(entry.path(), entry);
+            entries.add(entry, connection, leader.tree());
+            verifyNotifications(connection, before != leader.tree());
         }
     }
 
-    private void reconnect(Connection of) {
-        entries.removeAll(of);
-        List<String> paths = List.copyOf(of.known.keySet());
+    private void reconnect(Connection connection) {
+        entries.removeAll(connection);
+        List<String> paths = List.copyOf(connection.known.keySet());
         for (String path : paths) {
-            LockEntry entry = LockEntry.of(path, of.session, leader.tree());
-            assertThat(entry.state()).isEqualTo(of.known.get(path).state());
-            entries.add(entry, of, leader.tree());
+            LockEntry entry = LockEntry.of(path, connection.session, leader.tree());
+            assertThat(entry.state()).isEqualTo(connection.known.get(path).state());
+            entries.add(entry, connection, leader.tree());
         }
-        assertThat(of.told).isEmpty();
+        assertThat(connection.notified).isEmpty();
     }
 
-    private void remove(Random random, Connection of, long by) {
+    private void remove(Random random, Connection connection, long by) {
         String queue = "/locks/" + random.nextInt(2);
         List<String> names = leader.tree().queue(queue).names();
         if (!names.isEmpty()) {
@@ -154,7 +154,7 @@ class LockEntriesTest {
         }
     }
 
-    /** Commits, fires, and holds what was told against what each entry is now. */
+    /** Commits the request, fires the notifications and compares them with each entry's current state. */
     private Result submit(long session, Request request) {
         Result result = session == 0
                 ? leader.submit(Submission.ofServer(request))
@@ -163,19 +163,19 @@ class LockEntriesTest {
         entries.fire(new Committed(leader.tree().zxid(), txn, leader.tree(), result, leader.changes(), null));
         connections.forEach(c -> {
             if (leader.tree().session(c.session) == null) {
-                assertThat(c.told).as("nobody is left to tell").isEmpty();
+                assertThat(c.notified).as("nobody is left to tell").isEmpty();
                 c.known.clear();
             } else if (c.session == session) {
                 c.known.keySet().removeIf(path -> leader.tree().node(path) == null);
-                settle(c, true);
+                verifyNotifications(c, true);
             } else {
-                settle(c, true);
+                verifyNotifications(c, true);
             }
         });
         return result;
     }
 
-    private void settle(Connection c, boolean mayHaveChanged) {
+    private void verifyNotifications(Connection c, boolean mayHaveChanged) {
         Map<String, EntryState> expected = new HashMap<>();
         c.known.replaceAll((path, was) -> {
             LockEntry now = was.refresh(leader.tree());
@@ -184,9 +184,9 @@ class LockEntriesTest {
             }
             return now;
         });
-        assertThat(c.told).isEqualTo(expected);
+        assertThat(c.notified).isEqualTo(expected);
         assertThat(mayHaveChanged || expected.isEmpty()).isTrue();
-        c.told.clear();
+        c.notified.clear();
         c.known.values().removeIf(entry -> entry.state() == EntryState.GONE);
     }
 }

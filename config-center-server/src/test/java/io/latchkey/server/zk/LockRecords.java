@@ -12,7 +12,7 @@ import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 
-/** Our own requests and their answers, as a test writes and reads them, without the server's codecs. */
+/** Encodes and decodes Latchkey's extension requests and responses, independently of the server's codecs. */
 final class LockRecords {
     static final int ONLY_IF_FREE = 1;
     static final int RETRIED = 2;
@@ -59,7 +59,7 @@ final class LockRecords {
         });
     }
 
-    /** One permit of a semaphore. */
+    /** Requests one permit of a semaphore. */
     static Record takePermits(String queue, String prefix) {
         return new Written(out -> {
             out.writeInt(0, "flags");
@@ -84,7 +84,7 @@ final class LockRecords {
         });
     }
 
-    /** Follows keys, see SubscribeRequest of the lock client. */
+    /** Subscribes to keys; see {@code SubscribeRequest} in the lock client. */
     static Record follow(int id, String path, long held, String application) {
         return new Written(out -> {
             out.writeInt(id, "id");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Locks on the wire, byte for byte: what is agreed on, asked, answered and told unasked. */
+/** The lock protocol at the byte level: negotiation, requests, responses and pushes. */
 class LockWireTest {
     private static final int HANDSHAKE_BYTES = 37;
     private static final int EXTENSION_BYTES = 8;
@@ -59,13 +59,13 @@ class LockWireTest {
         node.close();
     }
 
-    /** A connection of a session, and what proves it. */
+    /** A connection, with the ID and password of its session. */
     private record Client(RawClient raw, long session, byte[] password) implements AutoCloseable {
         RawClient.Reply call(OpCode op, org.apache.jute.Record body) throws IOException {
             return raw.call(op, body);
         }
 
-        List<Entry> ask(org.apache.jute.Record body) throws IOException {
+        List<Entry> acquireEntries(org.apache.jute.Record body) throws IOException {
             RawClient.Reply reply = raw.call(OpCode.ACQUIRE, body);
             assertThat(reply.err()).isZero();
             return entries(reply);
@@ -83,15 +83,15 @@ class LockWireTest {
     }
 
     private Client open() throws IOException {
-        return take(0, new byte[16]);
+        return connect(0, new byte[16]);
     }
 
-    private Client take(long session, byte[] password) throws IOException {
+    private Client connect(long session, byte[] password) throws IOException {
         RawClient raw = new RawClient(node.port());
-        byte[] answer = raw.connectExtended(0, session, password, 1);
-        assertThat(answer).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES);
+        byte[] handshake = raw.connectExtended(0, session, password, 1);
+        assertThat(handshake).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES);
         ConnectResponse response = new ConnectResponse();
-        ByteArrayInputStream in = new ByteArrayInputStream(answer);
+        ByteArrayInputStream in = new ByteArrayInputStream(handshake);
         response.deserialize(BinaryInputArchive.getArchive(in), "reply");
         DataInputStream rest = new DataInputStream(in);
         assertThat(rest.readInt()).isEqualTo(0x4c4b4559);
@@ -107,10 +107,10 @@ class LockWireTest {
         return new NewEntry(queue, 1, prefix("lock-"));
     }
 
-    // ---- agreeing
+    // ---- Negotiation
 
     @Test
-    void who_does_not_ask_is_answered_as_ever_and_has_no_such_requests() throws IOException {
+    void client_without_the_extension_gets_a_stock_handshake_and_cannot_acquire() throws IOException {
         try (RawClient stock = new RawClient(node.port())) {
             stock.sendFrame(
                     Records.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 0, 30_000, 0, new byte[16], false)));
@@ -119,33 +119,34 @@ class LockWireTest {
             assertThat(reply.err()).isEqualTo(ErrorCode.UNIMPLEMENTED.code());
             stock.expectClosed();
         }
-        assertThat(tree("/locks/a")).isFalse();
+        assertThat(exists("/locks/a")).isFalse();
     }
 
     @Test
-    void the_older_version_of_both_is_spoken_and_other_bytes_are_none() throws IOException {
+    void lower_extension_version_is_negotiated_and_a_malformed_extension_is_rejected() throws IOException {
         try (RawClient later = new RawClient(node.port());
                 RawClient zero = new RawClient(node.port());
-                RawClient half = new RawClient(node.port());
-                RawClient strange = new RawClient(node.port())) {
-            byte[] answer = later.connectExtended(0, 0, new byte[16], 7, SEEKS_LEADER, 99);
-            assertThat(answer).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES + Integer.BYTES);
-            assertThat(answer).endsWith(0, 0, 0, 4, 0, 0, 0, 0); // version, and nothing to say: it leads
+                RawClient truncated = new RawClient(node.port());
+                RawClient malformed = new RawClient(node.port())) {
+            byte[] handshake = later.connectExtended(0, 0, new byte[16], 7, SEEKS_LEADER, 99);
+            assertThat(handshake).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES + Integer.BYTES);
+            assertThat(handshake)
+                    .endsWith(0, 0, 0, 4, 0, 0, 0, 0); // the version, and no flags because the server is the leader
             assertThat(zero.connectExtended(0, 0, new byte[16], 0)).hasSize(HANDSHAKE_BYTES);
             byte[] request =
                     Records.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 0, 30_000, 0, new byte[16], false));
-            strange.sendFrame(java.util.Arrays.copyOf(request, request.length + EXTENSION_BYTES));
-            strange.expectClosed();
-            assertThatThrownBy(() -> half.connectExtended(0, 0, new byte[16], 2))
+            malformed.sendFrame(java.util.Arrays.copyOf(request, request.length + EXTENSION_BYTES));
+            malformed.expectClosed();
+            assertThatThrownBy(() -> truncated.connectExtended(0, 0, new byte[16], 2))
                     .as("version 2 has flags")
                     .isInstanceOf(EOFException.class);
         }
     }
 
-    // ---- asking
+    // ---- Acquisition
 
     @Test
-    void a_free_lock_is_granted_by_one_transaction_with_its_node() throws IOException {
+    void free_lock_is_granted_in_one_transaction_that_creates_its_parents() throws IOException {
         try (Client client = open()) {
             long before = zxid();
             RawClient.Reply reply =
@@ -155,39 +156,39 @@ class LockWireTest {
             assertThat(entry.path()).startsWith("/locks/o/1/_c_").endsWith("lock-0000000000");
             assertThat(entry.state()).isEqualTo(GRANTED);
             assertThat(entry.czxid()).isEqualTo(reply.zxid());
-            assertThat(tree(entry.path())).isTrue();
+            assertThat(exists(entry.path())).isTrue();
         }
     }
 
     @Test
-    void who_waits_is_told_by_one_frame_and_nobody_else_is() throws IOException {
+    void release_pushes_a_grant_only_to_the_next_waiter() throws IOException {
         try (Client holder = open();
                 Client second = open();
                 Client third = open()) {
-            Entry held = holder.ask(acquire(0, mutex("/locks/a"))).get(0);
-            Entry waits = second.ask(acquire(0, mutex("/locks/a"))).get(0);
-            Entry last = third.ask(acquire(0, mutex("/locks/a"))).get(0);
-            assertThat(List.of(held.state(), waits.state(), last.state())).containsExactly(GRANTED, QUEUED, QUEUED);
+            Entry held = holder.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            Entry waiter = second.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            Entry last = third.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            assertThat(List.of(held.state(), waiter.state(), last.state())).containsExactly(GRANTED, QUEUED, QUEUED);
             RawClient.Reply deleted = holder.call(OpCode.DELETE, new DeleteRequest(held.path(), -1));
             RawClient.Reply push = second.raw().read();
-            assertThat(pushed(push)).isEqualTo(new Entry(waits.path(), waits.czxid(), GRANTED));
+            assertThat(pushed(push)).isEqualTo(new Entry(waiter.path(), waiter.czxid(), GRANTED));
             assertThat(push.zxid()).isEqualTo(deleted.zxid());
-            assertQuiet(holder);
-            assertQuiet(third);
-            second.delete(waits.path());
+            assertNoPush(holder);
+            assertNoPush(third);
+            second.delete(waiter.path());
             assertThat(pushed(third.raw().read()).state()).isEqualTo(GRANTED);
-            assertQuiet(second);
+            assertNoPush(second);
         }
     }
 
     @Test
-    void kazoo_in_the_queue_is_told_from_version_4_on_alone() throws IOException {
+    void kazoo_conflict_is_pushed_only_to_protocol_version_4_or_later() throws IOException {
         try (RawClient current = new RawClient(node.port());
                 Client earlier = open()) {
             current.connectExtended(0, 0, new byte[16], 4, 0);
             Entry held = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
                     .get(0);
-            Entry waits = earlier.ask(acquire(0, mutex("/locks/k"))).get(0);
+            Entry waiter = earlier.acquireEntries(acquire(0, mutex("/locks/k"))).get(0);
             earlier.call(
                     OpCode.CREATE,
                     new CreateRequest("/locks/k/a__lock__", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
@@ -195,33 +196,33 @@ class LockWireTest {
             Entry late = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
                     .get(0);
             assertThat(pushed(current.read())).isEqualTo(new Entry(late.path(), late.czxid(), BESIDE_KAZOO));
-            assertThat(waits.state()).isEqualTo(QUEUED);
-            assertQuiet(earlier);
+            assertThat(waiter.state()).isEqualTo(QUEUED);
+            assertNoPush(earlier);
         }
     }
 
     @Test
-    void readers_are_granted_together_and_writers_alone() throws IOException {
+    void readers_are_granted_together_and_writers_exclusively() throws IOException {
         try (Client writer = open();
                 Client readers = open();
                 Client next = open()) {
-            Entry first = writer.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
+            Entry first = writer.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
                     .get(0);
             List<Entry> reading = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
-                reading.add(readers.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
+                reading.add(readers.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
                         .get(0));
             }
-            Entry second = next.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
+            Entry second = next.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
                     .get(0);
-            Entry late = readers.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
+            Entry late = readers.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
                     .get(0);
             assertThat(late.state()).isEqualTo(QUEUED);
             writer.delete(first.path());
             for (Entry entry : reading) {
                 assertThat(pushed(readers.raw().read())).isEqualTo(new Entry(entry.path(), entry.czxid(), GRANTED));
             }
-            assertQuiet(next);
+            assertNoPush(next);
             for (Entry entry : reading) {
                 readers.delete(entry.path());
             }
@@ -232,13 +233,13 @@ class LockWireTest {
     }
 
     @Test
-    void a_waiter_that_leaves_lets_those_behind_it_through() throws IOException {
+    void removing_a_queued_writer_grants_the_reader_after_it() throws IOException {
         try (Client holder = open();
                 Client others = open()) {
-            holder.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))));
-            Entry writer = others.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
+            holder.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))));
+            Entry writer = others.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__WRIT__"))))
                     .get(0);
-            Entry reader = holder.ask(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
+            Entry reader = holder.acquireEntries(acquire(0, new NewEntry("/locks/rw", 1, prefix("__READ__"))))
                     .get(0);
             assertThat(reader.state()).isEqualTo(QUEUED);
             others.delete(writer.path());
@@ -247,12 +248,13 @@ class LockWireTest {
     }
 
     @Test
-    void several_locks_are_taken_together() throws IOException {
+    void multiple_locks_are_requested_in_one_transaction() throws IOException {
         try (Client holder = open();
                 Client client = open()) {
-            Entry b = holder.ask(acquire(0, mutex("/locks/b"))).get(0);
+            Entry b = holder.acquireEntries(acquire(0, mutex("/locks/b"))).get(0);
             long before = zxid();
-            List<Entry> all = client.ask(acquire(0, mutex("/locks/a"), mutex("/locks/b"), mutex("/locks/c")));
+            List<Entry> all =
+                    client.acquireEntries(acquire(0, mutex("/locks/a"), mutex("/locks/b"), mutex("/locks/c")));
             assertThat(zxid() - before).isEqualTo(1);
             assertThat(all.stream().map(Entry::state)).containsExactly(GRANTED, QUEUED, GRANTED);
             assertThat(all.get(1).path()).startsWith("/locks/b/");
@@ -262,14 +264,14 @@ class LockWireTest {
     }
 
     @Test
-    void an_entry_that_somebody_else_removes_is_gone() throws IOException {
+    void entry_deleted_by_another_session_is_pushed_as_gone() throws IOException {
         try (Client client = open();
                 RawClient operator = RawClient.opened(node.port())) {
-            Entry held = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-            Entry waits = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-            Entry last = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-            operator.call(OpCode.DELETE, new DeleteRequest(waits.path(), -1));
-            assertThat(pushed(client.raw().read())).isEqualTo(new Entry(waits.path(), waits.czxid(), GONE));
+            Entry held = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            Entry waiter = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            Entry last = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            operator.call(OpCode.DELETE, new DeleteRequest(waiter.path(), -1));
+            assertThat(pushed(client.raw().read())).isEqualTo(new Entry(waiter.path(), waiter.czxid(), GONE));
             operator.call(OpCode.DELETE, new DeleteRequest(held.path(), -1));
             assertThat(pushed(client.raw().read())).isEqualTo(new Entry(held.path(), held.czxid(), GONE));
             assertThat(pushed(client.raw().read())).isEqualTo(new Entry(last.path(), last.czxid(), GRANTED));
@@ -277,54 +279,54 @@ class LockWireTest {
     }
 
     @Test
-    void stock_entries_stand_in_the_same_queue() throws IOException {
+    void stock_client_entries_share_the_queue_with_native_entries() throws IOException {
         try (Client client = open();
                 RawClient stock = RawClient.opened(node.port())) {
-            client.ask(acquire(0, mutex("/locks/a")));
+            client.acquireEntries(acquire(0, mutex("/locks/a")));
             CreateRequest create =
                     new CreateRequest("/locks/a/_c_x-lock-", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3);
             stock.call(OpCode.CREATE, create);
-            Entry behind = client.ask(acquire(0, mutex("/locks/a"))).get(0);
+            Entry behind = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
             assertThat(behind.state()).isEqualTo(QUEUED);
             stock.call(OpCode.CREATE, new CreateRequest("/locks/a/config", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 0));
             assertThat(stock.call(OpCode.CLOSE_SESSION).err()).isZero();
-            assertQuiet(client); // the holder is still there
+            assertNoPush(client); // the holder still has the lock
         }
     }
 
     @Test
-    void a_push_comes_after_the_answer_and_before_later_ones() throws IOException {
+    void push_is_ordered_after_the_acquire_response_and_before_later_responses() throws IOException {
         try (Client client = open()) {
-            Entry held = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-            // all at once: the answer, the release that grants, and a read behind them
+            Entry held = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+            // Pipelines the acquire, the release that grants it, and a read.
             client.raw().send(OpCode.EXISTS, new ExistsRequest(held.path(), true));
-            int asked = client.raw().send(OpCode.ACQUIRE, acquire(0, mutex("/locks/a")));
+            int acquireXid = client.raw().send(OpCode.ACQUIRE, acquire(0, mutex("/locks/a")));
             int freed = client.raw().send(OpCode.DELETE, new DeleteRequest(held.path(), -1));
             int read = client.raw().send(OpCode.EXISTS, new ExistsRequest(held.path(), false));
             List<Integer> xids = new ArrayList<>();
-            Entry waits = null;
+            Entry waiter = null;
             for (int i = 0; i < 6; i++) {
                 RawClient.Reply reply = client.raw().read();
                 xids.add(reply.xid());
-                if (reply.xid() == asked) {
-                    waits = entries(reply).get(0);
+                if (reply.xid() == acquireXid) {
+                    waiter = entries(reply).get(0);
                 } else if (reply.xid() == LockRecords.PUSH_XID) {
-                    assertThat(pushed(reply)).isEqualTo(new Entry(waits.path(), waits.czxid(), GRANTED));
+                    assertThat(pushed(reply)).isEqualTo(new Entry(waiter.path(), waiter.czxid(), GRANTED));
                 }
             }
-            assertThat(xids).containsSubsequence(asked, LockRecords.PUSH_XID, freed, read);
-            assertThat(xids).containsSubsequence(asked, -1, freed);
+            assertThat(xids).containsSubsequence(acquireXid, LockRecords.PUSH_XID, freed, read);
+            assertThat(xids).containsSubsequence(acquireXid, -1, freed);
         }
     }
 
-    // ---- only if free
+    // ---- Try-acquire
 
     @Test
     @Tag("trap-33")
-    void trying_a_held_lock_costs_no_transaction() throws IOException {
+    void try_acquire_of_a_held_lock_writes_no_transaction() throws IOException {
         try (Client holder = open();
                 Client client = open()) {
-            Entry held = holder.ask(acquire(0, mutex("/locks/a"))).get(0);
+            Entry held = holder.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
             long before = zxid();
             for (int i = 0; i < 20; i++) {
                 RawClient.Reply reply = client.call(OpCode.ACQUIRE, acquire(ONLY_IF_FREE, mutex("/locks/a")));
@@ -333,7 +335,7 @@ class LockWireTest {
             }
             assertThat(zxid() - before).isEqualTo(0);
             holder.delete(held.path());
-            assertThat(client.ask(acquire(ONLY_IF_FREE, mutex("/locks/a")))
+            assertThat(client.acquireEntries(acquire(ONLY_IF_FREE, mutex("/locks/a")))
                             .get(0)
                             .state())
                     .isEqualTo(GRANTED);
@@ -342,9 +344,9 @@ class LockWireTest {
     }
 
     @Test
-    void what_is_asked_behind_a_try_takes_effect_behind_it() throws IOException {
+    void requests_pipelined_with_a_try_acquire_execute_in_order() throws IOException {
         try (Client client = open()) {
-            Entry held = client.ask(acquire(0, mutex("/locks/a"))).get(0);
+            Entry held = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
             for (int i = 0; i < 50; i++) {
                 int free = client.raw().send(OpCode.DELETE, new DeleteRequest(held.path(), -1));
                 int attempt = client.raw().send(OpCode.ACQUIRE, acquire(ONLY_IF_FREE, mutex("/locks/a")));
@@ -365,35 +367,35 @@ class LockWireTest {
         }
     }
 
-    // ---- coming again
+    // ---- Reconnection
 
     @Test
     @Tag("trap-01")
-    void an_answer_that_was_lost_is_given_again() throws IOException {
+    void retried_acquire_returns_the_existing_entry() throws IOException {
         NewEntry entry = mutex("/locks/a");
         Client client = open();
-        Entry held = client.ask(acquire(0, entry)).get(0);
+        Entry held = client.acquireEntries(acquire(0, entry)).get(0);
         NewEntry other = mutex("/locks/a");
-        Entry waits = client.ask(acquire(0, other)).get(0);
+        Entry waiter = client.acquireEntries(acquire(0, other)).get(0);
         client.close();
-        try (Client again = take(client.session(), client.password())) {
-            assertThat(again.ask(acquire(RETRIED, entry))).containsExactly(held);
-            assertThat(again.ask(acquire(RETRIED, other))).containsExactly(waits);
+        try (Client again = connect(client.session(), client.password())) {
+            assertThat(again.acquireEntries(acquire(RETRIED, entry))).containsExactly(held);
+            assertThat(again.acquireEntries(acquire(RETRIED, other))).containsExactly(waiter);
             int deleted = again.raw().send(OpCode.DELETE, new DeleteRequest(held.path(), -1));
-            // told on the connection that asked last; its own removal is no news
-            assertThat(pushed(again.raw().read())).isEqualTo(new Entry(waits.path(), waits.czxid(), GRANTED));
+            // The grant is pushed on the connection of the last request. A client's own deletion is not pushed.
+            assertThat(pushed(again.raw().read())).isEqualTo(new Entry(waiter.path(), waiter.czxid(), GRANTED));
             assertThat(again.raw().read().xid()).isEqualTo(deleted);
         }
     }
 
     @Test
     @Tag("trap-03")
-    void an_entry_of_another_session_of_the_same_attempt_is_not_given() throws IOException {
+    void retry_and_rejoin_do_not_adopt_an_entry_of_another_session() throws IOException {
         NewEntry entry = mutex("/locks/a");
         try (Client old = open();
                 Client now = open()) {
-            Entry theirs = old.ask(acquire(0, entry)).get(0);
-            Entry mine = now.ask(acquire(RETRIED, entry)).get(0);
+            Entry theirs = old.acquireEntries(acquire(0, entry)).get(0);
+            Entry mine = now.acquireEntries(acquire(RETRIED, entry)).get(0);
             assertThat(mine.path()).isNotEqualTo(theirs.path());
             assertThat(mine.state()).isEqualTo(QUEUED);
             RawClient.Reply rejoined = now.call(OpCode.REJOIN, rejoin(theirs.path()));
@@ -402,44 +404,46 @@ class LockWireTest {
     }
 
     @Test
-    void a_new_connection_takes_over_without_a_transaction() throws IOException {
+    void rejoin_resumes_entries_on_a_new_connection_without_a_transaction() throws IOException {
         Client client = open();
-        Entry held = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-        Entry waits = client.ask(acquire(0, mutex("/locks/a"))).get(0);
-        Entry lost = client.ask(acquire(0, mutex("/locks/a"))).get(0);
+        Entry held = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+        Entry waiter = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
+        Entry lost = client.acquireEntries(acquire(0, mutex("/locks/a"))).get(0);
         client.close();
-        try (Client again = take(client.session(), client.password());
+        try (Client again = connect(client.session(), client.password());
                 RawClient operator = RawClient.opened(node.port())) {
             operator.call(OpCode.DELETE, new DeleteRequest(lost.path(), -1));
             long before = zxid();
-            RawClient.Reply reply = again.call(OpCode.REJOIN, rejoin(held.path(), waits.path(), lost.path()));
+            RawClient.Reply reply = again.call(OpCode.REJOIN, rejoin(held.path(), waiter.path(), lost.path()));
             assertThat(zxid() - before).isEqualTo(0);
-            assertThat(entries(reply)).containsExactly(held, waits, new Entry(lost.path(), 0, GONE));
+            assertThat(entries(reply)).containsExactly(held, waiter, new Entry(lost.path(), 0, GONE));
             operator.call(OpCode.DELETE, new DeleteRequest(held.path(), -1));
             assertThat(pushed(again.raw().read()).state()).isEqualTo(GONE);
-            assertThat(pushed(again.raw().read())).isEqualTo(new Entry(waits.path(), waits.czxid(), GRANTED));
+            assertThat(pushed(again.raw().read())).isEqualTo(new Entry(waiter.path(), waiter.czxid(), GRANTED));
         }
     }
 
     @Test
     @Tag("trap-45")
-    void nothing_is_kept_for_connections_that_are_gone() throws IOException {
+    void closing_a_session_frees_all_its_locks() throws IOException {
         Client client = open();
         for (int i = 0; i < 20; i++) {
-            client.ask(acquire(0, mutex("/locks/" + i % 3)));
+            client.acquireEntries(acquire(0, mutex("/locks/" + i % 3)));
         }
         assertThat(client.raw().call(OpCode.CLOSE_SESSION).err()).isZero();
         client.raw().expectClosed();
         try (Client other = open()) {
             for (int i = 0; i < 3; i++) {
-                assertThat(other.ask(acquire(0, mutex("/locks/" + i))).get(0).state())
+                assertThat(other.acquireEntries(acquire(0, mutex("/locks/" + i)))
+                                .get(0)
+                                .state())
                         .isEqualTo(GRANTED);
             }
         }
     }
 
     @Test
-    void errors_are_those_of_a_create_and_broken_requests_are_broken_records() throws IOException {
+    void invalid_acquire_fails_like_a_create_or_with_a_marshalling_error() throws IOException {
         try (Client client = open()) {
             assertThat(client.call(OpCode.ACQUIRE, acquire(0, new NewEntry("/none/a", 1, prefix("lock-"))))
                             .err())
@@ -452,25 +456,28 @@ class LockWireTest {
                     .isEqualTo(ErrorCode.MARSHALLING_ERROR.code());
             assertThat(client.call(OpCode.ACQUIRE, new SyncRequest("/")).err())
                     .isEqualTo(ErrorCode.MARSHALLING_ERROR.code());
-            assertThat(client.ask(acquire(0, mutex("/locks/a"))).get(0).state()).isEqualTo(GRANTED);
+            assertThat(client.acquireEntries(acquire(0, mutex("/locks/a")))
+                            .get(0)
+                            .state())
+                    .isEqualTo(GRANTED);
         }
     }
 
-    // ---- looking
+    // ---- Helpers
 
-    /** Of the last transaction, behind all that any client has been told: each has the next number. */
+    /** Returns the zxid of the last transaction that any client has observed. Zxids are consecutive. */
     private long zxid() {
         return Recorder.await(recorder.sync(node.engine())).zxid();
     }
 
-    private boolean tree(String path) throws IOException {
+    private boolean exists(String path) throws IOException {
         try (RawClient reader = RawClient.opened(node.port())) {
             return reader.call(OpCode.EXISTS, new ExistsRequest(path, false)).err() == 0;
         }
     }
 
-    /** The next frame is the answer to a ping: nothing else was said. */
-    private static void assertQuiet(Client client) throws IOException {
+    /** Asserts that no push is pending: the next frame is the response to a sync. */
+    private static void assertNoPush(Client client) throws IOException {
         assertThat(client.raw().call(OpCode.SYNC, new SyncRequest("/")).err()).isZero();
     }
 }

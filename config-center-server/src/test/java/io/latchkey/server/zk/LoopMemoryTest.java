@@ -16,7 +16,7 @@ class LoopMemoryTest {
     }
 
     @Test
-    void only_one_event_loop_at_a_time_overdraws_the_account_with_a_request_above_the_default_limit() {
+    void only_one_event_loop_at_a_time_can_overdraw_with_an_oversized_request() {
         assertThat(anIdleLoopAdmits(33 * MIB)).isTrue();
         ledger.requests.charge(33 * MIB);
 

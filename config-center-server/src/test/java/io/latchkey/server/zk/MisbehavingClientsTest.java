@@ -36,11 +36,11 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients that behave badly are held off or closed; the others don't notice. */
+/** Misbehaving clients are throttled or disconnected without affecting other clients. */
 class MisbehavingClientsTest {
-    private static final ZkLimits D = ZkLimits.DEFAULT;
+    private static final ZkLimits DEFAULT_LIMITS = ZkLimits.DEFAULT;
 
-    /** Of this the silent have to wait, and in this the others have to greet. */
+    /** Idle sockets take this long to be closed, and working clients must complete their handshake within it. */
     private static final int HANDSHAKE_MS = 5_000;
 
     private static CreateRequest create(String path, int bytes) {
@@ -57,7 +57,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void three_hundred_silent_and_slow_sockets_are_closed_while_others_work() throws IOException {
+    void sockets_that_stall_in_the_handshake_are_closed_while_others_are_served() throws IOException {
         ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 2));
                 RawClient client = RawClient.opened(node.port())) {
@@ -65,7 +65,7 @@ class MisbehavingClientsTest {
             for (int i = 0; i < 300; i++) {
                 RawClient socket = new RawClient(node.port());
                 if (i % 3 > 0) {
-                    socket.sendBytes(new byte[i % 3 * 3]); // a part of a length, or of a frame
+                    socket.sendBytes(new byte[i % 3 * 3]); // part of a length prefix or of a frame
                 }
                 idle.add(socket);
             }
@@ -99,7 +99,7 @@ class MisbehavingClientsTest {
 
     @Test
     void connections_from_one_address_are_bounded() throws IOException {
-        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 2, D, 2));
+        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 2, DEFAULT_LIMITS, 2));
                 RawClient a = RawClient.opened(node.port());
                 RawClient b = RawClient.opened(node.port())) {
             try (RawClient c = new RawClient(node.port())) {
@@ -113,22 +113,22 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void a_client_that_never_reads_is_not_read_either() throws IOException {
-        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, D, 1));
+    void client_that_does_not_read_responses_gets_backpressure() throws IOException {
+        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, DEFAULT_LIMITS, 1));
                 RawClient other = RawClient.opened(node.port());
-                SocketChannel deaf = deafClient(node.port());
+                SocketChannel nonReading = nonReadingClient(node.port());
                 Selector selector = Selector.open()) {
             other.call(OpCode.CREATE, create("/big", 500_000));
             byte[] request = RawClient.request(1, OpCode.GET_DATA.type(), new GetDataRequest("/big", false));
             ByteBuffer frame = ByteBuffer.allocate(request.length + 4)
                     .putInt(request.length)
                     .put(request);
-            deaf.configureBlocking(false);
-            SelectionKey key = deaf.register(selector, SelectionKey.OP_WRITE);
+            nonReading.configureBlocking(false);
+            SelectionKey key = nonReading.register(selector, SelectionKey.OP_WRITE);
             long sent = 0;
             while (selector.select(2_000) > 0) {
                 selector.selectedKeys().clear();
-                sent += deaf.write(frame.rewind());
+                sent += nonReading.write(frame.rewind());
                 assertThat(sent)
                         .as("bytes that the server takes without an end")
                         .isLessThan(64 << 20);
@@ -140,7 +140,7 @@ class MisbehavingClientsTest {
         }
     }
 
-    private static SocketChannel deafClient(int port) throws IOException {
+    private static SocketChannel nonReadingClient(int port) throws IOException {
         SocketChannel channel = SocketChannel.open();
         channel.setOption(StandardSocketOptions.SO_RCVBUF, 16 << 10);
         channel.connect(new InetSocketAddress("127.0.0.1", port));
@@ -158,13 +158,13 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void a_client_that_does_not_read_its_events_is_closed_at_a_limit() throws IOException {
+    void client_that_does_not_read_watch_events_is_disconnected() throws IOException {
         ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 1));
                 RawClient writer = RawClient.opened(node.port());
-                SocketChannel deaf = deafClient(node.port())) {
+                SocketChannel nonReading = nonReadingClient(node.port())) {
             byte[] request = RawClient.request(1, OpCode.ADD_WATCH.type(), new AddWatchRequest("/", 1));
-            deaf.write(ByteBuffer.allocate(request.length + 4)
+            nonReading.write(ByteBuffer.allocate(request.length + 4)
                     .putInt(request.length)
                     .put(request)
                     .flip());
@@ -182,7 +182,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void a_value_of_ten_megabytes_costs_its_sender_the_connection_and_nobody_else() throws Exception {
+    void oversized_request_closes_only_the_senders_connection() throws Exception {
         try (TestNode node = TestNode.start();
                 RawClient other = RawClient.opened(node.port());
                 ZooKeeper zk = new ZooKeeper(node.connectString(), 40_000, event -> {})) {
@@ -196,11 +196,11 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void watches_are_bounded_and_set_watches_beyond_the_bound_closes() throws IOException {
+    void watch_limit_rejects_new_watches_and_disconnects_on_set_watches() throws IOException {
         ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 10, 100, 10, 1_000, HANDSHAKE_MS);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 1));
                 RawClient client = RawClient.opened(node.port());
-                RawClient restless = RawClient.opened(node.port())) {
+                RawClient excessive = RawClient.opened(node.port())) {
             int left = 0;
             while (client.call(OpCode.EXISTS, new ExistsRequest("/w" + left, true))
                             .err()
@@ -217,17 +217,17 @@ class MisbehavingClientsTest {
             for (int i = 0; i < 20_000; i++) {
                 many.add("/m" + i);
             }
-            RawClient.Reply reply = restless.call(
+            RawClient.Reply reply = excessive.call(
                     OpCode.SET_WATCHES2, new SetWatches2(0, List.of(), many, List.of(), List.of(), List.of()));
             assertThat(reply.err()).isEqualTo(-127);
-            restless.expectClosed();
+            excessive.expectClosed();
         }
     }
 
     @Test
     void when_the_engine_is_full_requests_wait_in_order_instead_of_failing() throws IOException {
         EngineConfig narrow = narrowEngine();
-        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, D, 2), narrow);
+        try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, DEFAULT_LIMITS, 2), narrow);
                 RawClient a = RawClient.opened(node.port());
                 RawClient b = RawClient.opened(node.port())) {
             for (int i = 0; i < 500; i++) {
@@ -246,7 +246,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void a_small_multi_of_reads_cannot_ask_for_an_endless_reply() throws IOException {
+    void multi_read_response_size_is_bounded() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = RawClient.opened(node.port())) {
             client.call(OpCode.CREATE, create("/fat", 1_000_000));
@@ -262,7 +262,7 @@ class MisbehavingClientsTest {
 
     @Test
     @Tag("access-41")
-    void a_password_of_another_length_is_a_wrong_one() throws IOException {
+    void session_password_of_the_wrong_length_is_rejected() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient owner = new RawClient(node.port())) {
             long id = owner.connect(0, new byte[16], 10_000).getSessionId();
@@ -277,7 +277,7 @@ class MisbehavingClientsTest {
         }
     }
 
-    /** Two pending submissions are all that it takes. */
+    /** An engine that accepts only two pending submissions. */
     private static EngineConfig narrowEngine() {
         EngineConfig e = EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1)));
         return new EngineConfig(
@@ -294,7 +294,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void a_silent_session_ends_with_its_ephemerals_and_its_connection() throws IOException {
+    void session_expiry_deletes_ephemerals_and_closes_the_connection() throws IOException {
         try (TestNode node = TestNode.start(TestNode.impatient());
                 RawClient watcher = new RawClient(node.port());
                 RawClient silent = new RawClient(node.port())) {
@@ -302,7 +302,7 @@ class MisbehavingClientsTest {
             ConnectResponse session = silent.connect(0, new byte[16], 100);
             assertThat(session.getTimeOut()).isEqualTo(100);
             silent.call(OpCode.CREATE, new CreateRequest("/silent", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 1));
-            watcher.call(OpCode.SYNC, new SyncRequest("/")); // its loop may not have seen the node yet
+            watcher.call(OpCode.SYNC, new SyncRequest("/")); // the watcher's event loop may not have seen the znode yet
             RawClient.Reply reply = watcher.call(OpCode.EXISTS, new ExistsRequest("/silent", true));
             while (reply.xid() != -1) {
                 watcher.sendFrame(RawClient.request(-2, OpCode.PING.type()));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What programs that watch over ZooKeeper expect of its words, each by its own rules. */
+/** Parses four-letter word output by the rules of common ZooKeeper monitoring tools. */
 class MonitoringToolsTest {
     private static TestNode node;
     private static RawClient client;
@@ -31,23 +31,23 @@ class MonitoringToolsTest {
         node.close();
     }
 
-    private static List<String> ask(String word) throws IOException {
-        try (RawClient asking = new RawClient(node.port())) {
-            asking.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
-            return asking.readText().lines().toList();
+    private static List<String> sendWord(String word) throws IOException {
+        try (RawClient probe = new RawClient(node.port())) {
+            probe.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
+            return probe.readText().lines().toList();
         }
     }
 
-    /** It gives up at the first line that does not look like this. */
+    /** Telegraf aborts at the first line that does not match. */
     @Test
     void telegraf_reads_every_line_of_mntr() throws IOException {
-        assertThat(ask("mntr\n")).allSatisfy(line -> assertThat(line).containsPattern("^zk_\\w+\\s+[\\w.\\-]+"));
+        assertThat(sendWord("mntr\n")).allSatisfy(line -> assertThat(line).containsPattern("^zk_\\w+\\s+[\\w.\\-]+"));
     }
 
-    /** It counts lines: they must come in this order, with numbers of these kinds. */
+    /** Datadog parses by position, so the order of the lines and the number types matter. */
     @Test
     void datadog_reads_stat_line_by_line() throws IOException {
-        Deque<String> lines = new ArrayDeque<>(ask("stat"));
+        Deque<String> lines = new ArrayDeque<>(sendWord("stat"));
         assertThat(lines.remove()).containsPattern("Zookeeper version: 3\\.9\\.5-[^,]+,");
         assertThat(lines.remove()).isEqualTo("Clients:");
         while (!lines.remove().isBlank()) {
@@ -72,10 +72,10 @@ class MonitoringToolsTest {
         return parts[1].strip();
     }
 
-    /** All values of mntr but two are numbers to it. */
+    /** Datadog parses all but two values of mntr as numbers. */
     @Test
     void datadog_reads_mntr() throws IOException {
-        for (String line : ask("mntr").subList(1, ask("mntr").size())) {
+        for (String line : sendWord("mntr").subList(1, sendWord("mntr").size())) {
             String[] parts = line.split("\\s+", -1);
             assertThat(parts).as(line).hasSize(2);
             if (!parts[0].equals("zk_server_state")) {
@@ -84,21 +84,21 @@ class MonitoringToolsTest {
         }
     }
 
-    /** It stops with an error if the first line of srvr has no comma, or no date. */
+    /** Metricbeat fails if the first line of srvr has no comma or no date. */
     @Test
     void metricbeat_reads_srvr_and_connections() throws IOException {
-        List<String> srvr = ask("srvr");
+        List<String> srvr = sendWord("srvr");
         assertThat(srvr.get(0)).containsPattern(":\\s(.*),").containsPattern("built on (.*)");
         assertThat(srvr).anyMatch(line -> line.matches("Zxid: 0x[0-9a-f]+"));
         assertThat(srvr).anyMatch(line -> line.matches("Mode: \\w+"));
 
         Pattern connection = Pattern.compile("/(.*):(\\d+)\\[(\\d*)]\\(queued=(\\d*),recved=(\\d*),sent=(\\d*)\\)");
-        assertThat(ask("stat")).anyMatch(line -> connection.matcher(line).find());
+        assertThat(sendWord("stat")).anyMatch(line -> connection.matcher(line).find());
     }
 
     @Test
     void metricbeat_finds_its_fields_in_mntr() throws IOException {
-        Set<String> whole = Set.of(
+        Set<String> integerFields = Set.of(
                 "zk_min_latency",
                 "zk_max_latency",
                 "zk_packets_received",
@@ -112,35 +112,35 @@ class MonitoringToolsTest {
                 "zk_open_file_descriptor_count",
                 "zk_max_file_descriptor_count");
         Pattern line = Pattern.compile("([^\\s]+)\\s+(.*$)");
-        List<String> found = ask("mntr").stream()
+        List<String> found = sendWord("mntr").stream()
                 .map(line::matcher)
                 .filter(Matcher::matches)
                 .filter(match ->
-                        whole.contains(match.group(1)) && match.group(2).matches("\\d+"))
+                        integerFields.contains(match.group(1)) && match.group(2).matches("\\d+"))
                 .map(match -> match.group(1))
                 .toList();
-        assertThat(found).containsExactlyInAnyOrderElementsOf(whole);
+        assertThat(found).containsExactlyInAnyOrderElementsOf(integerFields);
     }
 
-    /** Two of the exporters for Prometheus count the server as down if a line has not two parts with a tab between. */
+    /** Two Prometheus exporters report the server as down unless every line has two tab-separated fields. */
     @Test
     void exporters_split_mntr_at_tabs() throws IOException {
-        assertThat(ask("mntr"))
+        assertThat(sendWord("mntr"))
                 .allSatisfy(line -> assertThat(line.split("\t", -1)).hasSize(2));
     }
 
     /**
-     * Another one splits at spaces too, takes the second part, and asks ruok and the first line whether all is well.
+     * A third exporter also splits at spaces and uses the second field. It derives health from ruok and the first line.
      */
     @Test
-    void another_exporter_makes_metrics_of_names_and_first_words() throws IOException {
-        for (String line : ask("mntr")) {
+    void exporter_that_splits_at_spaces_parses_mntr_and_ruok() throws IOException {
+        for (String line : sendWord("mntr")) {
             String[] words = line.replace('\t', ' ').split(" ", -1);
             assertThat(words[0]).matches("zk_[a-z0-9_]+");
             assertThat(words[1])
                     .as(line)
                     .matches(words[0].equals("zk_version") ? "\\d+\\.\\d+\\.\\d+.*" : "[\\w.\\-]+");
         }
-        assertThat(ask("ruok")).containsExactly("imok");
+        assertThat(sendWord("ruok")).containsExactly("imok");
     }
 }

@@ -45,75 +45,75 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody without any right sends every request that there is to the client port, and gets nothing. */
+/** A client without permissions sends every client port operation, and can neither read nor change data. */
 class NoPermissionsTest {
     private static final byte[] DATA = "hidden".getBytes(StandardCharsets.UTF_8);
-    private static final List<String> TOPS = List.of("/config/hidden", "/locks/hidden", "/hidden");
+    private static final List<String> ROOTS = List.of("/config/hidden", "/locks/hidden", "/hidden");
 
     /**
-     * A request about a node that its sender may not see.
+     * A request for a znode that the sender may not read.
      *
-     * @param own whether the answer's header has no error: it is about things of the sender, or the parts of the answer
-     *     have their own
+     * @param succeeds whether the response header has no error, because the request concerns only the sender or because
+     *     each result has its own error code
      */
-    record Asked(boolean own, Record... body) {}
+    record Probe(boolean succeeds, Record... body) {}
 
-    private static Asked own(Record... body) {
-        return new Asked(true, body);
+    private static Probe succeeding(Record... body) {
+        return new Probe(true, body);
     }
 
-    private static Asked foreign(Record... body) {
-        return new Asked(false, body);
+    private static Probe failing(Record... body) {
+        return new Probe(false, body);
     }
 
-    /** A new kind of request needs a line here: that is what the test is for. */
-    static Asked ask(OpCode op, String path) {
-        String below = path + "/x";
+    /** The switch is exhaustive on purpose: every new operation must be added here. */
+    static Probe probe(OpCode op, String path) {
+        String child = path + "/x";
         List<String> paths = List.of(path);
         return switch (op) {
-            case CREATE, CREATE2 -> foreign(new CreateRequest(below, DATA, Requests.OPEN, Requests.PERSISTENT));
-            case CREATE_CONTAINER -> foreign(new CreateRequest(below, DATA, Requests.OPEN, Requests.CONTAINER));
-            case CREATE_TTL -> foreign(new CreateTTLRequest(below, DATA, Requests.OPEN, Requests.TTL, 1_000));
-            case DELETE -> foreign(new DeleteRequest(path, -1));
-            case SET_DATA -> foreign(new SetDataRequest(path, new byte[0], -1));
-            case SET_ACL -> foreign(new SetACLRequest(path, Requests.OPEN, -1));
-            case EXISTS -> foreign(new ExistsRequest(path, true));
-            case GET_DATA -> foreign(new GetDataRequest(path, true));
-            case GET_ACL -> foreign(new GetACLRequest(path));
-            case GET_CHILDREN -> foreign(new GetChildrenRequest(path, true));
-            case GET_CHILDREN2 -> foreign(new GetChildren2Request(path, true));
-            case GET_ALL_CHILDREN_NUMBER -> foreign(new GetAllChildrenNumberRequest(path));
-            case MULTI -> own(new MultiOperationRecord(List.of(Op.setData(path, new byte[0], -1))));
-            case MULTI_READ -> own(new MultiOperationRecord(List.of(Op.getData(path), Op.getChildren(path))));
-            case RECONFIG -> foreign(new ReconfigRequest(null, "1", null, -1));
-            case CHECK -> foreign(new CheckVersionRequest(path, -1));
-            case CHECK_WATCHES -> foreign(new CheckWatchesRequest(path, 3));
-            case REMOVE_WATCHES -> foreign(new RemoveWatchesRequest(path, 3));
-            case SET_WATCHES -> own(new SetWatches(0, paths, paths, paths));
-            case SET_WATCHES2 -> own(new SetWatches2(0, paths, paths, paths, paths, paths));
-            case ADD_WATCH -> own(new AddWatchRequest(path, 1));
-            case SYNC -> own(new SyncRequest("/"));
-            case GET_EPHEMERALS -> own(new GetEphemeralsRequest("/"));
-            case PING, WHO_AM_I, CLOSE_SESSION -> own();
-            case AUTH -> own(new AuthPacket(0, "digest", DATA));
-            case SASL -> own(new GetSASLRequest(new byte[0]));
-            case ACQUIRE -> foreign(LockRecords.acquire(0, new LockRecords.NewEntry(path, 1, "_c_0-lock-")));
-            case TAKE_PERMITS -> foreign(LockRecords.takePermits(path + "/locks", "_c_0-lock-"));
-            case REJOIN -> own(LockRecords.rejoin("/locks/x"));
-            case FOLLOW -> foreign(LockRecords.follow(1, path, -1, "app"));
-            case UNFOLLOW -> own(LockRecords.unfollow(1));
-            case TAKEN -> own(LockRecords.taken(1, 5));
-            case NOTED -> foreign(LockRecords.noted(OpCode.SET_DATA, new SetDataRequest(path, new byte[0], -1)));
+            case CREATE, CREATE2 -> failing(new CreateRequest(child, DATA, Requests.OPEN, Requests.PERSISTENT));
+            case CREATE_CONTAINER -> failing(new CreateRequest(child, DATA, Requests.OPEN, Requests.CONTAINER));
+            case CREATE_TTL -> failing(new CreateTTLRequest(child, DATA, Requests.OPEN, Requests.TTL, 1_000));
+            case DELETE -> failing(new DeleteRequest(path, -1));
+            case SET_DATA -> failing(new SetDataRequest(path, new byte[0], -1));
+            case SET_ACL -> failing(new SetACLRequest(path, Requests.OPEN, -1));
+            case EXISTS -> failing(new ExistsRequest(path, true));
+            case GET_DATA -> failing(new GetDataRequest(path, true));
+            case GET_ACL -> failing(new GetACLRequest(path));
+            case GET_CHILDREN -> failing(new GetChildrenRequest(path, true));
+            case GET_CHILDREN2 -> failing(new GetChildren2Request(path, true));
+            case GET_ALL_CHILDREN_NUMBER -> failing(new GetAllChildrenNumberRequest(path));
+            case MULTI -> succeeding(new MultiOperationRecord(List.of(Op.setData(path, new byte[0], -1))));
+            case MULTI_READ -> succeeding(new MultiOperationRecord(List.of(Op.getData(path), Op.getChildren(path))));
+            case RECONFIG -> failing(new ReconfigRequest(null, "1", null, -1));
+            case CHECK -> failing(new CheckVersionRequest(path, -1));
+            case CHECK_WATCHES -> failing(new CheckWatchesRequest(path, 3));
+            case REMOVE_WATCHES -> failing(new RemoveWatchesRequest(path, 3));
+            case SET_WATCHES -> succeeding(new SetWatches(0, paths, paths, paths));
+            case SET_WATCHES2 -> succeeding(new SetWatches2(0, paths, paths, paths, paths, paths));
+            case ADD_WATCH -> succeeding(new AddWatchRequest(path, 1));
+            case SYNC -> succeeding(new SyncRequest("/"));
+            case GET_EPHEMERALS -> succeeding(new GetEphemeralsRequest("/"));
+            case PING, WHO_AM_I, CLOSE_SESSION -> succeeding();
+            case AUTH -> succeeding(new AuthPacket(0, "digest", DATA));
+            case SASL -> succeeding(new GetSASLRequest(new byte[0]));
+            case ACQUIRE -> failing(LockRecords.acquire(0, new LockRecords.NewEntry(path, 1, "_c_0-lock-")));
+            case TAKE_PERMITS -> failing(LockRecords.takePermits(path + "/locks", "_c_0-lock-"));
+            case REJOIN -> succeeding(LockRecords.rejoin("/locks/x"));
+            case FOLLOW -> failing(LockRecords.follow(1, path, -1, "app"));
+            case UNFOLLOW -> succeeding(LockRecords.unfollow(1));
+            case TAKEN -> succeeding(LockRecords.taken(1, 5));
+            case NOTED -> failing(LockRecords.noted(OpCode.SET_DATA, new SetDataRequest(path, new byte[0], -1)));
         };
     }
 
     @Test
     @Tag("access-28")
-    void every_request_is_refused_or_tells_nothing() throws Exception {
+    void every_operation_is_denied_or_reveals_no_data() throws Exception {
         AtomicReference<DataTree> tree = new AtomicReference<>(DataTree.empty());
         try (TestNode node = TestNode.start(List.of(new ClientPortAuthorizer()))) {
             node.engine().subscribe(batch -> tree.set(batch.tree()));
-            for (String top : TOPS) {
+            for (String top : ROOTS) {
                 create(node, top, DATA);
                 create(node, top + "/hidden", DATA);
             }
@@ -122,11 +122,11 @@ class NoPermissionsTest {
             }
             create(node, "/latchkey/access/roles/anonymous", json("{\"rules\": []}"));
             create(node, "/latchkey/access/users/root", json("{\"roles\": [\"admin\"]}"));
-            for (String path : TOPS) {
+            for (String path : ROOTS) {
                 for (OpCode op : OpCode.values()) {
                     try (RawClient client = new RawClient(node.port())) {
                         client.connectExtended(0, 0, new byte[16], 1);
-                        expectNothing(client, op, ask(op, path));
+                        expectNothing(client, op, probe(op, path));
                     }
                 }
                 ZNode top = tree.get().node(path);
@@ -147,8 +147,8 @@ class NoPermissionsTest {
                 .isTrue();
     }
 
-    private static void expectNothing(RawClient client, OpCode op, Asked asked) throws IOException {
-        client.send(op, asked.body());
+    private static void expectNothing(RawClient client, OpCode op, Probe probe) throws IOException {
+        client.send(op, probe.body());
         int last = client.send(OpCode.CLOSE_SESSION);
         List<RawClient.Reply> replies = new ArrayList<>();
         try {
@@ -158,7 +158,7 @@ class NoPermissionsTest {
         } catch (EOFException e) {
             assertThat(replies).as("%s closes the connection", op).isNotEmpty();
         }
-        assertThat(replies.get(0).err() == 0).as("%s is answered", op).isEqualTo(asked.own());
+        assertThat(replies.get(0).err() == 0).as("%s is answered", op).isEqualTo(probe.succeeds());
         for (RawClient.Reply reply : replies) {
             assertThat(new String(reply.body(), StandardCharsets.ISO_8859_1))
                     .as("%s", op)

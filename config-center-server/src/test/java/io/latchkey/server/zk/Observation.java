@@ -7,36 +7,36 @@ import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that a client can see on the wire.
+ * One conformance case: a behavior that a client can observe on the wire.
  *
- * @param seen what ZooKeeper's answer contains, so that the observation is of what its name says
- * @param ours what our answer contains instead; null if it is the same
- * @param reason why: the beginning of a line in the manual's table of differences
+ * @param expected text that ZooKeeper's result must contain, which proves that the case tests what its name states
+ * @param ours text that Latchkey's result contains instead, or null if the results are equal
+ * @param reason the start of the row that explains the difference in the manual's table of differences
  */
 record Observation(
         String name,
-        String seen,
-        Scene scene,
+        String expected,
+        Scenario scenario,
         @Nullable String ours,
         @Nullable String reason) {
-    /** Asks a server, and tells what came in words that don't depend on the server. */
-    interface Scene {
+    /** Runs against a server and describes the result in server-independent terms. */
+    interface Scenario {
         String play(int port) throws IOException;
     }
 
-    /** The answer to the last of the requests, and the events that it causes. */
-    static Observation see(String name, String seen, Command... commands) {
-        return on(name, seen, port -> play(port, commands));
+    /** Observes the response to the last request and the watch events that it triggers. */
+    static Observation observe(String name, String expected, Command... commands) {
+        return on(name, expected, port -> play(port, commands));
     }
 
-    /** What a scene tells that does more than to send requests one after the other. */
-    static Observation on(String name, String seen, Scene scene) {
-        return new Observation(name, seen, scene, null, null);
+    /** Observes a scenario that is more than a sequence of requests. */
+    static Observation on(String name, String expected, Scenario scenario) {
+        return new Observation(name, expected, scenario, null, null);
     }
 
-    /** The same, where we answer otherwise for a reason. */
-    Observation butOurs(String differs, String why) {
-        return new Observation(name, seen, scene, differs, why);
+    /** Returns this case with a documented difference from ZooKeeper. */
+    Observation withKnownDifference(String differs, String documentedAs) {
+        return new Observation(name, expected, scenario, differs, documentedAs);
     }
 
     private static String play(int port, Command... commands) throws IOException {
@@ -45,16 +45,16 @@ record Observation(
             clients = Math.max(clients, command.client() + 1);
         }
         StringBuilder all = new StringBuilder();
-        try (ConformanceTarget side = new ConformanceTarget(port, clients)) {
+        try (ConformanceTarget target = new ConformanceTarget(port, clients)) {
             for (int step = 1; step <= commands.length; step++) {
                 all.append("\n  step ").append(step).append(", ").append(commands[step - 1]);
-                all.append("\n    ").append(side.play(step, commands[step - 1]));
+                all.append("\n    ").append(target.play(step, commands[step - 1]));
             }
         }
         return all.toString();
     }
 
-    /** The next frame that the server sends to the client, or that there is none because it closes. */
+    /** Describes the next frame from the server, or reports that the connection was closed. */
     static String next(RawClient client) throws IOException {
         try {
             RawClient.Reply reply = client.read();
@@ -65,8 +65,8 @@ record Observation(
         }
     }
 
-    /** Whether the server still answers the client. */
-    static String fate(RawClient client) throws IOException {
+    /** Pings the server to find out whether the connection is still open. */
+    static String connectionState(RawClient client) throws IOException {
         try {
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
         } catch (SocketException e) {

@@ -7,7 +7,7 @@ import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A server whose clients are told another role than it has. */
+/** A server that reports a role of the test's choice to its subscribers. */
 final class OtherRoleServer extends DelegatingServer {
     private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
     private volatile Batch last;
@@ -25,12 +25,12 @@ final class OtherRoleServer extends DelegatingServer {
         });
     }
 
-    /** What the real one has told last. */
+    /** Returns the last batch from the real engine. */
     Batch last() {
         return last;
     }
 
-    void play(ServerState role) {
+    void reportState(ServerState role) {
         subscribers.forEach(subscriber -> subscriber.onBatch(new Batch(last.tree(), List.of(), role)));
     }
 }

@@ -19,17 +19,17 @@ import org.apache.zookeeper.proto.ExistsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What clients hear of a server that has not noticed yet that it does not reach its leader. */
+/** Clients of a server that has not yet detected that it is partitioned from its leader. */
 class PartitionedServerTest {
-    /** In the flags of an answer: no server has all that the client has seen. */
+    /** The connect response flag that means that the client has seen a later zxid than any server has. */
     private static final int BEHIND = 2;
 
-    /** Syncs get no further than this. */
-    private static final class CutOff extends DelegatingServer {
+    /** Holds back syncs, as a partition does. */
+    private static final class PartitionedServer extends DelegatingServer {
         final ConcurrentLinkedQueue<ReplyTo> syncs = new ConcurrentLinkedQueue<>();
-        final ConcurrentLinkedQueue<Long> heardOf = new ConcurrentLinkedQueue<>();
+        final ConcurrentLinkedQueue<Long> touchedSessions = new ConcurrentLinkedQueue<>();
 
-        CutOff(ZabServer real) {
+        PartitionedServer(ZabServer real) {
             super(real);
         }
 
@@ -41,7 +41,7 @@ class PartitionedServerTest {
         @Override
         public void touch(long[] sessionIds) {
             for (long id : sessionIds) {
-                heardOf.add(id);
+                touchedSessions.add(id);
             }
             super.touch(sessionIds);
         }
@@ -49,26 +49,26 @@ class PartitionedServerTest {
 
     @Test
     @Tag("trap-12")
-    void a_ping_is_answered_only_when_the_leader_has_heard_of_it() throws Exception {
-        List<CutOff> made = new ArrayList<>();
-        Function<ZabServer, CutOff> cutOff = CutOff::new;
+    void ping_response_waits_until_the_leader_has_received_the_heartbeat() throws Exception {
+        List<PartitionedServer> servers = new ArrayList<>();
+        Function<ZabServer, PartitionedServer> partition = PartitionedServer::new;
         try (TestNode node = TestNode.start(engine -> {
-                    CutOff server = cutOff.apply(engine);
-                    made.add(server);
+                    PartitionedServer server = partition.apply(engine);
+                    servers.add(server);
                     return server;
                 });
                 RawClient client = RawClient.opened(node.port())) {
-            CutOff server = made.get(0);
+            PartitionedServer server = servers.get(0);
             client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
             assertThat(client.read().xid())
                     .as("a read is answered by any server")
                     .isEqualTo(1);
             assertThat(server.syncs).isEmpty();
-            server.heardOf.clear();
+            server.touchedSessions.clear();
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
             client.sendFrame(RawClient.request(2, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
             Waiting.until("the ping asks the leader", () -> !server.syncs.isEmpty());
-            assertThat(server.heardOf).as("before the sync").isNotEmpty();
+            assertThat(server.touchedSessions).as("before the sync").isNotEmpty();
             assertThat(server.real().sync(server.syncs.remove())).isTrue();
             assertThat(client.read().xid()).isEqualTo(-2);
             assertThat(client.read().xid()).isEqualTo(2);
@@ -77,15 +77,15 @@ class PartitionedServerTest {
 
     @Test
     void a_read_that_waits_behind_a_ping_does_not_see_a_later_write() throws Exception {
-        List<CutOff> made = new ArrayList<>();
+        List<PartitionedServer> servers = new ArrayList<>();
         try (TestNode node = TestNode.start(engine -> {
-                    CutOff server = new CutOff(engine);
-                    made.add(server);
+                    PartitionedServer server = new PartitionedServer(engine);
+                    servers.add(server);
                     return server;
                 });
                 RawClient client = RawClient.opened(node.port());
                 RawClient other = RawClient.opened(node.port())) {
-            CutOff server = made.get(0);
+            PartitionedServer server = servers.get(0);
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
             client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/later", false)));
             client.sendFrame(RawClient.request(2, OpCode.CREATE.type(), create("/later")));
@@ -108,30 +108,30 @@ class PartitionedServerTest {
     }
 
     @Test
-    void who_has_seen_more_is_told_of_a_loss_only_when_the_leader_has_answered() throws Exception {
-        List<CutOff> made = new ArrayList<>();
-        Function<ZabServer, CutOff> cutOff = CutOff::new;
+    void client_that_is_ahead_is_notified_of_data_loss_only_after_a_leader_sync() throws Exception {
+        List<PartitionedServer> servers = new ArrayList<>();
+        Function<ZabServer, PartitionedServer> partition = PartitionedServer::new;
         try (TestNode node = TestNode.start(engine -> {
-                    CutOff server = cutOff.apply(engine);
-                    made.add(server);
+                    PartitionedServer server = partition.apply(engine);
+                    servers.add(server);
                     return server;
                 });
                 RawClient client = new RawClient(node.port())) {
-            CutOff server = made.get(0);
-            CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            Thread asking = new Thread(() -> {
+            PartitionedServer server = servers.get(0);
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
+            Thread connecting = new Thread(() -> {
                 try {
-                    answer.complete(client.connectExtended(Long.MAX_VALUE, 0, new byte[16], 4, 0));
+                    response.complete(client.connectExtended(Long.MAX_VALUE, 0, new byte[16], 4, 0));
                 } catch (IOException e) {
-                    answer.completeExceptionally(e);
+                    response.completeExceptionally(e);
                 }
             });
-            asking.start();
-            Waiting.until("it asks the leader, or answers", () -> !server.syncs.isEmpty() || answer.isDone());
-            assertThat(answer).isNotDone();
+            connecting.start();
+            Waiting.until("it asks the leader, or answers", () -> !server.syncs.isEmpty() || response.isDone());
+            assertThat(response).isNotDone();
             assertThat(server.real().sync(server.syncs.remove())).isTrue();
-            assertThat(Waiting.get(answer)).endsWith(0, 0, 0, BEHIND);
-            asking.join();
+            assertThat(Waiting.get(response)).endsWith(0, 0, 0, BEHIND);
+            connecting.join();
         }
     }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that follows keys gets their values and each change in the order of the commits, and misses none. */
+/** A subscriber receives the current values and then every change, in commit order. */
 class PushTest {
     private static final int FIRST = 1;
     private static final int LAST = 2;
@@ -84,13 +84,13 @@ class PushTest {
                 .isZero();
     }
 
-    private RawClient follower() throws IOException {
+    private RawClient subscriber() throws IOException {
         RawClient client = new RawClient(node.port());
         client.connectExtended(0, 0, new byte[16], FOLLOWING, 0);
         return client;
     }
 
-    private static Push follow(RawClient client, String path, long held) throws IOException {
+    private static Push subscribe(RawClient client, String path, long held) throws IOException {
         int xid = client.send(OpCode.FOLLOW, LockRecords.follow(1, path, held, "shop"));
         RawClient.Reply reply = client.read();
         assertThat(reply.xid()).isEqualTo(xid);
@@ -118,10 +118,10 @@ class PushTest {
     }
 
     @Test
-    void values_come_first_then_each_change_with_its_value() throws Exception {
+    void subscriber_receives_current_values_and_then_each_change() throws Exception {
         create("/config/shop/a", "1");
-        try (RawClient client = follower()) {
-            Push all = follow(client, "/config/shop", -1);
+        try (RawClient client = subscriber()) {
+            Push all = subscribe(client, "/config/shop", -1);
             assertThat(all.flags()).isEqualTo(FIRST | LAST);
             assertThat(all.keys()).hasToString("[a@1=1]");
             set("/config/shop/a", "2");
@@ -136,10 +136,10 @@ class PushTest {
     }
 
     @Test
-    void what_was_changed_together_comes_together() throws Exception {
+    void changes_of_one_multi_arrive_in_one_push() throws Exception {
         create("/config/shop/a", "1");
-        try (RawClient client = follower()) {
-            follow(client, "/config/shop", -1);
+        try (RawClient client = subscriber()) {
+            subscribe(client, "/config/shop", -1);
             writer.call(
                     OpCode.MULTI,
                     new MultiOperationRecord(List.of(
@@ -154,31 +154,31 @@ class PushTest {
     }
 
     @Test
-    void who_comes_back_gets_what_he_has_missed_and_no_more() throws Exception {
+    void resubscribing_delivers_only_the_keys_that_changed() throws Exception {
         create("/config/shop/a", "1");
         create("/config/shop/b", "1");
         long held;
-        try (RawClient client = follower()) {
-            held = follow(client, "/config/shop", -1).zxid();
+        try (RawClient client = subscriber()) {
+            held = subscribe(client, "/config/shop", -1).zxid();
         }
         set("/config/shop/a", "2");
         set("/config/shop/a", "3");
-        try (RawClient client = follower()) {
-            Push missed = follow(client, "/config/shop", held);
+        try (RawClient client = subscriber()) {
+            Push missed = subscribe(client, "/config/shop", held);
             assertThat(missed.flags()).isEqualTo(LAST);
             assertThat(missed.keys()).hasToString("[a@3=3]");
         }
     }
 
     @Test
-    void who_has_missed_nothing_hears_so() throws Exception {
+    void resubscribing_without_changes_delivers_an_empty_push() throws Exception {
         create("/config/shop/a", "1");
         long held;
-        try (RawClient client = follower()) {
-            held = follow(client, "/config/shop", -1).zxid();
+        try (RawClient client = subscriber()) {
+            held = subscribe(client, "/config/shop", -1).zxid();
         }
-        try (RawClient client = follower()) {
-            Push nothing = follow(client, "/config/shop", held);
+        try (RawClient client = subscriber()) {
+            Push nothing = subscribe(client, "/config/shop", held);
             assertThat(nothing.flags()).isEqualTo(LAST);
             assertThat(nothing.keys()).isEmpty();
             set("/config/shop/a", "2");
@@ -186,14 +186,17 @@ class PushTest {
         }
     }
 
-    /** What overlaps with later changes must not be seen without them: b of the release beside a from before it. */
+    /**
+     * A release that later changes overlap must be applied with them. Otherwise the client would see the new b with the
+     * old a.
+     */
     @Test
-    void who_comes_back_sees_no_half_release() throws Exception {
+    void resubscribing_never_exposes_a_partial_release() throws Exception {
         create("/config/shop/a", "1");
         create("/config/shop/b", "1");
         long held;
-        try (RawClient client = follower()) {
-            held = follow(client, "/config/shop", -1).zxid();
+        try (RawClient client = subscriber()) {
+            held = subscribe(client, "/config/shop", -1).zxid();
         }
         writer.call(
                 OpCode.MULTI,
@@ -201,8 +204,8 @@ class PushTest {
                         Op.setData("/config/shop/a", "2".getBytes(StandardCharsets.UTF_8), -1),
                         Op.setData("/config/shop/b", "2".getBytes(StandardCharsets.UTF_8), -1))));
         set("/config/shop/a", "3");
-        try (RawClient client = follower()) {
-            Push first = follow(client, "/config/shop", held);
+        try (RawClient client = subscriber()) {
+            Push first = subscribe(client, "/config/shop", held);
             assertThat(first.flags()).as("more belongs to it").isZero();
             assertThat(first.keys()).hasToString("[b@2=2]");
             Push second = push(client);
@@ -212,64 +215,64 @@ class PushTest {
     }
 
     @Test
-    void who_was_away_for_too_long_gets_everything_again() throws Exception {
+    void resubscribing_after_history_was_pruned_delivers_a_full_snapshot() throws Exception {
         create("/config/shop/stays", "1");
         long held;
-        try (RawClient client = follower()) {
-            held = follow(client, "/config/shop", -1).zxid();
+        try (RawClient client = subscriber()) {
+            held = subscribe(client, "/config/shop", -1).zxid();
         }
-        for (int i = 0; i < 4; i++) { // more than the history of deleted keys keeps
+        for (int i = 0; i < 4; i++) { // exceeds the retained history of deleted keys
             create("/config/shop/gone" + i, "1");
             writer.call(OpCode.DELETE, new DeleteRequest("/config/shop/gone" + i, -1));
         }
-        try (RawClient client = follower()) {
-            Push all = follow(client, "/config/shop", held);
+        try (RawClient client = subscriber()) {
+            Push all = subscribe(client, "/config/shop", held);
             assertThat(all.flags()).isEqualTo(FIRST | LAST);
             assertThat(all.keys()).hasToString("[stays@1=1]");
         }
     }
 
-    /** As a server does it that was asked over HTTP. */
+    /** Applies the write as the HTTP API does. */
     private void change(ConfigWrite write) throws Exception {
         CompletableFuture<DataTree> now = new CompletableFuture<>();
-        Subscriber ear = batch -> now.complete(batch.tree());
-        node.engine().subscribe(ear);
+        Subscriber listener = batch -> now.complete(batch.tree());
+        node.engine().subscribe(listener);
         List<Request> ops = write.plan(new ConfigTree(TestNode.await(now)), Provenance.SERVER)
                 .requests();
-        node.engine().unsubscribe(ear);
+        node.engine().unsubscribe(listener);
         assertThat(node.engine().submit(Submission.ofServer(new Request.Multi(ops)), new ReplyTo(batch -> {}, "")))
                 .isTrue();
         assertThat(writer.call(OpCode.SYNC, new SyncRequest("/")).err()).isZero();
     }
 
     @Test
-    void who_was_away_while_a_gray_release_ended_has_none_of_its_values() throws Exception {
+    void resubscribing_after_an_aborted_gray_release_restores_the_base_value() throws Exception {
         create("/config/shop/a", "1");
         GrayTargeting here = new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL);
         ConfigKey key = new ConfigKey("shop", "a");
         List<GrayRelease.Item> other =
                 List.of(new GrayRelease.Item(key, "2".getBytes(StandardCharsets.UTF_8), GrayRelease.Item.ANY));
         long held;
-        try (RawClient client = follower()) {
-            follow(client, "/config/shop", -1);
+        try (RawClient client = subscriber()) {
+            subscribe(client, "/config/shop", -1);
             change(new GrayWrite.Start("shop", here, 0, other, 0));
             Push gray = push(client);
             assertThat(gray.keys()).hasToString("[a@-2=2]");
             held = gray.zxid();
         }
         change(new GrayWrite.Abort("shop", 1));
-        try (RawClient client = follower()) {
-            assertThat(follow(client, "/config/shop", held).keys()).hasToString("[a@1=1]");
+        try (RawClient client = subscriber()) {
+            assertThat(subscribe(client, "/config/shop", held).keys()).hasToString("[a@1=1]");
         }
     }
 
     @Test
-    void only_the_keys_below_the_path_come() throws Exception {
+    void only_keys_under_the_subscribed_path_are_pushed() throws Exception {
         create("/config/shop/db", null);
         create("/config/shop/db/url", "1");
         create("/config/shop/dbx", "1");
-        try (RawClient client = follower()) {
-            assertThat(follow(client, "/config/shop/db", -1).keys()).hasToString("[db/url@1=1]");
+        try (RawClient client = subscriber()) {
+            assertThat(subscribe(client, "/config/shop/db", -1).keys()).hasToString("[db/url@1=1]");
             set("/config/shop/dbx", "2");
             set("/config/shop/db/url", "2");
             assertThat(push(client).keys()).hasToString("[db/url@2=2]");
@@ -277,14 +280,16 @@ class PushTest {
     }
 
     @Test
-    void many_keys_come_in_parts_and_a_slow_reader_misses_no_last_value() throws Exception {
+    void slow_subscriber_gets_coalesced_pushes_that_end_with_the_latest_values() throws Exception {
         String large = "x".repeat(20_000);
         for (int i = 0; i < 100; i++) {
             create("/config/shop/k" + i, large);
         }
-        try (RawClient client = follower()) {
+        try (RawClient client = subscriber()) {
             client.send(OpCode.FOLLOW, LockRecords.follow(1, "/config/shop", -1, "shop"));
-            for (int round = 0; round < 30; round++) { // much more than the connection holds, and nobody reads it
+            for (int round = 0;
+                    round < 30;
+                    round++) { // far more than the socket buffers hold, while the client does not read
                 for (int i = 0; i < 100; i++) {
                     set("/config/shop/k" + i, round + large);
                 }
@@ -309,13 +314,13 @@ class PushTest {
     }
 
     @Test
-    void other_paths_are_refused_and_the_end_is_the_end() throws Exception {
+    void non_config_path_is_rejected_and_unsubscribing_stops_pushes() throws Exception {
         create("/config/shop/a", "1");
-        try (RawClient client = follower()) {
+        try (RawClient client = subscriber()) {
             assertThat(client.call(OpCode.FOLLOW, LockRecords.follow(1, "/locks/a", -1, "shop"))
                             .err())
                     .isEqualTo(ErrorCode.BAD_ARGUMENTS.code());
-            follow(client, "/config/shop", -1);
+            subscribe(client, "/config/shop", -1);
             assertThat(client.call(OpCode.UNFOLLOW, LockRecords.unfollow(1)).err())
                     .isZero();
             set("/config/shop/a", "2");

@@ -16,7 +16,7 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.SetDataRequest;
 
-/** Random changes below a quota: what both servers say of its use must be the same after every one. */
+/** Random writes under a quota. Both servers must report the same usage after each write. */
 final class QuotaRequests {
     private static final int STEPS = 400;
 
@@ -27,8 +27,8 @@ final class QuotaRequests {
         this.both = both;
     }
 
-    /** The same to both servers; the errors that they answer. */
-    private void ask(OpCode op, Record request) throws IOException {
+    /** Sends the request to both servers and asserts that they return the same error code. */
+    private void callBoth(OpCode op, Record request) throws IOException {
         List<Integer> errors = new ArrayList<>();
         for (RawClient client : both) {
             errors.add(client.call(op, request).err());
@@ -38,7 +38,7 @@ final class QuotaRequests {
 
     private void create(String path, String data) throws IOException {
         byte[] bytes = data.getBytes(StandardCharsets.UTF_8);
-        ask(OpCode.CREATE, new CreateRequest(path, bytes, ZooDefs.Ids.OPEN_ACL_UNSAFE, 0));
+        callBoth(OpCode.CREATE, new CreateRequest(path, bytes, ZooDefs.Ids.OPEN_ACL_UNSAFE, 0));
     }
 
     private void limit(String path) throws IOException {
@@ -53,8 +53,8 @@ final class QuotaRequests {
 
     private void change() throws IOException {
         switch (random.nextInt(4)) {
-            case 0 -> ask(OpCode.DELETE, new DeleteRequest(path(), -1));
-            case 1 -> ask(OpCode.SET_DATA, new SetDataRequest(path(), new byte[random.nextInt(9)], -1));
+            case 0 -> callBoth(OpCode.DELETE, new DeleteRequest(path(), -1));
+            case 1 -> callBoth(OpCode.SET_DATA, new SetDataRequest(path(), new byte[random.nextInt(9)], -1));
             default -> create(path(), "x".repeat(random.nextInt(9)));
         }
     }
@@ -63,10 +63,10 @@ final class QuotaRequests {
         List<String> used = new ArrayList<>();
         for (RawClient client : both) {
             String stats = "/zookeeper/quota" + path + "/zookeeper_stats";
-            GetDataResponse told = client.call(OpCode.GET_DATA, new GetDataRequest(stats, false))
+            GetDataResponse response = client.call(OpCode.GET_DATA, new GetDataRequest(stats, false))
                     .as(new GetDataResponse());
-            used.add(new String(told.getData(), StandardCharsets.UTF_8) + " in "
-                    + told.getStat().getDataLength());
+            used.add(new String(response.getData(), StandardCharsets.UTF_8) + " in "
+                    + response.getStat().getDataLength());
         }
         return used;
     }
@@ -78,7 +78,7 @@ final class QuotaRequests {
         for (int step = 0; step < STEPS; step++) {
             change();
             if (step == STEPS / 2) {
-                limit("/q/a"); // from now on, what is below counts there
+                limit("/q/a"); // from here on, this subtree counts toward its own quota
             }
             List<String> used = used("/q");
             assertThat(used.get(1))

@@ -32,7 +32,7 @@ class QuotaRuleTest {
     }
 
     @Test
-    void writes_beyond_a_hard_quota_are_refused_and_those_within_are_not() {
+    void only_writes_that_exceed_a_hard_quota_are_rejected() {
         Leader leader = limited(true, "count=-1,bytes=-1=;byteHardLimit=100;countHardLimit=2");
         assertThat(put(leader, "/a/b", 90)).isInstanceOf(Result.Created.class);
         assertThat(put(leader, "/a/c", 0)).as("a third node").isEqualTo(EXCEEDED);
@@ -44,7 +44,7 @@ class QuotaRuleTest {
     }
 
     @Test
-    void a_soft_quota_and_one_that_is_not_enforced_refuse_nothing() {
+    void soft_and_unenforced_quotas_reject_no_writes() {
         assertThat(put(limited(true, "count=1,bytes=1"), "/a/b", 90)).isInstanceOf(Result.Created.class);
         assertThat(put(limited(false, "count=-1,bytes=-1=;countHardLimit=1"), "/a/b", 0))
                 .isInstanceOf(Result.Created.class);

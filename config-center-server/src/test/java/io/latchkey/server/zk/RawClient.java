@@ -22,7 +22,7 @@ import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.WatcherEvent;
 
-/** A client that is nothing but a socket: it sees every byte of a reply and may send what no decent client would. */
+/** A client on a plain socket, which exposes every byte of a reply and can send malformed requests. */
 final class RawClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 300_000;
 
@@ -31,7 +31,7 @@ final class RawClient implements AutoCloseable {
     private final DataOutputStream out;
     private int xid;
 
-    /** One frame from the server: its header, and the rest. */
+    /** One frame from the server: its header fields and its body. */
     record Reply(int xid, long zxid, int err, byte[] body) {
         <R extends Record> R as(R record) {
             try {
@@ -56,7 +56,7 @@ final class RawClient implements AutoCloseable {
         out = new DataOutputStream(socket.getOutputStream());
     }
 
-    /** Connected, with a new session. */
+    /** Returns a client that is connected with a new session. */
     static RawClient opened(int port) throws IOException {
         RawClient client = new RawClient(port);
         client.connect(0, new byte[16], TestNode.PATIENT_SESSION_MS);
@@ -79,10 +79,10 @@ final class RawClient implements AutoCloseable {
     }
 
     /**
-     * Connected to the session, 0 for a new one, with the wish for our own requests.
+     * Connects to the session (0 for a new one) and requests Latchkey's protocol extension.
      *
-     * @param extension version, and what belongs to it
-     * @return the whole answer
+     * @param extension the extension version, followed by its fields
+     * @return the whole connect response
      */
     byte[] connectExtended(long lastZxid, long sessionId, byte[] password, int... extension) throws IOException {
         ByteArrayOutputStream frame = new ByteArrayOutputStream();
@@ -118,13 +118,13 @@ final class RawClient implements AutoCloseable {
         return all.toByteArray();
     }
 
-    /** Sends without waiting; returns the request's number. */
+    /** Sends a request without waiting, and returns its xid. */
     int send(OpCode op, Record... body) throws IOException {
         sendFrame(request(++xid, op.type(), body));
         return xid;
     }
 
-    /** The reply, which must be the next frame. */
+    /** Sends a request and returns its reply, which must be the next frame. */
     Reply call(OpCode op, Record... body) throws IOException {
         int sent = send(op, body);
         Reply reply = read();
@@ -146,12 +146,12 @@ final class RawClient implements AutoCloseable {
         return new Reply(header.getXid(), header.getZxid(), header.getErr(), bytes.readAllBytes());
     }
 
-    /** All that comes until the server closes. */
+    /** Reads until the server closes the connection. */
     String readText() throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** The server has closed the connection, and nothing came before. */
+    /** Asserts that the server closes the connection without sending more data. */
     void expectClosed() throws IOException {
         try {
             assertThat(in.read())

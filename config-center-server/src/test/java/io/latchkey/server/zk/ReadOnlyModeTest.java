@@ -19,9 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A server without a leader, and clients that may or may not do with that. */
+/** A server without a leader, and clients that do or do not accept read-only mode. */
 class ReadOnlyModeTest {
-    private static final ServerState ALONE = new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1);
+    private static final ServerState LEADERLESS = new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1);
     private static final ServerState LEADING = new ServerState(1, Role.LEADING, Phase.BROADCAST, 2, 1);
 
     private OtherRoleServer server;
@@ -41,14 +41,14 @@ class ReadOnlyModeTest {
         node.close();
     }
 
-    /** Without a limit, it would wait for ever for the answer to a write that should have been refused. */
-    private ZooKeeper client(boolean takesReadOnly) throws IOException {
+    /** Sets a request timeout, because a write that is wrongly accepted would otherwise block indefinitely. */
+    private ZooKeeper client(boolean canBeReadOnly) throws IOException {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, "" + Waiting.BOUND.toMillis());
-        return new ZooKeeper(node.connectString(), 40_000, event -> {}, takesReadOnly, config);
+        return new ZooKeeper(node.connectString(), 40_000, event -> {}, canBeReadOnly, config);
     }
 
-    private String ask(String word) throws IOException {
+    private String sendWord(String word) throws IOException {
         try (RawClient client = new RawClient(node.port())) {
             client.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
             return client.readText();
@@ -56,29 +56,29 @@ class ReadOnlyModeTest {
     }
 
     @Test
-    void a_client_that_allows_it_reads_and_writes_again_when_there_is_a_leader() throws Exception {
+    void read_only_client_keeps_its_session_and_can_write_once_there_is_a_leader() throws Exception {
         try (ZooKeeper zk = client(true)) {
             Waiting.until("it is connected", () -> zk.getState() == States.CONNECTED);
             zk.create("/known", new byte[] {7}, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             long session = zk.getSessionId();
-            server.play(ALONE);
+            server.reportState(LEADERLESS);
             Waiting.until("it only reads", () -> zk.getState() == States.CONNECTEDREADONLY);
             assertThat(zk.getSessionId()).isEqualTo(session);
             assertThat(zk.getData("/known", false, null)).containsExactly(7);
             assertThatThrownBy(() -> zk.setData("/known", null, -1))
                     .isInstanceOf(KeeperException.NotReadOnlyException.class);
-            server.play(LEADING);
+            server.reportState(LEADING);
             Waiting.until("it is connected again", () -> zk.getState() == States.CONNECTED);
             assertThat(zk.setData("/known", null, -1).getVersion()).isEqualTo(1);
         }
     }
 
     @Test
-    void others_are_turned_away_and_monitoring_is_told() throws Exception {
-        assertThat(ask("isro")).isEqualTo("rw");
-        server.play(ALONE);
-        assertThat(ask("isro")).isEqualTo("ro");
-        assertThat(ask("srvr")).contains("READ-ONLY mode; serving only read-only clients\n", "Mode: read-only\n");
+    void read_only_server_reports_its_mode_and_rejects_read_write_clients() throws Exception {
+        assertThat(sendWord("isro")).isEqualTo("rw");
+        server.reportState(LEADERLESS);
+        assertThat(sendWord("isro")).isEqualTo("ro");
+        assertThat(sendWord("srvr")).contains("READ-ONLY mode; serving only read-only clients\n", "Mode: read-only\n");
         try (RawClient client = new RawClient(node.port())) {
             client.sendFrame(
                     Records.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 0, 10_000, 0, new byte[16], false)));
@@ -86,22 +86,22 @@ class ReadOnlyModeTest {
         }
     }
 
-    /** Not every client looks for a server that takes writes by itself. */
+    /** Not every client searches for a read-write server automatically. */
     @Test
-    void who_only_reads_is_let_go_when_there_is_a_leader() throws Exception {
-        server.play(ALONE);
+    void read_only_connection_is_closed_once_there_is_a_leader() throws Exception {
+        server.reportState(LEADERLESS);
         try (RawClient client = new RawClient(node.port())) {
             client.sendFrame(
                     Records.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 0, 300_000, 0, new byte[16], true)));
             client.readFrame();
-            server.play(LEADING);
+            server.reportState(LEADING);
             client.expectClosed();
         }
     }
 
     @Test
-    void a_new_session_is_known_to_this_server_alone_and_can_be_closed() throws Exception {
-        server.play(ALONE);
+    void session_opened_in_read_only_mode_can_read_and_be_closed() throws Exception {
+        server.reportState(LEADERLESS);
         ZooKeeper zk = client(true);
         Waiting.until("it only reads", () -> zk.getState() == States.CONNECTEDREADONLY);
         assertThat(zk.getChildren("/", false)).containsExactly("zookeeper");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** ZooKeeper's own admin client on an ensemble of one, which needs nobody else to change. */
+/** ZooKeeper's admin client against a single-server cluster, which can reconfigure without other servers. */
 class ReconfigTest {
     private static final String ONE = "server.1=a.example:2888:3888:participant;2181";
     private static final String SEVEN = "server.7=b.example:2888:3888:observer;2181";
@@ -76,7 +76,7 @@ class ReconfigTest {
     }
 
     @Test
-    void another_version_than_the_expected_one_is_refused() throws Exception {
+    void reconfig_with_the_wrong_version_fails_with_bad_version() throws Exception {
         byte[] first = admin.reconfigure(null, null, ONE, 0, new Stat());
         assertThatThrownBy(() -> admin.reconfigure(SEVEN, null, null, 0, new Stat()))
                 .isInstanceOf(KeeperException.BadVersionException.class);
@@ -85,14 +85,14 @@ class ReconfigTest {
     }
 
     @Test
-    void a_voter_that_is_not_there_is_refused() throws Exception {
+    void adding_an_unreachable_voter_fails_with_new_config_no_quorum() throws Exception {
         admin.reconfigure(null, null, ONE, -1, new Stat());
         assertThatThrownBy(() -> admin.reconfigure("server.2=b:2888:3888;2181", null, null, -1, new Stat()))
                 .isInstanceOf(KeeperException.NewConfigNoQuorum.class);
     }
 
     @Test
-    void what_describes_no_ensemble_is_refused() throws Exception {
+    void invalid_membership_fails_with_bad_arguments() throws Exception {
         admin.reconfigure(null, null, ONE, -1, new Stat());
         for (String[] wrong : new String[][] {
             {null, null, null},
@@ -111,21 +111,21 @@ class ReconfigTest {
     }
 
     @Test
-    void only_the_super_user_may() throws Exception {
-        ZooKeeperAdmin anybody = connect();
+    void reconfig_requires_the_super_user() throws Exception {
+        ZooKeeperAdmin unprivileged = connect();
         try {
-            assertThatThrownBy(() -> anybody.reconfigure(null, null, ONE, -1, new Stat()))
+            assertThatThrownBy(() -> unprivileged.reconfigure(null, null, ONE, -1, new Stat()))
                     .isInstanceOf(KeeperException.NoAuthException.class);
-            // kazoo's users are told first what is wrong with the request
-            assertThatThrownBy(() -> anybody.reconfigure("some thing", null, null, -1, new Stat()))
+            // kazoo expects validation errors before the permission check.
+            assertThatThrownBy(() -> unprivileged.reconfigure("some thing", null, null, -1, new Stat()))
                     .isInstanceOf(KeeperException.BadArgumentsException.class);
-            assertThatThrownBy(() -> anybody.reconfigure(null, null, ONE, 99, new Stat()))
+            assertThatThrownBy(() -> unprivileged.reconfigure(null, null, ONE, 99, new Stat()))
                     .isInstanceOf(KeeperException.BadVersionException.class);
-            anybody.addAuthInfo("digest", "root:wrong".getBytes(StandardCharsets.UTF_8));
-            assertThatThrownBy(() -> anybody.reconfigure(null, null, ONE, -1, new Stat()))
+            unprivileged.addAuthInfo("digest", "root:wrong".getBytes(StandardCharsets.UTF_8));
+            assertThatThrownBy(() -> unprivileged.reconfigure(null, null, ONE, -1, new Stat()))
                     .isInstanceOf(KeeperException.NoAuthException.class);
         } finally {
-            anybody.close();
+            unprivileged.close();
         }
     }
 }

@@ -11,9 +11,9 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** Random contents for ZooKeeper's own records, and their bytes. */
+/** Generates random field values for ZooKeeper's Jute records, and serializes records. */
 final class Records {
-    /** Nothing beyond the basic plane: ZooKeeper writes that in a form that it can't read itself. */
+    /** Only the Basic Multilingual Plane: ZooKeeper cannot read back its own encoding of other characters. */
     private static final String[] TEXTS = {"", "/", "/a", "/a/b-0000000001", "/größe/键", "x\0y", "//", "/a/../b"};
 
     private final Random random;
@@ -44,7 +44,7 @@ final class Records {
         return texts;
     }
 
-    /** May be null, or empty. */
+    /** Returns random data, which may be null or empty. */
     byte[] data() {
         return random.nextInt(4) == 0 ? null : someData();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whom the server turns away is in its log, in words by which people find what ZooKeeper's mean; and is counted. */
+/** Rejected clients are counted, and logged with ZooKeeper's wording so that operators can search for it. */
 class RejectedRequestsTest {
     private static final int PER_ADDRESS = 3;
 
@@ -30,9 +30,9 @@ class RejectedRequestsTest {
         log.close();
     }
 
-    /** What comes more often than one can read is counted, and told with the next line. */
+    /** The log is rate-limited: suppressed messages are counted and reported with the next one. */
     @Test
-    void a_frame_that_is_too_long_is_told_once_and_counted_each_time() throws IOException {
+    void oversized_frames_are_logged_once_and_counted_each_time() throws IOException {
         for (int i = 0; i < 5; i++) {
             try (RawClient client = RawClient.opened(node.port())) {
                 client.sendBytes(HexFormat.of().parseHex("00100000"));
@@ -52,7 +52,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void one_connection_too_many_from_an_address_is_told() throws IOException {
+    void exceeding_max_client_cnxns_is_logged() throws IOException {
         try (RawClient a = RawClient.opened(node.port());
                 RawClient b = RawClient.opened(node.port());
                 RawClient c = RawClient.opened(node.port());
@@ -67,13 +67,13 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void who_has_seen_what_no_server_has_is_told_to_start_over() throws IOException {
+    void client_ahead_of_all_servers_loses_its_session_but_can_open_a_new_one() throws IOException {
         try (RawClient first = new RawClient(node.port());
                 RawClient second = new RawClient(node.port());
                 RawClient third = new RawClient(node.port())) {
             ConnectResponse old = first.connect(0, new byte[16], 30_000);
-            ConnectResponse answer = second.connect(Long.MAX_VALUE, old.getSessionId(), old.getPasswd(), 30_000);
-            assertThat(answer.getTimeOut()).as("as of an expired session").isZero();
+            ConnectResponse response = second.connect(Long.MAX_VALUE, old.getSessionId(), old.getPasswd(), 30_000);
+            assertThat(response.getTimeOut()).as("as of an expired session").isZero();
             second.expectClosed();
             assertThat(third.connect(Long.MAX_VALUE, 0, new byte[16], 30_000).getTimeOut())
                     .as("some clients don't forget what they have seen")

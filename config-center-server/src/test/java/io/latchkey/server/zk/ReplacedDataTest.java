@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that know data of which a backup has taken the place. They had seen more than the backup has. */
+/** Clients that have seen a later state than the backup that replaced the data. */
 class ReplacedDataTest {
     private static final int FOLLOWING = 4;
     private static final long SAVED = 7L << 32 | 30;
@@ -47,24 +47,24 @@ class ReplacedDataTest {
         return TestNode.startWith(tree, EPOCH + 5);
     }
 
-    /** The history has nothing after what they hold, whatever that is. */
+    /** The history has no change after the client's zxid, whatever that zxid is. */
     @ParameterizedTest
     @ValueSource(longs = {SAVED - 1, SAVED, SEEN, (EPOCH + 3) << 32 | 9, Long.MAX_VALUE})
-    void who_follows_keys_gets_all_of_them_again_and_hears_why(long held) throws IOException {
+    void subscriber_gets_a_full_snapshot_flagged_as_replaced_after_a_restore(long held) throws IOException {
         try (TestNode node = restored()) {
-            expectAllAgain(node, held);
+            expectFullSnapshot(node, held);
         }
     }
 
-    /** It was at a Latchkey whose place ZooKeeper's data have taken. */
+    /** The client was subscribed to a Latchkey cluster whose data was replaced by a ZooKeeper import. */
     @Test
-    void who_follows_keys_that_were_imported_gets_all_of_them() throws IOException {
+    void subscriber_gets_a_full_snapshot_after_a_zookeeper_import() throws IOException {
         try (TestNode node = TestNode.startWith(RestoreMarker.of(saved()), EPOCH)) {
-            expectAllAgain(node, SAVED);
+            expectFullSnapshot(node, SAVED);
         }
     }
 
-    private static void expectAllAgain(TestNode node, long held) throws IOException {
+    private static void expectFullSnapshot(TestNode node, long held) throws IOException {
         try (RawClient client = new RawClient(node.port())) {
             client.connectExtended(0, 0, new byte[16], FOLLOWING, 0);
             client.send(OpCode.FOLLOW, LockRecords.follow(1, "/config/shop", held, "shop"));
@@ -78,7 +78,7 @@ class ReplacedDataTest {
     }
 
     @Test
-    void each_watch_fires_that_is_set_again() throws IOException {
+    void set_watches_after_a_restore_fires_all_watches_of_a_client_that_was_ahead() throws IOException {
         List<String> paths = List.of("/config/shop/a", "/config/shop/gone");
         try (TestNode node = restored();
                 RawClient client = RawClient.opened(node.port())) {
@@ -91,15 +91,15 @@ class ReplacedDataTest {
         }
     }
 
-    /** The types are those of ZooKeeper: deleted, changed, children. */
+    /** Describes the next event with ZooKeeper's type codes: 2 deleted, 3 data changed, 4 children changed. */
     private static String event(RawClient client) throws IOException {
         WatcherEvent event = client.read().event();
         return event.getType() + " " + event.getPath();
     }
 
-    /** Where ZooKeeper's data were imported, its clients go on, unless they have seen more than the files have. */
+    /** After a ZooKeeper import, sessions continue unless the client has seen a later zxid than the imported files. */
     @Test
-    void a_session_ends_that_has_seen_what_never_happened() throws IOException {
+    void imported_session_is_rejected_if_its_client_saw_a_lost_transaction() throws IOException {
         long session = 0x700;
         Request open = new Request.OpenSession(session, new byte[16], 30_000);
         DataTree tree = new Preparer(List.of())
@@ -109,7 +109,7 @@ class ReplacedDataTest {
         try (TestNode node = TestNode.startWith(RestoreMarker.of(tree), EPOCH);
                 RawClient behind = new RawClient(node.port());
                 RawClient ahead = new RawClient(node.port())) {
-            RawClient.opened(node.port()).close(); // behind what the leader does first
+            RawClient.opened(node.port()).close(); // waits for the leader's initial transactions
             assertThat(ahead.connect(SEEN, session, new byte[16], 30_000).getSessionId())
                     .isZero();
             assertThat(behind.connect(SAVED + 1, session, new byte[16], 30_000).getSessionId())

@@ -37,7 +37,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 import org.junit.jupiter.api.Test;
 
-/** Our replies are, byte for byte, what ZooKeeper's own records write. */
+/** Replies are byte-for-byte identical to those that ZooKeeper's Jute records write. */
 class ReplyCodecTest {
     private static final int ROUNDS = 300;
 
@@ -78,7 +78,7 @@ class ReplyCodecTest {
                 random.nextLong());
     }
 
-    private static org.apache.zookeeper.data.Stat theirs(Stat s) {
+    private static org.apache.zookeeper.data.Stat toJute(Stat s) {
         return new org.apache.zookeeper.data.Stat(
                 s.czxid(),
                 s.mzxid(),
@@ -94,7 +94,7 @@ class ReplyCodecTest {
     }
 
     @Test
-    void replies_of_reads() {
+    void read_replies_match_jute_encoding() {
         for (int i = 0; i < ROUNDS; i++) {
             int xid = random.nextInt();
             long zxid = random.nextLong();
@@ -104,14 +104,14 @@ class ReplyCodecTest {
             ReplyHeader header = new ReplyHeader(xid, zxid, 0);
 
             assertThat(written(w -> w.stat(xid, zxid, stat)))
-                    .isEqualTo(frame(header, new SetDataResponse(theirs(stat))));
+                    .isEqualTo(frame(header, new SetDataResponse(toJute(stat))));
             assertThat(written(w -> w.data(xid, zxid, data, stat)))
-                    .isEqualTo(frame(header, new GetDataResponse(data, theirs(stat))));
+                    .isEqualTo(frame(header, new GetDataResponse(data, toJute(stat))));
             assertThat(written(w -> w.children(xid, zxid, names, null)))
                     .isEqualTo(frame(header, new GetChildrenResponse(names)))
                     .isEqualTo(frame(header, new GetEphemeralsResponse(names)));
             assertThat(written(w -> w.children(xid, zxid, names, stat)))
-                    .isEqualTo(frame(header, new GetChildren2Response(names, theirs(stat))));
+                    .isEqualTo(frame(header, new GetChildren2Response(names, toJute(stat))));
             assertThat(written(w -> w.count(xid, zxid, 17)))
                     .isEqualTo(frame(header, new GetAllChildrenNumberResponse(17)))
                     .isEqualTo(frame(header, new ErrorResponse(17)));
@@ -121,7 +121,7 @@ class ReplyCodecTest {
     }
 
     @Test
-    void acls_and_names() {
+    void acl_and_who_am_i_replies_match_jute_encoding() {
         for (int i = 0; i < ROUNDS; i++) {
             Stat stat = stat();
             List<ACL> acl = records.acl();
@@ -137,20 +137,20 @@ class ReplyCodecTest {
                     ids.stream().map(id -> new ClientInfo(id.scheme(), id.id())).toList();
 
             assertThat(written(w -> w.acl(1, 2, ours, stat)))
-                    .isEqualTo(frame(new ReplyHeader(1, 2, 0), new GetACLResponse(acl, theirs(stat))));
+                    .isEqualTo(frame(new ReplyHeader(1, 2, 0), new GetACLResponse(acl, toJute(stat))));
             assertThat(written(w -> w.whoAmI(1, 2, ids)))
                     .isEqualTo(frame(new ReplyHeader(1, 2, 0), new WhoAmIResponse(infos)));
         }
     }
 
     @Test
-    void events() {
+    void watch_events_match_jute_encoding() {
         assertThat(written(w -> w.event(77, EventType.CHILDREN, "/größe")))
                 .isEqualTo(frame(new ReplyHeader(-1, 77, 0), new WatcherEvent(4, 3, "/größe")));
     }
 
     @Test
-    void handshakes() {
+    void connect_response_matches_jute_encoding() {
         byte[] password = new byte[16];
         random.nextBytes(password);
         ByteBuf out = Unpooled.buffer();
@@ -162,7 +162,7 @@ class ReplyCodecTest {
     }
 
     @Test
-    void replies_of_writes() {
+    void write_replies_match_jute_encoding() {
         for (int i = 0; i < ROUNDS; i++) {
             Stat stat = stat();
             String path = records.text();
@@ -173,10 +173,10 @@ class ReplyCodecTest {
                     .isEqualTo(frame(header, new CreateResponse(path)));
             for (OpCode op : List.of(OpCode.CREATE2, OpCode.CREATE_CONTAINER)) {
                 assertThat(written(w -> w.result(3, 4, update(op), created)))
-                        .isEqualTo(frame(header, new Create2Response(path, theirs(stat))));
+                        .isEqualTo(frame(header, new Create2Response(path, toJute(stat))));
             }
             assertThat(written(w -> w.result(3, 4, update(OpCode.SET_DATA), new Result.Updated(stat))))
-                    .isEqualTo(frame(header, new SetDataResponse(theirs(stat))));
+                    .isEqualTo(frame(header, new SetDataResponse(toJute(stat))));
             assertThat(written(w -> w.result(3, 4, update(OpCode.DELETE), new Result.Done())))
                     .isEqualTo(frame(header));
             assertThat(written(w -> w.path(3, 4, path))).isEqualTo(frame(header, new SyncResponse(path)));
@@ -190,7 +190,7 @@ class ReplyCodecTest {
     }
 
     @Test
-    void multis() {
+    void multi_reply_matches_jute_encoding() {
         Stat stat = stat();
         ClientRequest.Update request = new ClientRequest.Update(
                 OpCode.MULTI,
@@ -206,19 +206,19 @@ class ReplyCodecTest {
         Result.Done done = new Result.Done();
         Result.Multi result =
                 new Result.Multi(List.of(created, created, created, done, new Result.Updated(stat), done));
-        MultiResponse theirs = new MultiResponse();
-        theirs.add(new OpResult.CreateResult("/a"));
-        theirs.add(new OpResult.CreateResult("/a", theirs(stat)));
-        theirs.add(new OpResult.CreateResult("/a", theirs(stat)));
-        theirs.add(new OpResult.DeleteResult());
-        theirs.add(new OpResult.SetDataResult(theirs(stat)));
-        theirs.add(new OpResult.CheckResult());
+        MultiResponse expected = new MultiResponse();
+        expected.add(new OpResult.CreateResult("/a"));
+        expected.add(new OpResult.CreateResult("/a", toJute(stat)));
+        expected.add(new OpResult.CreateResult("/a", toJute(stat)));
+        expected.add(new OpResult.DeleteResult());
+        expected.add(new OpResult.SetDataResult(toJute(stat)));
+        expected.add(new OpResult.CheckResult());
 
-        assertThat(written(w -> w.result(3, 4, request, result))).isEqualTo(frame(new ReplyHeader(3, 4, 0), theirs));
+        assertThat(written(w -> w.result(3, 4, request, result))).isEqualTo(frame(new ReplyHeader(3, 4, 0), expected));
     }
 
     @Test
-    void failed_multis_and_multis_of_reads() {
+    void failed_multi_and_multi_read_replies_match_jute_encoding() {
         Stat stat = stat();
         MultiResponse failed = new MultiResponse();
         failed.add(new OpResult.ErrorResult(0));
@@ -229,7 +229,7 @@ class ReplyCodecTest {
                 .isEqualTo(frame(new ReplyHeader(3, 4, 0), failed));
 
         MultiResponse reads = new MultiResponse();
-        reads.add(new OpResult.GetDataResult(new byte[] {1}, theirs(stat)));
+        reads.add(new OpResult.GetDataResult(new byte[] {1}, toJute(stat)));
         reads.add(new OpResult.GetChildrenResult(List.of("x")));
         reads.add(new OpResult.ErrorResult(-102));
         assertThat(written(w -> {

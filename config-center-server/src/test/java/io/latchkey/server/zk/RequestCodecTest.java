@@ -42,7 +42,7 @@ import org.apache.zookeeper.proto.SetWatches2;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.Test;
 
-/** What ZooKeeper's own records write, we read; and nothing that is not one of them gets through. */
+/** The codec decodes everything that ZooKeeper's Jute records write, and rejects malformed input. */
 class RequestCodecTest {
     private static final long SESSION = 0x0123_4567_89ab_cdefL;
     private static final int ROUNDS = 300;
@@ -62,16 +62,16 @@ class RequestCodecTest {
     }
 
     @Test
-    void reads_every_request_that_the_records_write() {
+    void decodes_every_request_that_jute_encodes() {
         for (int i = 0; i < ROUNDS; i++) {
-            for (Supplier<Sample> make : samples()) {
-                Sample s = make.get();
+            for (Supplier<Sample> generator : samples()) {
+                Sample s = generator.get();
                 assertSame(decode(s.type(), Records.bytes(s.record())), s.expected());
             }
         }
     }
 
-    /** Records compare byte arrays by identity: their text doesn't do either, so the bytes are put into it. */
+    /** Compares recursively, because records compare byte arrays by identity. */
     private static void assertSame(ClientRequest actual, ClientRequest expected) {
         assertThat(actual).usingRecursiveComparison().isEqualTo(expected);
     }
@@ -99,7 +99,8 @@ class RequestCodecTest {
                 },
                 () -> {
                     SetACLRequest r = new SetACLRequest(records.text(), records.acl(), random.nextInt());
-                    return update(OpCode.SET_ACL, r, new Request.SetAcl(r.getPath(), ours(r.getAcl()), r.getVersion()));
+                    return update(
+                            OpCode.SET_ACL, r, new Request.SetAcl(r.getPath(), fromJute(r.getAcl()), r.getVersion()));
                 },
                 this::multi,
                 () -> {
@@ -115,7 +116,7 @@ class RequestCodecTest {
     private Sample create(OpCode op) {
         CreateMode mode = CreateMode.values()[random.nextInt(5)];
         CreateRequest r = new CreateRequest(records.text(), records.data(), records.acl(), mode.flags());
-        return update(op, r, new Request.Create(r.getPath(), r.getData(), ours(r.getAcl()), mode));
+        return update(op, r, new Request.Create(r.getPath(), r.getData(), fromJute(r.getAcl()), mode));
     }
 
     private Sample multi() {
@@ -130,7 +131,7 @@ class RequestCodecTest {
                 case 0 -> {
                     List<ACL> acl = records.acl();
                     ops.add(Op.create(path, data, acl, org.apache.zookeeper.CreateMode.CONTAINER));
-                    requests.add(new Request.Create(path, data, ours(acl), CreateMode.CONTAINER));
+                    requests.add(new Request.Create(path, data, fromJute(acl), CreateMode.CONTAINER));
                     codes.add(OpCode.CREATE_CONTAINER);
                 }
                 case 1 -> {
@@ -264,7 +265,7 @@ class RequestCodecTest {
         return sample(op, record, new ClientRequest.Update(op, expected, List.of()));
     }
 
-    private static List<Acl> ours(List<ACL> acl) {
+    private static List<Acl> fromJute(List<ACL> acl) {
         return acl.stream()
                 .map(a -> new Acl(
                         a.getPerms(), new Id(a.getId().getScheme(), a.getId().getId())))
@@ -272,9 +273,9 @@ class RequestCodecTest {
     }
 
     @Test
-    void a_record_that_is_cut_anywhere_is_a_marshalling_error() {
-        for (Supplier<Sample> make : samples()) {
-            Sample s = make.get();
+    void truncated_record_is_a_marshalling_error() {
+        for (Supplier<Sample> generator : samples()) {
+            Sample s = generator.get();
             byte[] whole = Records.bytes(s.record());
             for (int length = 0; length < whole.length; length++) {
                 assertThat(decode(s.type(), Arrays.copyOf(whole, length)))
@@ -285,10 +286,10 @@ class RequestCodecTest {
     }
 
     @Test
-    void damaged_records_are_refused_or_read_but_nothing_else_happens() {
+    void corrupt_record_never_makes_the_decoder_throw() {
         for (int i = 0; i < ROUNDS; i++) {
-            for (Supplier<Sample> make : samples()) {
-                Sample s = make.get();
+            for (Supplier<Sample> generator : samples()) {
+                Sample s = generator.get();
                 byte[] bytes = Records.bytes(s.record());
                 for (int k = 1 + random.nextInt(3); k > 0 && bytes.length > 0; k--) {
                     bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
@@ -299,7 +300,7 @@ class RequestCodecTest {
     }
 
     @Test
-    void a_list_of_two_billion_in_a_small_frame_takes_no_memory() {
+    void huge_list_length_in_a_small_frame_is_a_marshalling_error() {
         ByteBuf body =
                 Unpooled.buffer().writeInt(2).writeShort(0x2f61).writeInt(-1).writeInt(Integer.MAX_VALUE);
         byte[] bytes = new byte[body.readableBytes()];
@@ -310,25 +311,25 @@ class RequestCodecTest {
     }
 
     @Test
-    void unknown_flags_of_a_create_and_impossible_times_to_live_are_refused_in_order() {
-        assertThat(refusalOf(OpCode.CREATE, new CreateRequest("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 7)))
+    void invalid_create_flags_and_ttls_decode_to_bad_arguments_updates() {
+        assertThat(errorOf(OpCode.CREATE, new CreateRequest("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 7)))
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(refusalOf(OpCode.CREATE2, new CreateRequest("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 5)))
+        assertThat(errorOf(OpCode.CREATE2, new CreateRequest("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 5)))
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         for (long ttlMs : new long[] {-1, 0, TimeToLive.MS_MAX + 1}) {
-            assertThat(refusalOf(
+            assertThat(errorOf(
                             OpCode.CREATE_TTL, new CreateTTLRequest("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 6, ttlMs)))
                     .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         }
     }
 
-    private static ErrorCode refusalOf(OpCode op, Record record) {
+    private static ErrorCode errorOf(OpCode op, Record record) {
         ClientRequest request = decode(op, record);
         return ((Request.Refused) ((ClientRequest.Update) request).request()).why();
     }
 
     @Test
-    void reads_in_a_multi_and_writes_in_a_multi_of_reads_are_malformed() {
+    void read_in_a_multi_or_write_in_a_multi_read_is_a_marshalling_error() {
         ClientRequest malformed = new ClientRequest.RejectedRequest(ErrorCode.MARSHALLING_ERROR, false);
 
         assertThat(decode(OpCode.MULTI, new MultiOperationRecord(List.of(Op.getData("/a")))))
@@ -338,7 +339,7 @@ class RequestCodecTest {
     }
 
     @Test
-    void what_is_no_request_of_clients_closes_the_connection() {
+    void unknown_or_internal_request_type_closes_the_connection() {
         ClientRequest unknown = new ClientRequest.RejectedRequest(ErrorCode.UNIMPLEMENTED, true);
         for (int type : new int[] {-1, -10, -12, 0, 10, 13, 20, 23, 99, 108, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             assertThat(decode(type, new byte[64])).as("type %d", type).isEqualTo(unknown);

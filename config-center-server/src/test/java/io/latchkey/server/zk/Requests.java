@@ -27,7 +27,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Requests in short, for tables of observations. */
+/** Short factory methods for the requests in conformance cases. */
 final class Requests {
     static final int PERSISTENT = 0;
     static final int EPHEMERAL = 1;
@@ -166,7 +166,7 @@ final class Requests {
         return Command.of(OpCode.CHECK_WATCHES, new CheckWatchesRequest(path, type));
     }
 
-    /** @param type as with checkWatches */
+    /** @param type as for {@link #checkWatches} */
     static Command removeWatches(String path, int type) {
         return Command.of(OpCode.REMOVE_WATCHES, new RemoveWatchesRequest(path, type));
     }

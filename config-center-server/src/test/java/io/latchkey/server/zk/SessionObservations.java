@@ -1,9 +1,9 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.server.zk.Observation.fate;
+import static io.latchkey.server.zk.Observation.connectionState;
 import static io.latchkey.server.zk.Observation.next;
+import static io.latchkey.server.zk.Observation.observe;
 import static io.latchkey.server.zk.Observation.on;
-import static io.latchkey.server.zk.Observation.see;
 import static io.latchkey.server.zk.Requests.EPHEMERAL;
 import static io.latchkey.server.zk.Requests.closeSession;
 import static io.latchkey.server.zk.Requests.create;
@@ -21,38 +21,41 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ConnectResponse;
 
-/** How a session begins, is taken up by another connection, and ends. */
+/** Conformance cases for opening, resuming and closing sessions. */
 final class SessionObservations {
-    private static final int WHOLE = 45;
+    private static final int CONNECT_BYTES = 45;
 
-    /** What is done with a session whose first client is still connected. */
-    private interface SecondAct {
+    /** A scenario with a second connection, while the session's first connection is still open. */
+    private interface TwoConnectionScenario {
         String play(RawClient first, ConnectResponse session, RawClient second) throws IOException;
     }
 
     static final List<Observation> ALL = List.of(
-            on("the answer to a connect has 37 bytes", "37", port -> connectBytes(port, WHOLE)),
-            on("without the last byte it has 36", "36", port -> connectBytes(port, WHOLE - 1)),
-            on("a connect that is cut", "closed", port -> connectBytes(port, WHOLE - 2)),
+            on("the answer to a connect has 37 bytes", "37", port -> connectBytes(port, CONNECT_BYTES)),
+            on("without the last byte it has 36", "36", port -> connectBytes(port, CONNECT_BYTES - 1)),
+            on("a connect that is cut", "closed", port -> connectBytes(port, CONNECT_BYTES - 2)),
             on("a connect of three bytes", "closed", port -> connectBytes(port, 3)),
             on("a connect with bytes behind it", "37", port -> connectBytes(port, 99))
-                    .butOurs("closed", "Unknown bytes after a connect request"),
+                    .withKnownDifference("closed", "Unknown bytes after a connect request"),
             on("the shortest timeout", "4000", port -> timeout(port, 1)),
             on("a timeout within the limits", "5001", port -> timeout(port, 5_001)),
             on("a timeout of 0", "4000", port -> timeout(port, 0)),
             on("a timeout below 0", "4000", port -> timeout(port, -5)),
             on("the longest timeout", "3600000", port -> timeout(port, Integer.MAX_VALUE)),
-            on("a session's number begins with the server's", "1", port -> about(port, s -> s.getSessionId() >>> 56)),
-            on("a password has 16 bytes", "16", port -> about(port, s -> s.getPasswd().length)),
-            taken(
+            on(
+                    "a session's number begins with the server's",
+                    "1",
+                    port -> connectField(port, s -> s.getSessionId() >>> 56)),
+            on("a password has 16 bytes", "16", port -> connectField(port, s -> s.getPasswd().length)),
+            withTwoConnections(
                     "two sessions have other numbers and passwords",
                     "other number, other password",
                     (first, session, second) -> compare(session, second.connect(0, new byte[16], 30_000))),
-            on("the protocol's version", "0", port -> about(port, ConnectResponse::getProtocolVersion)),
+            on("the protocol's version", "0", port -> connectField(port, ConnectResponse::getProtocolVersion)),
             on(
                     "a server that takes writes is not read-only",
                     "false",
-                    port -> about(port, ConnectResponse::getReadOnly)),
+                    port -> connectField(port, ConnectResponse::getReadOnly)),
             on(
                     "a connect of another protocol version",
                     "",
@@ -77,28 +80,28 @@ final class SessionObservations {
                             "a client that has seen what no server has",
                             "closed",
                             port -> first(port, new ConnectRequest(0, Long.MAX_VALUE, 9_000, 0, new byte[16], false)))
-                    .butOurs("timeout 9000", "A client that is ahead of all servers"),
+                    .withKnownDifference("timeout 9000", "A client that is ahead of all servers"),
             on(
                     "a session that nobody knows",
                     "timeout 0, session 0, password 0; closed",
                     port -> first(port, new ConnectRequest(0, 0, 9_000, 0x0100_0000_dead_beefL, new byte[16], false))),
-            // taken up
-            taken(
+            // Resuming a session
+            withTwoConnections(
                     "a session goes on with another connection",
                     "same number, same password",
                     (first, session, second) -> {
                         return compare(session, second.connect(session.getSessionId(), session.getPasswd(), 30_000));
                     }),
-            taken("the older connection is closed", "closed", (first, session, second) -> {
+            withTwoConnections("the older connection is closed", "closed", (first, session, second) -> {
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return next(first);
             }),
-            taken("its ephemeral nodes stay", "err 0", (first, session, second) -> {
+            withTwoConnections("its ephemeral nodes stay", "err 0", (first, session, second) -> {
                 first.call(OpCode.CREATE2, create("/a", EPHEMERAL).body());
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return "err " + second.call(OpCode.EXISTS, exists("/a").body()).err();
             }),
-            taken("its watches go", "err -121", (first, session, second) -> {
+            withTwoConnections("its watches go", "err -121", (first, session, second) -> {
                 first.call(OpCode.EXISTS, watchExists("/a").body());
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return "err "
@@ -107,7 +110,7 @@ final class SessionObservations {
                                         Requests.checkWatches("/a", 3).body())
                                 .err();
             }),
-            taken("its names go", "err -102", (first, session, second) -> {
+            withTwoConnections("its names go", "err -102", (first, session, second) -> {
                 Command auth = Requests.auth("digest", "anna:secret");
                 first.sendFrame(RawClient.request(-4, auth.type(), auth.body()));
                 next(first);
@@ -119,52 +122,52 @@ final class SessionObservations {
                         + second.call(OpCode.GET_DATA, Requests.get("/a").body())
                                 .err();
             }),
-            taken(
+            withTwoConnections(
                             "with another timeout",
                             "20000",
                             (first, session, second) -> ""
                                     + second.connect(session.getSessionId(), session.getPasswd(), 20_000)
                                             .getTimeOut())
-                    .butOurs("30000", "A resumed session keeps its timeout"),
-            taken(
+                    .withKnownDifference("30000", "A resumed session keeps its timeout"),
+            withTwoConnections(
                     "a wrong password",
                     "timeout 0, session 0, password 0; closed",
                     (first, session, second) ->
-                            tell(second.connect(session.getSessionId(), new byte[16], 30_000)) + next(second)),
-            taken("a wrong password leaves the session as it is", "closed", (first, session, second) -> {
+                            describe(second.connect(session.getSessionId(), new byte[16], 30_000)) + next(second)),
+            withTwoConnections("a wrong password leaves the session as it is", "closed", (first, session, second) -> {
                         second.connect(session.getSessionId(), new byte[16], 30_000);
-                        return fate(first);
+                        return connectionState(first);
                     })
-                    .butOurs("open", "A wrong session password does not affect"),
-            taken(
+                    .withKnownDifference("open", "A wrong session password does not affect"),
+            withTwoConnections(
                     "a wrong password does not end the session",
                     "timeout 30000, session new",
                     (first, session, second) -> {
                         second.connect(session.getSessionId(), new byte[16], 30_000);
                         try (RawClient third = new RawClient(first.port())) {
-                            return tell(third.connect(session.getSessionId(), session.getPasswd(), 30_000));
+                            return describe(third.connect(session.getSessionId(), session.getPasswd(), 30_000));
                         }
                     }),
-            taken("a session that was ended", "timeout 0, session 0", (first, session, second) -> {
+            withTwoConnections("a session that was ended", "timeout 0, session 0", (first, session, second) -> {
                 first.call(OpCode.CLOSE_SESSION);
-                return tell(second.connect(session.getSessionId(), session.getPasswd(), 30_000)) + next(second);
+                return describe(second.connect(session.getSessionId(), session.getPasswd(), 30_000)) + next(second);
             }),
-            taken("a session whose connection broke", "err 0", (first, session, second) -> {
+            withTwoConnections("a session whose connection broke", "err 0", (first, session, second) -> {
                 first.call(OpCode.CREATE2, create("/a", EPHEMERAL).body());
                 first.close();
                 second.connect(0, new byte[16], 30_000);
                 return "err " + second.call(OpCode.EXISTS, exists("/a").body()).err();
             }),
-            // ended
-            see("closeSession is answered, then closed", "err 0, zxid step 1: [], then closed", closeSession()),
-            see(
+            // Closing a session
+            observe("closeSession is answered, then closed", "err 0, zxid step 1: [], then closed", closeSession()),
+            observe(
                     "closeSession deletes ephemeral nodes",
                     "err -101",
                     create("/a", EPHEMERAL),
                     closeSession(),
                     exists("/a")),
-            see("closeSession leaves others", "err 0", create("/a"), closeSession(), exists("/a")),
-            see(
+            observe("closeSession leaves others", "err 0", create("/a"), closeSession(), exists("/a")),
+            observe(
                     "ephemeral nodes end in one transaction",
                     "[step 5 deleted /a, step 5 deleted /b]",
                     create("/a", EPHEMERAL),
@@ -172,11 +175,11 @@ final class SessionObservations {
                     watchExists("/a").by(1),
                     watchExists("/b").by(1),
                     closeSession()),
-            taken("what comes behind closeSession is not done", "err -101", (first, session, second) -> {
+            withTwoConnections("what comes behind closeSession is not done", "err -101", (first, session, second) -> {
                 first.send(OpCode.CLOSE_SESSION);
                 first.send(OpCode.CREATE2, create("/a").body());
                 String last = next(first);
-                while (!last.startsWith("closed")) { // ZooKeeper may say before that the session has expired
+                while (!last.startsWith("closed")) { // ZooKeeper may first respond that the session has expired
                     last = next(first);
                 }
                 second.connect(0, new byte[16], 30_000);
@@ -185,11 +188,11 @@ final class SessionObservations {
 
     private SessionObservations() {}
 
-    private static Observation taken(String name, String seen, SecondAct act) {
-        return on(name, seen, port -> {
+    private static Observation withTwoConnections(String name, String expected, TwoConnectionScenario scenario) {
+        return on(name, expected, port -> {
             try (RawClient first = new RawClient(port);
                     RawClient second = new RawClient(port)) {
-                return act.play(first, first.connect(0, new byte[16], 30_000), second);
+                return scenario.play(first, first.connect(0, new byte[16], 30_000), second);
             }
         });
     }
@@ -209,27 +212,27 @@ final class SessionObservations {
         }
     }
 
-    private static String about(int port, Function<ConnectResponse, Object> what) throws IOException {
+    private static String connectField(int port, Function<ConnectResponse, Object> field) throws IOException {
         try (RawClient client = new RawClient(port)) {
-            return what.apply(client.connect(0, new byte[16], 9_000)).toString();
+            return field.apply(client.connect(0, new byte[16], 9_000)).toString();
         }
     }
 
-    private static String timeout(int port, int wishMs) throws IOException {
+    private static String timeout(int port, int requestedMs) throws IOException {
         try (RawClient client = new RawClient(port)) {
-            return "" + client.connect(0, new byte[16], wishMs).getTimeOut();
+            return "" + client.connect(0, new byte[16], requestedMs).getTimeOut();
         }
     }
 
     private static String first(int port, ConnectRequest request) throws IOException {
         try (RawClient client = new RawClient(port)) {
-            return tell(client.connect(request)) + fate(client);
+            return describe(client.connect(request)) + connectionState(client);
         } catch (EOFException | SocketException e) {
             return "closed; ";
         }
     }
 
-    private static String tell(ConnectResponse session) {
+    private static String describe(ConnectResponse session) {
         int password = 0;
         for (byte b : session.getPasswd()) {
             password |= b;

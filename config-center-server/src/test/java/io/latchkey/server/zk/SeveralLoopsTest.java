@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Clients on different event loops: each sees a tree of its own loop, and still nothing out of order. */
+/** Each event loop has its own view of the tree, but clients on different loops still get ordering guarantees. */
 class SeveralLoopsTest {
     private static TestNode node;
 
@@ -37,7 +37,7 @@ class SeveralLoopsTest {
     }
 
     @Test
-    void the_event_comes_before_a_reply_that_shows_the_new_data() throws IOException {
+    void watch_event_precedes_a_reply_that_shows_the_new_data() throws IOException {
         try (RawClient writer = RawClient.opened(node.port());
                 RawClient reader = RawClient.opened(node.port())) {
             writer.call(OpCode.CREATE, create("/shows", 0));
@@ -48,7 +48,7 @@ class SeveralLoopsTest {
                 reader.send(OpCode.GET_DATA, new GetDataRequest("/shows", false));
                 RawClient.Reply first = reader.read();
                 if (first.xid() > 0) {
-                    // the reader's loop had not heard of the write yet: then its reply must not show it
+                    // The reader's loop had not received the write yet, so its reply must not show it.
                     RawClient.Reply event = reader.read();
                     assertThat(event.xid()).isEqualTo(-1);
                     assertThat(first.zxid()).isLessThan(event.zxid());
@@ -60,7 +60,7 @@ class SeveralLoopsTest {
     }
 
     @Test
-    void a_read_after_sync_sees_what_was_written_elsewhere() throws IOException {
+    void read_after_sync_sees_a_write_from_another_event_loop() throws IOException {
         try (RawClient writer = RawClient.opened(node.port());
                 RawClient reader = RawClient.opened(node.port())) {
             for (int i = 0; i < 100; i++) {
@@ -74,31 +74,31 @@ class SeveralLoopsTest {
     }
 
     @Test
-    void a_session_wanders_between_loops_and_sees_all_that_it_has_seen() throws IOException {
-        RawClient at = new RawClient(node.port());
-        ConnectResponse session = at.connect(0, new byte[16], 30_000);
+    void session_that_moves_between_event_loops_reads_its_own_writes() throws IOException {
+        RawClient current = new RawClient(node.port());
+        ConnectResponse session = current.connect(0, new byte[16], 30_000);
         List<RawClient> old = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            long zxid = at.call(OpCode.CREATE, create("/wander-" + i, 1)).zxid();
+            long zxid = current.call(OpCode.CREATE, create("/wander-" + i, 1)).zxid();
             RawClient next = new RawClient(node.port());
             ConnectResponse again = next.connect(session.getSessionId(), session.getPasswd(), 30_000);
             assertThat(again.getSessionId()).isEqualTo(session.getSessionId());
             RawClient.Reply read = next.call(OpCode.EXISTS, new ExistsRequest("/wander-" + i, false));
             assertThat(read.err()).isZero();
             assertThat(read.zxid()).isGreaterThan(zxid);
-            old.add(at);
-            at = next;
+            old.add(current);
+            current = next;
         }
         for (RawClient client : old) {
             client.expectClosed();
             client.close();
         }
-        assertThat(at.call(OpCode.CLOSE_SESSION).err()).isZero();
-        at.close();
+        assertThat(current.call(OpCode.CLOSE_SESSION).err()).isZero();
+        current.close();
     }
 
     @Test
-    void requests_that_a_session_left_behind_do_not_take_effect_after_it_moved() throws IOException {
+    void requests_on_the_old_connection_are_not_applied_after_the_session_moves() throws IOException {
         try (RawClient first = new RawClient(node.port());
                 RawClient second = new RawClient(node.port())) {
             ConnectResponse session = first.connect(0, new byte[16], 30_000);
@@ -106,7 +106,7 @@ class SeveralLoopsTest {
                 first.send(OpCode.CREATE, create("/late-" + i, 1));
             }
             second.connect(session.getSessionId(), session.getPasswd(), 30_000);
-            int answered = second.call(OpCode.GET_EPHEMERALS, new SyncRequest("/late-"))
+            int sizeAfterMove = second.call(OpCode.GET_EPHEMERALS, new SyncRequest("/late-"))
                     .body()
                     .length;
             second.call(OpCode.SYNC, new SyncRequest("/"));
@@ -114,7 +114,7 @@ class SeveralLoopsTest {
                             .body()
                             .length)
                     .as("nothing has been added after the session moved")
-                    .isEqualTo(answered);
+                    .isEqualTo(sizeAfterMove);
         }
     }
 }

@@ -31,11 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A client that has asked for more than its socket holds is told the same, in the same order, as one that reads at
- * once.
+ * A client whose responses exceed its socket buffers receives the same responses, in the same order, as a fast reader.
  */
 class SlowReaderTest {
-    /** Of a megabyte each: no pair of socket buffers holds them. */
+    /** Reads of 1 MB each, which together exceed any socket buffers. */
     private static final int BIG_READS = 30;
 
     private static final int BIG_BYTES = 1_000_000;
@@ -49,9 +48,9 @@ class SlowReaderTest {
         other = RawClient.opened(node.port());
         for (String path : List.of("/x", "/w", "/big")) {
             byte[] data = path.equals("/big") ? new byte[BIG_BYTES] : text("0");
-            RawClient.Reply made =
+            RawClient.Reply created =
                     other.call(OpCode.CREATE, new CreateRequest(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, 0));
-            assertThat(made.err()).isZero();
+            assertThat(created.err()).isZero();
         }
     }
 
@@ -65,7 +64,7 @@ class SlowReaderTest {
         return value.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Requests that leave in one write, numbered from 1. */
+    /** Requests that are sent in one write, with xids from 1. */
     private static final class Burst {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private int xid;
@@ -100,15 +99,15 @@ class SlowReaderTest {
         return new String(reply.as(new GetDataResponse()).getData(), StandardCharsets.UTF_8);
     }
 
-    /** Until others may see it, while nobody reads what the slow client is sent. */
+    /** Waits until another client reads the value, while the slow client reads nothing. */
     private void await(String path, String value) throws IOException {
         while (!value(other.call(OpCode.GET_DATA, new GetDataRequest(path, false)))
                 .equals(value)) {
-            LockSupport.parkNanos(1_000_000); // what others read is not there yet
+            LockSupport.parkNanos(1_000_000); // the write is not visible yet
         }
     }
 
-    /** All that comes, up to the frame of this number, in its order. */
+    /** Reads all frames up to and including the one with this xid. */
     private static List<RawClient.Reply> readUpTo(RawClient client, int xid) throws IOException {
         List<RawClient.Reply> replies = new ArrayList<>();
         do {
@@ -136,7 +135,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void a_read_does_not_show_what_its_own_session_wrote_behind_it() throws IOException {
+    void delayed_read_does_not_see_a_later_write_of_its_session() throws IOException {
         try (RawClient slow = new RawClient(node.port())) {
             long session = slow.connect(0, new byte[16], 30_000).getSessionId();
             Burst burst = new Burst();
@@ -169,7 +168,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void an_event_comes_behind_what_was_answered_before_it() throws IOException {
+    void watch_event_is_ordered_after_earlier_responses() throws IOException {
         try (RawClient slow = RawClient.opened(node.port())) {
             slow.call(OpCode.EXISTS, new ExistsRequest("/w", true));
             Burst burst = new Burst();
@@ -197,7 +196,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void a_watch_stands_from_when_its_read_had_its_turn() throws IOException {
+    void watch_is_registered_when_its_read_executes_not_when_the_reply_is_sent() throws IOException {
         try (RawClient slow = RawClient.opened(node.port())) {
             Burst burst = new Burst();
             burst.set("/x", "1");
@@ -216,15 +215,15 @@ class SlowReaderTest {
     }
 
     @Test
-    void a_lock_is_granted_behind_what_was_answered_before() throws IOException {
-        LockRecords.NewEntry mine = new LockRecords.NewEntry("/locks/a", 1, prefix(1));
-        LockRecords.NewEntry its = new LockRecords.NewEntry("/locks/a", 1, prefix(2));
+    void lock_grant_is_ordered_after_earlier_responses() throws IOException {
+        LockRecords.NewEntry holderEntry = new LockRecords.NewEntry("/locks/a", 1, prefix(1));
+        LockRecords.NewEntry slowEntry = new LockRecords.NewEntry("/locks/a", 1, prefix(2));
         try (RawClient holder = new RawClient(node.port());
                 RawClient slow = new RawClient(node.port())) {
             holder.connectExtended(0, 0, new byte[16], 1);
             slow.connectExtended(0, 0, new byte[16], 1);
-            RawClient.Reply held = holder.call(OpCode.ACQUIRE, LockRecords.acquire(0, mine));
-            RawClient.Reply queued = slow.call(OpCode.ACQUIRE, LockRecords.acquire(0, its));
+            RawClient.Reply held = holder.call(OpCode.ACQUIRE, LockRecords.acquire(0, holderEntry));
+            RawClient.Reply queued = slow.call(OpCode.ACQUIRE, LockRecords.acquire(0, slowEntry));
             assertThat(LockRecords.entries(queued).get(0).state()).isEqualTo(LockRecords.QUEUED);
             Burst burst = new Burst();
             burst.set("/x", "1");
@@ -250,7 +249,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void who_ends_its_session_is_told_all_that_it_asked_before() throws IOException {
+    void close_session_delivers_all_earlier_responses_first() throws IOException {
         try (RawClient slow = RawClient.opened(node.port())) {
             slow.call(OpCode.CREATE, new CreateRequest("/mine", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 1));
             Burst burst = new Burst();
@@ -260,7 +259,7 @@ class SlowReaderTest {
             int end = burst.add(OpCode.CLOSE_SESSION);
             burst.sendBy(slow);
             while (other.call(OpCode.EXISTS, new ExistsRequest("/mine", false)).err() == 0) {
-                LockSupport.parkNanos(1_000_000); // its session is not closed yet
+                LockSupport.parkNanos(1_000_000); // the session is not closed yet
             }
 
             List<RawClient.Reply> replies = readUpTo(slow, end);
@@ -271,7 +270,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void what_waits_behind_a_change_of_members_is_told_as_it_was_in_its_turn() throws IOException {
+    void requests_pipelined_after_a_reconfig_execute_in_order() throws IOException {
         try (RawClient admin = RawClient.opened(node.port())) {
             admin.sendFrame(
                     RawClient.request(-4, OpCode.AUTH.type(), new AuthPacket(0, "digest", text("root:secret"))));
@@ -288,7 +287,7 @@ class SlowReaderTest {
             int read = burst.get("/x");
             int last = burst.set("/x", "2");
             burst.sendBy(admin);
-            changes.sendBy(other); // while the change of members is under way
+            changes.sendBy(other); // while the reconfig is in progress
 
             List<RawClient.Reply> replies = readUpTo(admin, last);
             expectOrder(replies);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Apache's client and Curator, as they are. */
+/** The unmodified Apache ZooKeeper client and Curator against Latchkey. */
 class StockClientTest {
     private static TestNode node;
 
@@ -58,7 +58,7 @@ class StockClientTest {
     }
 
     @Test
-    void create_read_change_delete() throws Exception {
+    void znodes_can_be_created_read_updated_and_deleted() throws Exception {
         try (ZooKeeper zk = client()) {
             assertThat(zk.create("/stock", new byte[] {1}, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .isEqualTo("/stock");
@@ -79,7 +79,7 @@ class StockClientTest {
     }
 
     @Test
-    void transactions() throws Exception {
+    void multi_is_atomic() throws Exception {
         try (ZooKeeper zk = client()) {
             zk.transaction()
                     .create("/multi", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
@@ -94,7 +94,7 @@ class StockClientTest {
     }
 
     @Test
-    void watches_of_all_kinds() throws Exception {
+    void one_time_and_recursive_watches_fire_on_create() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         try (ZooKeeper zk = client();
                 ZooKeeper other = client()) {
@@ -110,13 +110,13 @@ class StockClientTest {
             assertThat(below.getType()).isEqualTo(Watcher.Event.EventType.NodeCreated);
             zk.removeWatches("/watched", events::add, Watcher.WatcherType.PersistentRecursive, true);
         } catch (KeeperException.NoWatcherException e) {
-            // the client compares watcher objects, and a method reference is a new one each time
+            // The client compares watchers by identity, and each method reference is a new object.
             assertThat(e.getPath()).isEqualTo("/watched");
         }
     }
 
     @Test
-    void acls_and_who_i_am() throws Exception {
+    void digest_auth_appears_in_who_am_i_and_satisfies_a_creator_acl() throws Exception {
         try (ZooKeeper zk = client();
                 ZooKeeper other = client()) {
             zk.addAuthInfo("digest", "anna:secret".getBytes());
@@ -137,7 +137,7 @@ class StockClientTest {
     }
 
     @Test
-    void a_curator_mutex_excludes() throws Exception {
+    void curator_mutex_provides_mutual_exclusion() throws Exception {
         try (CuratorFramework a = curator();
                 CuratorFramework b = curator()) {
             InterProcessMutex first = new InterProcessMutex(a, "/curator/mutex");
@@ -151,7 +151,7 @@ class StockClientTest {
     }
 
     @Test
-    void a_curator_latch_passes_on() throws Exception {
+    void curator_leader_latch_passes_leadership_on_close() throws Exception {
         try (CuratorFramework a = curator();
                 CuratorFramework b = curator()) {
             LeaderLatch first = new LeaderLatch(a, "/curator/latch", "first");
@@ -166,7 +166,7 @@ class StockClientTest {
     }
 
     @Test
-    void a_curator_cache_follows_a_subtree() throws Exception {
+    void curator_cache_receives_subtree_changes() throws Exception {
         try (CuratorFramework a = curator()) {
             a.create().creatingParentsIfNeeded().forPath("/curator/cache/one", new byte[] {1});
             BlockingQueue<String> seen = new LinkedBlockingQueue<>();

@@ -9,17 +9,17 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.command.FourLetterCommands;
 
-/** Apache ZooKeeper in this process: what ours is held against. */
+/** An in-process Apache ZooKeeper server, the reference for conformance tests. */
 final class StockServer implements AutoCloseable {
-    /** Name and password; ZooKeeper has its digest from the build's settings for tests. */
+    /** The name and password. The build passes their digest to ZooKeeper as a system property. */
     static final String SUPER_USER = "super:secret";
 
     private static final int TICK_MS = 2_000;
 
     static {
-        System.setProperty("zookeeper.forceSync", "no"); // nothing here survives its test
+        System.setProperty("zookeeper.forceSync", "no"); // no data outlives a test
         System.setProperty("zookeeper.admin.enableServer", "false");
-        System.setProperty("zookeeper.extendedTypesEnabled", "true"); // as ours
+        System.setProperty("zookeeper.extendedTypesEnabled", "true"); // as in Latchkey
         System.setProperty("zookeeper.4lw.commands.whitelist", "*");
         FourLetterCommands.resetWhiteList();
     }

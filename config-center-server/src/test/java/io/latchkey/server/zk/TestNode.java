@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One server in this process: a real engine in memory behind a real client port. */
+/** An in-process server: a real engine with in-memory storage behind a real client port. */
 public final class TestNode implements AutoCloseable {
     public static final long PATIENCE_S = 300;
 
@@ -59,7 +59,7 @@ public final class TestNode implements AutoCloseable {
             EngineEnvironment environment,
             boolean serving,
             List<WriteRule> rules,
-            UnaryOperator<ZabServer> asSeen) {
+            UnaryOperator<ZabServer> decorator) {
         engine = ReplicatedServer.create(engineConfig, environment, rules, fatal::set);
         engine.start();
         if (serving) {
@@ -68,13 +68,13 @@ public final class TestNode implements AutoCloseable {
         server = await(ZkServer.start(
                         vertx,
                         config,
-                        asSeen.apply(engine),
+                        decorator.apply(engine),
                         new ClusterMembers(engineConfig.zab().quorum()))
                 .toCompletionStage()
                 .toCompletableFuture());
     }
 
-    /** With all four-letter words and without a limit of connections. */
+    /** Starts a server with all four-letter words and no connection limit. */
     public static TestNode start() {
         return start(config());
     }
@@ -87,7 +87,7 @@ public final class TestNode implements AutoCloseable {
         return environment(engineConfig(), MemoryStorage.empty(), System::currentTimeMillis);
     }
 
-    /** With this tree, which takes the place of another, in an epoch above the promised one. */
+    /** Starts a server with this restored tree, in an epoch above the promised one. */
     static TestNode startWith(DataTree tree, long promised) throws IOException {
         MemoryStorage disk = MemoryStorage.empty();
         disk.recover();
@@ -111,32 +111,32 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(config, engineConfig, wallClockMs, true);
     }
 
-    /** One of three servers whose others are not there: it serves nobody. */
+    /** Starts one server of three. It has no quorum and serves no clients. */
     static TestNode startWithoutQuorum() {
         EngineConfig oneOfThree = EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1, 2, 3)));
         return new TestNode(config(), oneOfThree, System::currentTimeMillis, false);
     }
 
-    /** @param asSeen what clients are served by, around the real engine */
-    static TestNode start(ZkConfig config, UnaryOperator<ZabServer> asSeen) {
-        return new TestNode(config, engineConfig(), inMemory(), true, List.of(), asSeen);
+    /** @param decorator wraps the real engine that the client port uses */
+    static TestNode start(ZkConfig config, UnaryOperator<ZabServer> decorator) {
+        return new TestNode(config, engineConfig(), inMemory(), true, List.of(), decorator);
     }
 
-    /** @param asSeen what clients are served by, around the real engine */
-    static TestNode start(UnaryOperator<ZabServer> asSeen) {
-        return new TestNode(config(), engineConfig(), inMemory(), true, List.of(), asSeen);
+    /** @param decorator wraps the real engine that the client port uses */
+    static TestNode start(UnaryOperator<ZabServer> decorator) {
+        return new TestNode(config(), engineConfig(), inMemory(), true, List.of(), decorator);
     }
 
     static EngineConfig engineConfig() {
         return EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1)));
     }
 
-    /** One loop, so that a client sees at once what another one's reply has told. */
+    /** Uses one event loop, so that a write acknowledged to one client is immediately visible to the others. */
     public static ZkConfig config() {
         return config(Set.of("*"), 0, ZkLimits.DEFAULT, 1);
     }
 
-    /** @param superDigest of the user to whom no ACL applies */
+    /** @param superDigest the digest of the super user, who bypasses ACLs */
     static ZkConfig withSuperUser(String superDigest) {
         return config(Set.of("*"), 0, ZkLimits.DEFAULT, 1, superDigest);
     }
@@ -163,20 +163,20 @@ public final class TestNode implements AutoCloseable {
                 Map.of("dataDir", "memory"));
     }
 
-    /** Sessions may be as short as makes sense, and then end within half a second. */
+    /** Allows the shortest practical sessions, which expire within half a second. */
     static ZkConfig impatient() {
         return withSessions(config(Set.of("*"), 0, ZkLimits.DEFAULT, 2), 50, 40_000);
     }
 
     /**
-     * No session ends by itself while a test runs. One loop, so that an event comes no later than another client's
-     * reply.
+     * Allows sessions that outlast any test. Uses one event loop, so that a watch event arrives no later than another
+     * client's reply.
      */
     static ZkConfig patient() {
         return withSessions(config(Set.of(), 0, ZkLimits.DEFAULT, 1), 2_000, PATIENT_SESSION_MS);
     }
 
-    /** As patient, with all words and the super user that {@link StockServer} has. */
+    /** Like {@link #patient}, with all four-letter words and the super user of {@link StockServer}. */
     static ZkConfig likeStock() {
         return withSessions(
                 withSuperUser(System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest")),
@@ -184,21 +184,21 @@ public final class TestNode implements AutoCloseable {
                 PATIENT_SESSION_MS);
     }
 
-    private static ZkConfig withSessions(ZkConfig usual, int tickMs, int sessionMsMax) {
+    private static ZkConfig withSessions(ZkConfig base, int tickMs, int sessionMsMax) {
         return new ZkConfig(
-                usual.address(),
-                usual.port(),
-                usual.serverId(),
+                base.address(),
+                base.port(),
+                base.serverId(),
                 tickMs,
                 2 * tickMs,
                 sessionMsMax,
-                usual.maxClientCnxns(),
-                usual.frameBytesMax(),
-                usual.superDigest(),
-                usual.fourLetterWords(),
-                usual.loops(),
-                usual.limits(),
-                usual.settings());
+                base.maxClientCnxns(),
+                base.frameBytesMax(),
+                base.superDigest(),
+                base.fourLetterWords(),
+                base.loops(),
+                base.limits(),
+                base.settings());
     }
 
     private void awaitServing() {

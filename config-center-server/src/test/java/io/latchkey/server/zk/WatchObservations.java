@@ -1,6 +1,6 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.server.zk.Observation.see;
+import static io.latchkey.server.zk.Observation.observe;
 import static io.latchkey.server.zk.Requests.EPHEMERAL;
 import static io.latchkey.server.zk.Requests.OPEN;
 import static io.latchkey.server.zk.Requests.acl;
@@ -27,201 +27,299 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.SetWatches;
 import org.apache.zookeeper.proto.SetWatches2;
 
-/** Watches of all kinds: which events come, to whom, with which zxid, and when none comes. */
+/** Conformance cases for watches: which events fire, for which client, and with which zxid. */
 final class WatchObservations {
-    private static final Command MAKE = create("/a");
-    private static final Command MAKE_B = create("/a/b");
-    private static final Command MAKE_C = create("/a/b/c");
+    private static final Command CREATE = create("/a");
+    private static final Command CREATE_B = create("/a/b");
+    private static final Command CREATE_C = create("/a/b/c");
     private static final Command SET = set("/a", "x");
     private static final Command SET_BY_1 = SET.by(1);
     private static final Command SET_B = set("/a/b", "x");
-    private static final Command DROP = delete("/a");
-    private static final Command DROP_B = delete("/a/b");
-    /** Watches on {@code /a}: three that are told once, two that last. */
+    private static final Command DELETE = delete("/a");
+    private static final Command DELETE_B = delete("/a/b");
+    /** Watches on {@code /a}: three one-time watches and two persistent ones. */
     private static final Command DATA = watchData("/a");
 
     private static final Command NODE = watchExists("/a");
     private static final Command CHILDREN = watchChildren("/a");
-    private static final Command LASTING = addWatch("/a", 0);
+    private static final Command PERSISTENT = addWatch("/a", 0);
     private static final Command RECURSIVE = addWatch("/a", 1);
     private static final List<String> NONE = List.of();
     private static final List<String> A = List.of("/a");
 
     static final List<Observation> ALL = List.of(
-            // watches that are told once
-            see("a data watch hears of a write", "client 0 hears [step 3 changed /a]", MAKE, DATA, SET_BY_1),
-            see("the event comes before the writer's answer", "after events: err 0", MAKE, DATA, SET),
-            see("a watch is told once", "nobody hears", MAKE, DATA, SET_BY_1, SET_BY_1),
-            see("the same data is a change", "[step 3 changed /a]", create("/a", "x"), DATA, SET_BY_1),
-            see("a data watch hears of the delete", "[step 3 deleted /a]", MAKE, DATA, DROP),
-            see("a data watch does not hear of children", "nobody hears", MAKE, DATA, MAKE_B),
-            see("a data watch does not hear of an ACL", "nobody hears", MAKE, DATA, setAcl("/a", OPEN)),
-            see("a refused write is no change", "nobody hears", MAKE, DATA, set("/a", "x", 7)),
-            see("exists watches a node that is there", "[step 3 changed /a]", MAKE, NODE, SET_BY_1),
-            see("exists waits for a node", "[step 2 created /a]", NODE, MAKE),
-            see("a read of nothing leaves no watch", "nobody hears", DATA, MAKE),
-            see("a list of nothing leaves no watch", "nobody hears", CHILDREN, MAKE),
-            see("a child watch hears of a create", "[step 3 children /a]", MAKE, CHILDREN, MAKE_B),
-            see("a child watch hears of a delete", "[step 4 children /a]", MAKE, MAKE_B, CHILDREN, DROP_B),
-            see("a child watch hears of the node's end", "[step 3 deleted /a]", MAKE, CHILDREN, DROP),
-            see("a child watch does not hear of data", "nobody hears", MAKE, CHILDREN, SET),
-            see("a child watch does not hear of a child's data", "nobody hears", MAKE, MAKE_B, CHILDREN, SET_B),
-            see("a child watch does not hear of grandchildren", "nobody hears", MAKE, MAKE_B, CHILDREN, MAKE_C),
-            see("the root's children are watched", "[step 2 children /]", watchChildren("/"), MAKE),
-            see("two watches on one node, one event", "hears [step 4 changed /a]", MAKE, DATA, NODE, SET),
-            see("two kinds of watches, one event of the end", "hears [step 4 deleted /a]", MAKE, DATA, CHILDREN, DROP),
-            see(
+            // One-time watches
+            observe("a data watch hears of a write", "client 0 hears [step 3 changed /a]", CREATE, DATA, SET_BY_1),
+            observe("the event comes before the writer's answer", "after events: err 0", CREATE, DATA, SET),
+            observe("a watch is told once", "nobody hears", CREATE, DATA, SET_BY_1, SET_BY_1),
+            observe("the same data is a change", "[step 3 changed /a]", create("/a", "x"), DATA, SET_BY_1),
+            observe("a data watch hears of the delete", "[step 3 deleted /a]", CREATE, DATA, DELETE),
+            observe("a data watch does not hear of children", "nobody hears", CREATE, DATA, CREATE_B),
+            observe("a data watch does not hear of an ACL", "nobody hears", CREATE, DATA, setAcl("/a", OPEN)),
+            observe("a refused write is no change", "nobody hears", CREATE, DATA, set("/a", "x", 7)),
+            observe("exists watches a node that is there", "[step 3 changed /a]", CREATE, NODE, SET_BY_1),
+            observe("exists waits for a node", "[step 2 created /a]", NODE, CREATE),
+            observe("a read of nothing leaves no watch", "nobody hears", DATA, CREATE),
+            observe("a list of nothing leaves no watch", "nobody hears", CHILDREN, CREATE),
+            observe("a child watch hears of a create", "[step 3 children /a]", CREATE, CHILDREN, CREATE_B),
+            observe("a child watch hears of a delete", "[step 4 children /a]", CREATE, CREATE_B, CHILDREN, DELETE_B),
+            observe("a child watch hears of the node's end", "[step 3 deleted /a]", CREATE, CHILDREN, DELETE),
+            observe("a child watch does not hear of data", "nobody hears", CREATE, CHILDREN, SET),
+            observe("a child watch does not hear of a child's data", "nobody hears", CREATE, CREATE_B, CHILDREN, SET_B),
+            observe(
+                    "a child watch does not hear of grandchildren",
+                    "nobody hears",
+                    CREATE,
+                    CREATE_B,
+                    CHILDREN,
+                    CREATE_C),
+            observe("the root's children are watched", "[step 2 children /]", watchChildren("/"), CREATE),
+            observe("two watches on one node, one event", "hears [step 4 changed /a]", CREATE, DATA, NODE, SET),
+            observe(
+                    "two kinds of watches, one event of the end",
+                    "hears [step 4 deleted /a]",
+                    CREATE,
+                    DATA,
+                    CHILDREN,
+                    DELETE),
+            observe(
                     "four kinds of watches, one event of the end",
                     "hears [step 5 deleted /a]",
-                    MAKE,
+                    CREATE,
                     NODE,
                     CHILDREN,
                     RECURSIVE,
-                    DROP),
-            see("parent and child are two events", "[step 3 children /, step 3 deleted /a]", MAKE, watchBoth(), DROP),
-            see("each client hears for itself", "client 1 hears", MAKE, DATA, DATA.by(1), SET),
-            see(
+                    DELETE),
+            observe(
+                    "parent and child are two events",
+                    "[step 3 children /, step 3 deleted /a]",
+                    CREATE,
+                    watchBoth(),
+                    DELETE),
+            observe("each client hears for itself", "client 1 hears", CREATE, DATA, DATA.by(1), SET),
+            observe(
                     "an event for each change of a multi",
                     "[step 3 children /a, step 3 created /a/b]",
-                    MAKE,
-                    watchBelow(),
+                    CREATE,
+                    watchParentAndChild(),
                     multiCreate("/a/b")),
-            see("a multi that fails is no change", "nobody hears", MAKE, CHILDREN, multiFails()),
-            see(
+            observe("a multi that fails is no change", "nobody hears", CREATE, CHILDREN, multiFails()),
+            observe(
                     "the end of a session ends its nodes",
                     "[step 3 deleted /a]",
                     create("/a", EPHEMERAL),
                     NODE.by(1),
                     closeSession()),
-            see("a watch sees the second life of a node", "[step 4 created /a]", MAKE, DROP, NODE, MAKE),
-            // persistent watches
-            see("addWatch answers with four bytes", "[0, 0, 0, 0]", LASTING),
-            see("a mode that there is not", "err -", addWatch("/a", 2)),
-            see("a persistent watch hears of a create", "[step 2 created /a]", LASTING, MAKE),
-            see("a persistent watch hears of each write", "[step 4 changed /a]", LASTING, MAKE, SET, set("/a", "y")),
-            see("a persistent watch hears of children", "[step 3 children /a]", LASTING, MAKE, MAKE_B),
-            see("a persistent watch does not hear of a child's data", "nobody hears", MAKE, MAKE_B, LASTING, SET_B),
-            see("a persistent watch outlives the node", "[step 4 created /a]", MAKE, LASTING, DROP, MAKE),
-            see(
+            observe("a watch sees the second life of a node", "[step 4 created /a]", CREATE, DELETE, NODE, CREATE),
+            // Persistent watches
+            observe("addWatch answers with four bytes", "[0, 0, 0, 0]", PERSISTENT),
+            observe("a mode that there is not", "err -", addWatch("/a", 2)),
+            observe("a persistent watch hears of a create", "[step 2 created /a]", PERSISTENT, CREATE),
+            observe(
+                    "a persistent watch hears of each write",
+                    "[step 4 changed /a]",
+                    PERSISTENT,
+                    CREATE,
+                    SET,
+                    set("/a", "y")),
+            observe("a persistent watch hears of children", "[step 3 children /a]", PERSISTENT, CREATE, CREATE_B),
+            observe(
+                    "a persistent watch does not hear of a child's data",
+                    "nobody hears",
+                    CREATE,
+                    CREATE_B,
+                    PERSISTENT,
+                    SET_B),
+            observe("a persistent watch outlives the node", "[step 4 created /a]", CREATE, PERSISTENT, DELETE, CREATE),
+            observe(
                     "a persistent watch beside one that is told once",
                     "hears [step 4 changed /a]",
-                    MAKE,
-                    LASTING,
+                    CREATE,
+                    PERSISTENT,
                     DATA,
                     SET),
-            see("a recursive watch names the child", "[step 3 created /a/b]", MAKE, RECURSIVE, MAKE_B),
-            see("a recursive watch hears of a grandchild", "[step 4 created /a/b/c]", MAKE, MAKE_B, RECURSIVE, MAKE_C),
-            see("a recursive watch hears of a child's data", "[step 4 changed /a/b]", MAKE, MAKE_B, RECURSIVE, SET_B),
-            see("a recursive watch hears of a child's end", "[step 4 deleted /a/b]", MAKE, MAKE_B, RECURSIVE, DROP_B),
-            see("a recursive watch leaves out neighbours", "nobody hears", MAKE, RECURSIVE, create("/ab")),
-            see("a recursive watch on the root", "[step 2 created /a]", addWatch("/", 1), MAKE),
-            see(
+            observe("a recursive watch names the child", "[step 3 created /a/b]", CREATE, RECURSIVE, CREATE_B),
+            observe(
+                    "a recursive watch hears of a grandchild",
+                    "[step 4 created /a/b/c]",
+                    CREATE,
+                    CREATE_B,
+                    RECURSIVE,
+                    CREATE_C),
+            observe(
+                    "a recursive watch hears of a child's data",
+                    "[step 4 changed /a/b]",
+                    CREATE,
+                    CREATE_B,
+                    RECURSIVE,
+                    SET_B),
+            observe(
+                    "a recursive watch hears of a child's end",
+                    "[step 4 deleted /a/b]",
+                    CREATE,
+                    CREATE_B,
+                    RECURSIVE,
+                    DELETE_B),
+            observe("a recursive watch leaves out neighbours", "nobody hears", CREATE, RECURSIVE, create("/ab")),
+            observe("a recursive watch on the root", "[step 2 created /a]", addWatch("/", 1), CREATE),
+            observe(
                     "recursive and child watch, two events",
                     "[step 4 children /a, step 4 created /a/b]",
-                    MAKE,
+                    CREATE,
                     RECURSIVE,
                     CHILDREN,
-                    MAKE_B),
-            see("the later mode counts", "hears [", MAKE, RECURSIVE, LASTING, MAKE_B),
-            see("a watch on a path that is none", "err ", addWatch("a", 0)),
-            // looking for watches, and taking them back
-            see("checkWatches finds a data watch", "err 0", MAKE, DATA, checkWatches("/a", 2)),
-            see("checkWatches finds no child watch", "err -121", MAKE, DATA, checkWatches("/a", 1)),
-            see("checkWatches finds any", "err 0", MAKE, CHILDREN, checkWatches("/a", 3)),
-            see("checkWatches finds a persistent one", "err 0", LASTING, checkWatches("/a", 4)),
-            see("checkWatches tells recursive ones apart", "err -121", LASTING, checkWatches("/a", 5)),
-            see(
+                    CREATE_B),
+            observe("the later mode counts", "hears [", CREATE, RECURSIVE, PERSISTENT, CREATE_B),
+            observe("a watch on a path that is none", "err ", addWatch("a", 0)),
+            // checkWatches and removeWatches
+            observe("checkWatches finds a data watch", "err 0", CREATE, DATA, checkWatches("/a", 2)),
+            observe("checkWatches finds no child watch", "err -121", CREATE, DATA, checkWatches("/a", 1)),
+            observe("checkWatches finds any", "err 0", CREATE, CHILDREN, checkWatches("/a", 3)),
+            observe("checkWatches finds a persistent one", "err 0", PERSISTENT, checkWatches("/a", 4)),
+            observe("checkWatches tells recursive ones apart", "err -121", PERSISTENT, checkWatches("/a", 5)),
+            observe(
                     "checkWatches finds those of others not",
                     "err -121",
                     NODE,
                     checkWatches("/a", 3).by(1)),
-            see("checkWatches of a kind that there is not", "err -", NODE, checkWatches("/a", 6)),
-            see("removeWatches without one", "err -121", removeWatches("/a", 3)),
-            see("removeWatches answers with nothing", "err 0, zxid start: []", NODE, removeWatches("/a", 2)),
-            see("a removed watch is silent", "nobody hears", MAKE, DATA, removeWatches("/a", 2), SET),
-            see(
+            observe("checkWatches of a kind that there is not", "err -", NODE, checkWatches("/a", 6)),
+            observe("removeWatches without one", "err -121", removeWatches("/a", 3)),
+            observe("removeWatches answers with nothing", "err 0, zxid start: []", NODE, removeWatches("/a", 2)),
+            observe("a removed watch is silent", "nobody hears", CREATE, DATA, removeWatches("/a", 2), SET),
+            observe(
                     "the child watch stays when the data watch goes",
                     "children /a",
-                    MAKE,
+                    CREATE,
                     DATA,
                     CHILDREN,
                     removeWatches("/a", 2),
-                    MAKE_B),
-            see(
+                    CREATE_B),
+            observe(
                     "the data watch stays when the child watch goes",
                     "changed /a",
-                    MAKE,
+                    CREATE,
                     DATA,
                     CHILDREN,
                     removeWatches("/a", 1),
                     SET),
-            see(
+            observe(
                     "removing any removes all",
                     "nobody hears",
-                    MAKE,
+                    CREATE,
                     DATA,
                     CHILDREN,
                     RECURSIVE,
                     removeWatches("/a", 3),
-                    DROP),
-            see("a removed persistent watch is silent", "nobody hears", LASTING, removeWatches("/a", 4), MAKE),
-            see("a removed recursive watch is silent", "nobody hears", RECURSIVE, removeWatches("/a", 5), MAKE),
-            see("a recursive watch is not removed as a persistent one", "err -121", RECURSIVE, removeWatches("/a", 4)),
-            // watches that a client sets again when it comes back
-            see("setWatches tells of a write that was missed", "[none changed /a]", MAKE, missed(A, NONE, NONE)),
-            see("setWatches tells of a delete that was missed", "[none deleted /a]", missed(A, NONE, NONE)),
-            see("setWatches tells of a create that was missed", "[none created /a]", MAKE, missed(NONE, A, NONE)),
-            see("setWatches tells of missed children", "[none children /a]", MAKE, missed(NONE, NONE, A)),
-            see("setWatches tells of a parent's end", "[none deleted /a]", missed(NONE, NONE, A)),
-            see(
+                    DELETE),
+            observe("a removed persistent watch is silent", "nobody hears", PERSISTENT, removeWatches("/a", 4), CREATE),
+            observe("a removed recursive watch is silent", "nobody hears", RECURSIVE, removeWatches("/a", 5), CREATE),
+            observe(
+                    "a recursive watch is not removed as a persistent one",
+                    "err -121",
+                    RECURSIVE,
+                    removeWatches("/a", 4)),
+            // setWatches after a reconnect
+            observe(
+                    "setWatches tells of a write that was missed",
+                    "[none changed /a]",
+                    CREATE,
+                    setWatchesStale(A, NONE, NONE)),
+            observe(
+                    "setWatches tells of a delete that was missed",
+                    "[none deleted /a]",
+                    setWatchesStale(A, NONE, NONE)),
+            observe(
+                    "setWatches tells of a create that was missed",
+                    "[none created /a]",
+                    CREATE,
+                    setWatchesStale(NONE, A, NONE)),
+            observe(
+                    "setWatches tells of missed children",
+                    "[none children /a]",
+                    CREATE,
+                    setWatchesStale(NONE, NONE, A)),
+            observe("setWatches tells of a parent's end", "[none deleted /a]", setWatchesStale(NONE, NONE, A)),
+            observe(
                     "setWatches tells all that was missed",
                     "[none children /b, none created /c, none deleted /a]",
                     create("/b"),
                     create("/c"),
-                    missed(A, List.of("/c"), List.of("/b"))),
-            see("setWatches tells it before its answer", "after events: err 0", MAKE, missed(A, NONE, NONE)),
-            see("setWatches without a change is silent", "nobody hears", MAKE, again(A, NONE, NONE)),
-            see("a data watch that is set again", "[step 3 changed /a]", MAKE, again(A, NONE, NONE), SET),
-            see("a watch for a node that is set again", "[step 2 created /a]", again(NONE, A, NONE), MAKE),
-            see("a child watch that is set again", "[step 3 children /a]", MAKE, again(NONE, NONE, A), MAKE_B),
-            see("a persistent watch that is set again", "[step 3 changed /a]", MAKE, lasting(A, NONE), SET),
-            see("a recursive watch that is set again", "[step 3 created /a/b]", MAKE, lasting(NONE, A), MAKE_B),
-            see("persistent watches don't tell what was missed", "nobody hears", MAKE, lasting(A, A)),
-            // rights
-            see(
+                    setWatchesStale(A, List.of("/c"), List.of("/b"))),
+            observe(
+                    "setWatches tells it before its answer",
+                    "after events: err 0",
+                    CREATE,
+                    setWatchesStale(A, NONE, NONE)),
+            observe("setWatches without a change is silent", "nobody hears", CREATE, setWatchesUpToDate(A, NONE, NONE)),
+            observe(
+                    "a data watch that is set again",
+                    "[step 3 changed /a]",
+                    CREATE,
+                    setWatchesUpToDate(A, NONE, NONE),
+                    SET),
+            observe(
+                    "a watch for a node that is set again",
+                    "[step 2 created /a]",
+                    setWatchesUpToDate(NONE, A, NONE),
+                    CREATE),
+            observe(
+                    "a child watch that is set again",
+                    "[step 3 children /a]",
+                    CREATE,
+                    setWatchesUpToDate(NONE, NONE, A),
+                    CREATE_B),
+            observe(
+                    "a persistent watch that is set again",
+                    "[step 3 changed /a]",
+                    CREATE,
+                    setPersistentWatches(A, NONE),
+                    SET),
+            observe(
+                    "a recursive watch that is set again",
+                    "[step 3 created /a/b]",
+                    CREATE,
+                    setPersistentWatches(NONE, A),
+                    CREATE_B),
+            observe(
+                    "persistent watches don't tell what was missed",
+                    "nobody hears",
+                    CREATE,
+                    setPersistentWatches(A, A)),
+            // Permissions
+            observe(
                     "who may not read does not hear of a write",
                     "nobody hears",
                     RECURSIVE.by(1),
-                    create("/a", notToRead()),
+                    create("/a", unreadableAcl()),
                     SET),
-            see("who may not read does not hear of a create", "nobody hears", NODE, create("/a", notToRead())),
-            see(
+            observe("who may not read does not hear of a create", "nobody hears", NODE, create("/a", unreadableAcl())),
+            observe(
                     "who may not read a child hears of its parent's children",
                     "client 0 hears [step 4 children /a]",
-                    MAKE,
+                    CREATE,
                     RECURSIVE,
                     CHILDREN,
-                    create("/a/b", notToRead())),
-            see(
+                    create("/a/b", unreadableAcl())),
+            observe(
                     "who may not read does not hear of the end",
                     "nobody hears",
                     RECURSIVE,
-                    create("/a", notToRead()),
-                    DROP),
-            see(
+                    create("/a", unreadableAcl()),
+                    DELETE),
+            observe(
                     "who may not read is not told what was missed",
                     "nobody hears",
-                    create("/a", notToRead()),
-                    missed(A, NONE, NONE)),
-            see(
+                    create("/a", unreadableAcl()),
+                    setWatchesStale(A, NONE, NONE)),
+            observe(
                     "who may not read is not told of missed children",
                     "nobody hears",
-                    create("/a", notToRead()),
-                    missed(NONE, NONE, A)),
-            see(
+                    create("/a", unreadableAcl()),
+                    setWatchesStale(NONE, NONE, A)),
+            observe(
                     "a refused read leaves no watch",
                     "nobody hears",
-                    create("/a", notToRead()),
+                    create("/a", unreadableAcl()),
                     DATA,
                     setAcl("/a", OPEN),
                     SET));
@@ -232,7 +330,7 @@ final class WatchObservations {
         return setWatches(Long.MAX_VALUE, A, NONE, List.of("/"));
     }
 
-    private static Command watchBelow() {
+    private static Command watchParentAndChild() {
         return setWatches(Long.MAX_VALUE, NONE, List.of("/a/b"), A);
     }
 
@@ -244,25 +342,25 @@ final class WatchObservations {
         return multi(Op.create("/a/b", null, OPEN, CreateMode.PERSISTENT), Op.delete("/nothing", -1));
     }
 
-    private static Command setWatches(long seen, List<String> data, List<String> exists, List<String> children) {
-        return Command.of(OpCode.SET_WATCHES, new SetWatches(seen, data, exists, children));
+    private static Command setWatches(long expected, List<String> data, List<String> exists, List<String> children) {
+        return Command.of(OpCode.SET_WATCHES, new SetWatches(expected, data, exists, children));
     }
 
-    /** Set again by a client that has seen nothing. */
-    private static Command missed(List<String> data, List<String> exists, List<String> children) {
+    /** A setWatches request from a client that has seen no transaction. */
+    private static Command setWatchesStale(List<String> data, List<String> exists, List<String> children) {
         return setWatches(0, data, exists, children);
     }
 
-    /** Set again by a client that has seen everything. */
-    private static Command again(List<String> data, List<String> exists, List<String> children) {
+    /** A setWatches request from a client that has seen every transaction. */
+    private static Command setWatchesUpToDate(List<String> data, List<String> exists, List<String> children) {
         return setWatches(Long.MAX_VALUE, data, exists, children);
     }
 
-    private static Command lasting(List<String> persistent, List<String> recursive) {
+    private static Command setPersistentWatches(List<String> persistent, List<String> recursive) {
         return Command.of(OpCode.SET_WATCHES2, new SetWatches2(0, NONE, NONE, NONE, persistent, recursive));
     }
 
-    private static List<ACL> notToRead() {
+    private static List<ACL> unreadableAcl() {
         return acl(ZooDefs.Perms.ALL & ~ZooDefs.Perms.READ, "world", "anyone");
     }
 }

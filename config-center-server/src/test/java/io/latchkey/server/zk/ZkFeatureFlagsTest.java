@@ -21,7 +21,7 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 
-/** What operators may want otherwise, as ZooKeeper's own client sees it. */
+/** Optional server features, as seen by the ZooKeeper client. */
 class ZkFeatureFlagsTest {
     private static final ZkFeatureFlags STRICT = new ZkFeatureFlags(false, false, false, false, 0);
     private static final ZkFeatureFlags LAX = new ZkFeatureFlags(true, true, true, false, 0);
@@ -35,7 +35,7 @@ class ZkFeatureFlagsTest {
     }
 
     @Test
-    void nodes_with_a_time_to_live_look_like_others() throws Exception {
+    void ttl_znode_has_no_ephemeral_owner_and_keeps_its_acl() throws Exception {
         try (TestNode node = TestNode.start();
                 ZooKeeperAdmin zk = client(node)) {
             String path = zk.create(
@@ -52,18 +52,18 @@ class ZkFeatureFlagsTest {
     }
 
     @Test
-    void a_new_server_has_room_for_config_and_locks() throws Exception {
+    void built_in_config_and_locks_roots_are_unlisted_until_a_client_creates_them() throws Exception {
         try (TestNode node = TestNode.start();
                 ZooKeeperAdmin zk = client(node)) {
             assertThat(zk.getChildren("/", false)).containsExactly("zookeeper");
-            CompletableFuture<WatchedEvent> heard = new CompletableFuture<>();
-            assertThat(zk.exists("/config", heard::complete)).isNotNull();
+            CompletableFuture<WatchedEvent> event = new CompletableFuture<>();
+            assertThat(zk.exists("/config", event::complete)).isNotNull();
             zk.create("/config", new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            assertThat(TestNode.await(heard).getType()).isEqualTo(Watcher.Event.EventType.NodeCreated);
-            List<OpResult> made = zk.multi(List.of(
+            assertThat(TestNode.await(event).getType()).isEqualTo(Watcher.Event.EventType.NodeCreated);
+            List<OpResult> results = zk.multi(List.of(
                     Op.create("/locks", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER),
                     Op.create("/locks/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
-            assertThat(((OpResult.CreateResult) made.get(0)).getPath()).isEqualTo("/locks");
+            assertThat(((OpResult.CreateResult) results.get(0)).getPath()).isEqualTo("/locks");
             assertThat(zk.getChildren("/", false)).containsExactlyInAnyOrder("zookeeper", "config", "locks");
             assertThatThrownBy(() -> zk.create("/config", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .isInstanceOf(KeeperException.NodeExistsException.class);
@@ -71,7 +71,7 @@ class ZkFeatureFlagsTest {
     }
 
     @Test
-    void what_is_switched_off_says_so() throws Exception {
+    void disabled_ttl_and_reconfig_fail_with_specific_errors() throws Exception {
         try (TestNode node = TestNode.start(TestNode.config().withRules(STRICT));
                 ZooKeeperAdmin zk = client(node)) {
             assertThatThrownBy(() -> zk.create(
@@ -83,11 +83,11 @@ class ZkFeatureFlagsTest {
     }
 
     @Test
-    void no_acl_applies_where_they_are_skipped_but_the_servers_own_nodes_are_safe() throws Exception {
+    void skip_acl_bypasses_acls_but_not_for_reserved_znodes() throws Exception {
         try (TestNode node = TestNode.start(TestNode.config().withRules(LAX));
                 ZooKeeperAdmin zk = client(node)) {
-            List<ACL> nobody = Arrays.asList(new ACL(ZooDefs.Perms.READ, new Id("ip", "10.0.0.1")));
-            zk.create("/closed", new byte[1], nobody, CreateMode.PERSISTENT);
+            List<ACL> otherHostOnly = Arrays.asList(new ACL(ZooDefs.Perms.READ, new Id("ip", "10.0.0.1")));
+            zk.create("/closed", new byte[1], otherHostOnly, CreateMode.PERSISTENT);
             assertThat(zk.getData("/closed", false, null)).hasSize(1);
             zk.setData("/closed", null, -1);
             assertThatThrownBy(
@@ -97,7 +97,7 @@ class ZkFeatureFlagsTest {
     }
 
     @Test
-    void the_super_user_is_told_so_and_deletes_what_others_may_not_but_not_the_servers_own() throws Exception {
+    void super_user_bypasses_acls_but_cannot_write_reserved_znodes() throws Exception {
         ZkConfig config = TestNode.withSuperUser(DigestAuthenticationProvider.generateDigest("root:secret"));
         try (TestNode node = TestNode.start(config);
                 ZooKeeperAdmin zk = client(node)) {

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single observations of the wire, made with Apache ZooKeeper and with us: the same, or different for a reason. */
+/**
+ * Runs each conformance case against Apache ZooKeeper and Latchkey. The results must be equal, or the difference must
+ * be documented.
+ */
 class ZooKeeperConformanceTest {
     @TempDir
     private static Path dir;
@@ -60,13 +63,13 @@ class ZooKeeperConformanceTest {
     @Tag("access-43")
     @Tag("access-44")
     @Tag("access-45")
-    void seen_on_both(Observation observation) throws IOException {
-        String theirs = observation.scene().play(servers.stockPort());
-        String ours = observation.scene().play(servers.ourPort());
+    void behavior_matches_zookeeper_or_the_difference_is_documented(Observation observation) throws IOException {
+        String theirs = observation.scenario().play(servers.stockPort());
+        String ours = observation.scenario().play(servers.ourPort());
         servers.sweep();
         assertThat(theirs.substring(Math.max(0, theirs.lastIndexOf("\n  step "))))
                 .as("%s%s", observation.name(), theirs)
-                .contains(observation.seen());
+                .contains(observation.expected());
         if (observation.ours() == null) {
             assertThat(ours).as(observation.name()).isEqualTo(theirs);
         } else {
@@ -76,14 +79,14 @@ class ZooKeeperConformanceTest {
     }
 
     @Test
-    void each_has_a_name_of_its_own() {
+    void observation_names_are_unique() {
         assertThat(observations().map(Observation::name))
                 .doesNotHaveDuplicates()
                 .hasSizeGreaterThanOrEqualTo(225);
     }
 
     @Test
-    void random_requests() throws IOException {
+    void random_requests_get_the_same_results_as_on_zookeeper() throws IOException {
         RandomRequests.compare(servers, 1);
         servers.sweep();
     }
@@ -91,13 +94,13 @@ class ZooKeeperConformanceTest {
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 9, 10})
     @Tag("long")
-    void other_random_requests(long seed) throws IOException {
+    void random_requests_match_zookeeper_for_more_seeds(long seed) throws IOException {
         RandomRequests.compare(servers, seed);
         servers.sweep();
     }
 
     @Test
-    void what_is_used_of_a_quota() throws IOException {
+    void quota_usage_matches_zookeeper() throws IOException {
         QuotaRequests.compare(servers);
         servers.sweep();
     }
@@ -110,27 +113,27 @@ class ZooKeeperConformanceTest {
     }
 
     @Test
-    void settings_have_the_same_names() throws IOException {
-        assertThat(names(FourLetterWordObservations.ask(servers.ourPort(), "conf"), "="))
-                .containsAll(names(FourLetterWordObservations.ask(servers.stockPort(), "conf"), "="));
+    void conf_lists_every_setting_that_zookeeper_lists() throws IOException {
+        assertThat(names(FourLetterWordObservations.sendWord(servers.ourPort(), "conf"), "="))
+                .containsAll(names(FourLetterWordObservations.sendWord(servers.stockPort(), "conf"), "="));
     }
 
-    /** {@code *} stands for anything in the names of the table. */
+    /** In the table's names, {@code *} is a wildcard. */
     @Test
-    void names_of_mntr_are_there_or_in_the_manuals_list_of_those_that_are_not() throws IOException {
+    void every_zookeeper_mntr_metric_is_reported_or_documented_as_omitted() throws IOException {
         String manual = Files.readString(Path.of("../docs/run/monitoring.md"));
         String table = manual.substring(manual.indexOf("| Omitted metrics |"));
-        List<Pattern> leftOut = new ArrayList<>();
+        List<Pattern> omitted = new ArrayList<>();
         for (String row : table.lines().takeWhile(line -> line.startsWith("|")).toList()) {
             Matcher name = Pattern.compile("`([a-z0-9_*]+)`").matcher(row.substring(0, row.indexOf('|', 1)));
             while (name.find()) {
-                leftOut.add(Pattern.compile(name.group(1).replace("*", ".*")));
+                omitted.add(Pattern.compile(name.group(1).replace("*", ".*")));
             }
         }
-        Set<String> missing = names(FourLetterWordObservations.ask(servers.stockPort(), "mntr"), "\t");
+        Set<String> missing = names(FourLetterWordObservations.sendWord(servers.stockPort(), "mntr"), "\t");
         assertThat(missing).hasSizeGreaterThan(200);
-        missing.removeAll(names(FourLetterWordObservations.ask(servers.ourPort(), "mntr"), "\t"));
-        missing.removeIf(name -> leftOut.stream().anyMatch(p -> {
+        missing.removeAll(names(FourLetterWordObservations.sendWord(servers.ourPort(), "mntr"), "\t"));
+        missing.removeIf(name -> omitted.stream().anyMatch(p -> {
             String bare = name.substring("zk_".length());
             String base = bare.replaceFirst("^(avg|min|max|cnt|sum|p50|p95|p99|p999)_", "");
             return p.matcher(bare).matches() || p.matcher(base).matches();
