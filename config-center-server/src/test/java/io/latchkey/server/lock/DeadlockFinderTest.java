@@ -33,20 +33,20 @@ class DeadlockFinderTest {
                 locks.tree(), locks.tracker().waits, locks.tracker().contended());
     }
 
-    private Deadlock one() {
+    private Deadlock singleDeadlock() {
         List<Deadlock> found = found();
         assertThat(found).hasSize(1);
         return found.get(0);
     }
 
     @Test
-    void two_that_wait_for_each_other_are_named_with_what_they_hold_and_want() {
+    void two_session_deadlock_reports_the_held_and_awaited_locks() {
         String annHolds = locks.join(ANN, "a");
         String bobHolds = locks.join(BOB, "b");
         String annWaits = locks.join(ANN, "b");
         assertThat(found()).isEmpty();
         String bobWaits = locks.join(BOB, "a");
-        Deadlock deadlock = one();
+        Deadlock deadlock = singleDeadlock();
         assertThat(deadlock.waits()).extracting(Wait::session).containsExactly(ANN, BOB);
         assertThat(deadlock.waits()).extracting(Wait::lock).containsExactly("/locks/b", "/locks/a");
         assertThat(deadlock.waits())
@@ -65,7 +65,7 @@ class DeadlockFinderTest {
     }
 
     @Test
-    void three_in_a_circle_are_found_and_who_only_waits_is_not_part_of_it() {
+    void three_session_cycle_excludes_a_waiter_outside_the_cycle() {
         locks.join(ANN, "a");
         locks.join(BOB, "b");
         locks.join(CAT, "c");
@@ -74,44 +74,44 @@ class DeadlockFinderTest {
         locks.join(BOB, "c");
         assertThat(found()).isEmpty();
         locks.join(CAT, "a");
-        assertThat(one().waits()).extracting(Wait::session).containsExactly(ANN, BOB, CAT);
+        assertThat(singleDeadlock().waits()).extracting(Wait::session).containsExactly(ANN, BOB, CAT);
     }
 
     @Test
-    void waiting_behind_one_who_waits_leads_to_the_holder() {
+    void waiter_queued_after_another_waiter_waits_for_the_holder() {
         locks.join(ANN, "a");
         locks.join(BOB, "b");
         locks.join(CAT, "a");
         locks.join(BOB, "a");
         locks.join(ANN, "b");
-        assertThat(one().waits()).extracting(Wait::session).containsExactly(BOB, ANN);
+        assertThat(singleDeadlock().waits()).extracting(Wait::session).containsExactly(BOB, ANN);
     }
 
     @Test
-    void a_reader_waits_for_the_writer_before_it_which_waits_for_readers() {
+    void cycle_through_a_reader_queued_after_a_writer_is_detected() {
         locks.read(ANN, "a");
         locks.join(BOB, "b");
         locks.join(CAT, "a");
         locks.read(BOB, "a");
         assertThat(found()).isEmpty();
         locks.join(ANN, "b");
-        Deadlock deadlock = one();
+        Deadlock deadlock = singleDeadlock();
         assertThat(deadlock.waits()).extracting(Wait::session).containsExactly(CAT, ANN, BOB);
         assertThat(deadlock.describe()).contains("session 0x3 is queued first for a and waits for a");
     }
 
     @Test
-    void readers_that_hold_together_are_all_waited_for() {
+    void writer_waits_for_every_reader_that_holds_the_lock() {
         locks.read(ANN, "a");
         locks.read(BOB, "a");
         locks.join(CAT, "b");
         locks.join(CAT, "a");
         locks.join(BOB, "b");
-        assertThat(one().waits()).extracting(Wait::session).containsExactly(CAT, BOB);
+        assertThat(singleDeadlock().waits()).extracting(Wait::session).containsExactly(CAT, BOB);
     }
 
     @Test
-    void one_session_that_waits_for_itself_is_two_threads_one_after_the_other() {
+    void session_waiting_for_its_own_lock_is_not_a_deadlock() {
         locks.join(ANN, "a");
         locks.join(ANN, "a");
         locks.join(ANN, "b");
@@ -120,7 +120,7 @@ class DeadlockFinderTest {
     }
 
     @Test
-    void candidates_of_elections_wait_for_nothing_that_they_need() {
+    void election_candidates_do_not_form_a_deadlock() {
         locks.join(ANN, "c", "1-candidate-lock-");
         locks.join(BOB, "c", "1-candidate-lock-");
         locks.join(BOB, "a");
@@ -129,7 +129,7 @@ class DeadlockFinderTest {
     }
 
     @Test
-    void who_gets_a_lock_by_a_stock_client_while_it_waits_for_another_one_has_several_threads() {
+    void stock_client_wait_is_ignored_if_its_session_later_acquired_another_lock() {
         String curators = "0b1c2d3e-1111-4222-8333-0123456789ab";
         locks.join(ANN, "c", curators + "-lock-");
         locks.join(BOB, "c", curators + "-lock-");
@@ -138,11 +138,11 @@ class DeadlockFinderTest {
         assertThat(found()).as("a LeaderSelector, and a job").isEmpty();
         locks.join(ANN, "b");
         locks.join(BOB, "b", curators + "-lock-");
-        assertThat(one().waits()).extracting(Wait::session).containsExactly(ANN, BOB);
+        assertThat(singleDeadlock().waits()).extracting(Wait::session).containsExactly(ANN, BOB);
     }
 
     @Test
-    void a_circle_counts_when_it_was_seen_twice_and_once_only() {
+    void cycle_is_reported_once_after_two_consecutive_detections() {
         DeadlockRegistry deadlocks = new DeadlockRegistry();
         locks.join(ANN, "a");
         locks.join(BOB, "b");
@@ -183,10 +183,10 @@ class DeadlockFinderTest {
         joinHolding(ANN, "b", a);
         locks.join(BOB, "a");
         joinHolding(BOB, "a", unrelated);
-        assertThat(one().certain()).isFalse();
+        assertThat(singleDeadlock().certain()).isFalse();
         String closing = joinHolding(BOB, "a", b);
-        assertThat(one().certain()).isTrue();
-        assertThat(one().youngest().entry()).isEqualTo(ZPath.name(closing));
+        assertThat(singleDeadlock().certain()).isTrue();
+        assertThat(singleDeadlock().youngest().entry()).isEqualTo(ZPath.name(closing));
     }
 
     @Test
@@ -196,7 +196,7 @@ class DeadlockFinderTest {
         joinHolding(ANN, "b", a);
         assertThat(found()).isEmpty();
         joinHolding(ANN, "a", b);
-        assertThat(one().certain()).isTrue();
+        assertThat(singleDeadlock().certain()).isTrue();
     }
 
     @Test
@@ -248,8 +248,8 @@ class DeadlockFinderTest {
         }
     }
 
-    /** By brute force: from every entry that waits to those before it, and so on. */
-    private static boolean hasCircle(DataTree tree, List<String> queues) {
+    /** Detects a cycle by brute force, from the transitive closure of the wait-for graph. */
+    private static boolean hasCycle(DataTree tree, List<String> queues) {
         boolean[][] waitsFor = new boolean[7][7];
         for (String path : queues) {
             List<String> names = tree.queue(path).names();
@@ -278,16 +278,16 @@ class DeadlockFinderTest {
                 }
             }
         }
-        boolean circle = false;
+        boolean cycle = false;
         for (int i = 0; i < 7; i++) {
-            circle |= waitsFor[i][i];
+            cycle |= waitsFor[i][i];
         }
-        return circle;
+        return cycle;
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void it_finds_a_circle_if_and_only_if_there_is_one(long seed) {
+    void finder_agrees_with_brute_force_cycle_detection(long seed) {
         Random random = new Random(seed);
         TrackedLockTree many = new TrackedLockTree(1, 2, 3, 4, 5, 6);
         List<String> queues = new ArrayList<>();
@@ -295,8 +295,8 @@ class DeadlockFinderTest {
             many.submit(0, new Request.Create("/locks/l" + i, null, Acl.OPEN, CreateMode.PERSISTENT));
             queues.add("/locks/l" + i);
         }
-        int circles = 0;
-        int none = 0;
+        int cyclicSteps = 0;
+        int acyclicSteps = 0;
         for (int step = 0; step < 2_000; step++) {
             long session = 1 + random.nextInt(6);
             String lock = "l" + random.nextInt(12);
@@ -310,20 +310,20 @@ class DeadlockFinderTest {
             }
             List<Deadlock> found = DeadlockFinder.find(
                     many.tree(), many.tracker().waits, many.tracker().contended());
-            boolean circle = hasCircle(many.tree(), queues);
-            assertThat(!found.isEmpty()).as("step %s: %s", step, found).isEqualTo(circle);
-            circles += circle ? 1 : 0;
-            none += circle ? 0 : 1;
+            boolean cycle = hasCycle(many.tree(), queues);
+            assertThat(!found.isEmpty()).as("step %s: %s", step, found).isEqualTo(cycle);
+            cyclicSteps += cycle ? 1 : 0;
+            acyclicSteps += cycle ? 0 : 1;
             for (Deadlock deadlock : found) {
-                checkSteps(many.tree(), deadlock);
+                checkEdges(many.tree(), deadlock);
             }
         }
-        assertThat(circles).isGreaterThan(20);
-        assertThat(none).isGreaterThan(20);
+        assertThat(cyclicSteps).isGreaterThan(20);
+        assertThat(acyclicSteps).isGreaterThan(20);
     }
 
-    /** Every step is true: that session waits there, and the next stands before it there. */
-    private static void checkSteps(DataTree tree, Deadlock deadlock) {
+    /** Verifies each edge: the session waits for that lock, and the next session is ahead of it in the queue. */
+    private static void checkEdges(DataTree tree, Deadlock deadlock) {
         int size = deadlock.waits().size();
         for (int i = 0; i < size; i++) {
             Wait wait = deadlock.waits().get(i);

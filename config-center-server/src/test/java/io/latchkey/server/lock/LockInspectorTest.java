@@ -40,7 +40,7 @@ class LockInspectorTest {
     }
 
     @Test
-    void queues_are_in_the_order_of_granting_also_when_numbers_overflow() {
+    void queue_is_in_grant_order_across_sequence_number_overflow() {
         node("/locks/a");
         for (String number : List.of("2147483646", "2147483647", "-2147483648", "-2147483647")) {
             node("/locks/a/x-lock-" + number);
@@ -78,7 +78,7 @@ class LockInspectorTest {
     }
 
     @Test
-    void what_is_no_queue_is_left_out() {
+    void znodes_that_are_not_lock_queues_are_omitted() {
         node("/locks/notes");
         node("/locks/notes/readme");
         node("/locks/orders");
@@ -87,7 +87,7 @@ class LockInspectorTest {
     }
 
     @Test
-    void locks_may_lie_below_locks_and_elections_and_others_are_told_apart() {
+    void nested_locks_elections_and_other_queues_are_listed_by_type() {
         node("/locks/a");
         node("/locks/a/x-lock-0000000001");
         node("/locks/a/b");
@@ -107,7 +107,7 @@ class LockInspectorTest {
     }
 
     @Test
-    void long_lists_are_cut_and_say_so() {
+    void truncated_listing_reports_the_full_counts() {
         for (int i = 0; i < 5; i++) {
             node("/locks/l" + i);
             for (int j = 0; j <= i; j++) {

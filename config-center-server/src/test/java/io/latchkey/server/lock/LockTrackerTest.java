@@ -23,7 +23,7 @@ class LockTrackerTest {
     private final TrackedLockTree locks = new TrackedLockTree(ANN, BOB, CAT);
 
     private long ended(ReleaseCause end) {
-        return locks.figures().ended().get(end);
+        return locks.stats().ended().get(end);
     }
 
     @Test
@@ -35,22 +35,22 @@ class LockTrackerTest {
         assertThat(locks.grantedMs(first))
                 .isEqualTo(locks.tree().node(first).stat().ctime());
         locks.delete(ANN, first);
-        assertThat(locks.figures().immediateGrants()).isEqualTo(1);
-        assertThat(locks.figures().grantsAfterWait()).isEqualTo(1);
-        assertThat(locks.figures().waits().sumSeconds()).isEqualTo(0.041);
-        assertThat(locks.figures().holds().sumSeconds()).isEqualTo(0.042);
+        assertThat(locks.stats().immediateGrants()).isEqualTo(1);
+        assertThat(locks.stats().grantsAfterWait()).isEqualTo(1);
+        assertThat(locks.stats().waits().sumSeconds()).isEqualTo(0.041);
+        assertThat(locks.stats().holds().sumSeconds()).isEqualTo(0.042);
         locks.idle(10);
         assertThat(locks.grantedMs(second))
                 .as("granted when the first went")
                 .isEqualTo(locks.tree().node(second).stat().ctime() + 41);
         locks.delete(BOB, second);
-        assertThat(locks.figures().holds().sumSeconds()).isEqualTo(0.053);
-        assertThat(locks.figures().holds().count()).isEqualTo(2);
-        assertThat(locks.figures().inUse()).isZero();
+        assertThat(locks.stats().holds().sumSeconds()).isEqualTo(0.053);
+        assertThat(locks.stats().holds().count()).isEqualTo(2);
+        assertThat(locks.stats().inUse()).isZero();
     }
 
     @Test
-    void it_is_told_how_holds_ended() {
+    void releases_are_counted_by_cause() {
         locks.delete(ANN, locks.join(ANN, "a"));
         assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
         locks.delete(BOB, locks.join(ANN, "a"));
@@ -63,78 +63,77 @@ class LockTrackerTest {
         locks.submit(CAT, new Request.CloseSession(CAT));
         assertThat(ended(ReleaseCause.SESSION_CLOSED)).isEqualTo(1);
         assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
-        assertThat(locks.figures().withdrawn()).isZero();
+        assertThat(locks.stats().withdrawn()).isZero();
     }
 
     @Test
-    void a_holder_says_that_its_time_was_over() {
-        byte[] why = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
+    void max_hold_marker_sets_the_cause_only_if_the_holder_releases() {
+        byte[] marker = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
         String entry = locks.join(ANN, "a");
-        locks.submit(ANN, new Request.SetData(entry, why, -1));
+        locks.submit(ANN, new Request.SetData(entry, marker, -1));
         locks.delete(ANN, entry);
         assertThat(ended(ReleaseCause.MAX_HOLD)).isEqualTo(1);
         assertThat(ended(ReleaseCause.RELEASED)).isZero();
         entry = locks.join(ANN, "a");
-        locks.submit(ANN, new Request.SetData(entry, why, -1));
+        locks.submit(ANN, new Request.SetData(entry, marker, -1));
         locks.delete(BOB, entry);
         assertThat(ended(ReleaseCause.REMOVED)).as("whatever it says").isEqualTo(1);
     }
 
     @Test
-    void who_gives_up_waiting_has_not_lost_a_lock() {
+    void cancelled_wait_counts_as_withdrawn_not_released() {
         locks.join(ANN, "a");
         locks.delete(BOB, locks.join(BOB, "a"));
-        assertThat(locks.figures().withdrawn()).isEqualTo(1);
+        assertThat(locks.stats().withdrawn()).isEqualTo(1);
         assertThat(ended(ReleaseCause.RELEASED)).isZero();
-        assertThat(locks.figures().waiting()).isZero();
-        assertThat(locks.figures().held()).isEqualTo(1);
+        assertThat(locks.stats().waiting()).isZero();
+        assertThat(locks.stats().held()).isEqualTo(1);
     }
 
     @Test
-    void the_most_wanted_locks_come_first_and_no_others_are_named() {
+    void top_locks_are_the_ten_most_contended_in_descending_order() {
         for (String lock : List.of("a", "b", "b", "b", "c", "c")) {
             locks.join(ANN, lock);
         }
-        assertThat(locks.figures().top())
-                .containsExactly(new QueueLength("/locks/b", 2), new QueueLength("/locks/c", 1));
-        assertThat(locks.figures().contended()).isEqualTo(2);
+        assertThat(locks.stats().top()).containsExactly(new QueueLength("/locks/b", 2), new QueueLength("/locks/c", 1));
+        assertThat(locks.stats().contended()).isEqualTo(2);
         for (int i = 0; i < 20; i++) {
             locks.submit(0, new Request.Create("/locks/l" + i, null, Acl.OPEN, CreateMode.PERSISTENT));
             locks.join(ANN, "l" + i);
             locks.join(ANN, "l" + i);
         }
-        assertThat(locks.figures().top()).hasSize(10);
+        assertThat(locks.stats().top()).hasSize(10);
     }
 
     @Test
-    void a_hold_that_began_before_it_was_watched_has_no_known_begin() {
+    void hold_that_predates_tracking_has_no_grant_time() {
         String entry = locks.join(ANN, "a");
         locks.tracker().reset(locks.tree());
         assertThat(locks.grantedMs(entry)).isNull();
         locks.delete(ANN, entry);
         assertThat(ended(ReleaseCause.RELEASED)).isEqualTo(1);
-        assertThat(locks.figures().holds().count()).isZero();
+        assertThat(locks.stats().holds().count()).isZero();
     }
 
     @Test
-    void who_enters_by_hand_before_the_holder_takes_its_place() {
+    void manual_entry_with_a_lower_sequence_number_displaces_the_holder() {
         String holder = locks.join(ANN, "a");
         locks.delete(ANN, holder);
         holder = locks.join(ANN, "a");
         String entry = "/locks/a/x-lock-0000000000";
         locks.submit(BOB, new Request.Create(entry, null, Acl.OPEN, CreateMode.EPHEMERAL));
-        assertThat(locks.figures().held()).isEqualTo(1);
-        assertThat(locks.figures().waiting()).isEqualTo(1);
+        assertThat(locks.stats().held()).isEqualTo(1);
+        assertThat(locks.stats().waiting()).isEqualTo(1);
         assertThat(locks.tracker().waits.of(ANN)).containsKey(holder);
         locks.delete(BOB, entry);
-        assertThat(locks.figures().waiting()).isZero();
+        assertThat(locks.stats().waiting()).isZero();
         assertThat(locks.tracker().waits.of(ANN)).isEmpty();
     }
 
-    /** Whatever happens, following the changes leads to where a look at the whole tree leads. */
+    /** After any sequence of changes, incremental tracking must equal a scan of the whole tree. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void following_is_as_good_as_looking_at_everything(long seed) {
+    void incremental_stats_match_a_full_scan(long seed) {
         Random random = new Random(seed);
         Set<Long> gone = new HashSet<>();
         for (int step = 0; step < 600 && gone.size() < 3; step++) {
@@ -155,19 +154,19 @@ class LockTrackerTest {
             } else {
                 locks.join(session, lock);
             }
-            LockStats followed = locks.figures();
-            LockStats afresh = locks.afresh();
-            assertThat(followed.held()).as("step %s", step).isEqualTo(afresh.held());
-            assertThat(followed.waiting()).isEqualTo(afresh.waiting());
-            assertThat(followed.inUse()).isEqualTo(afresh.inUse());
-            assertThat(followed.top()).isEqualTo(afresh.top());
+            LockStats incremental = locks.stats();
+            LockStats recomputedStats = locks.recomputedStats();
+            assertThat(incremental.held()).as("step %s", step).isEqualTo(recomputedStats.held());
+            assertThat(incremental.waiting()).isEqualTo(recomputedStats.waiting());
+            assertThat(incremental.inUse()).isEqualTo(recomputedStats.inUse());
+            assertThat(incremental.top()).isEqualTo(recomputedStats.top());
             LockTracker fresh = new LockTracker();
             fresh.reset(locks.tree());
             for (long each : new long[] {ANN, BOB, CAT}) {
                 assertThat(locks.tracker().waits.of(each)).isEqualTo(fresh.waits.of(each));
             }
         }
-        LockStats end = locks.figures();
+        LockStats end = locks.stats();
         long ended = end.ended().values().stream().mapToLong(n -> n).sum();
         assertThat(end.immediateGrants() + end.grantsAfterWait()).isEqualTo(end.held() + ended);
     }

@@ -12,7 +12,7 @@ import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 
-/** A tree with locks, and what follows it from transaction to transaction. Every transaction takes a millisecond. */
+/** A tree with locks and a tracker that receives each transaction. Every transaction takes one millisecond. */
 final class TrackedLockTree {
     private final Leader leader = new Leader();
     private final LockTracker tracker = new LockTracker();
@@ -36,12 +36,12 @@ final class TrackedLockTree {
         return tracker;
     }
 
-    LockStats figures() {
+    LockStats stats() {
         return tracker.stats();
     }
 
-    /** What a tracker says that has only now seen the tree. */
-    LockStats afresh() {
+    /** Returns the statistics of a new tracker that scans the current tree. */
+    LockStats recomputedStats() {
         LockTracker fresh = new LockTracker();
         fresh.reset(leader.tree());
         return fresh.stats();
@@ -50,17 +50,17 @@ final class TrackedLockTree {
     Result submit(long session, Request request) {
         DataTree before = leader.tree();
         Result result = leader.in(session).submit(request);
-        follow(before, session, result);
+        track(before, session, result);
         return result;
     }
 
-    private void follow(DataTree before, long session, Result result) {
+    private void track(DataTree before, long session, Result result) {
         TxnRecord txn =
                 new TxnRecord(1, 0, session, leader.timeMs(), leader.tree().digest(), leader.txn());
         tracker.apply(before, new Committed(leader.tree().zxid(), txn, leader.tree(), result, leader.changes(), null));
     }
 
-    /** Queues up and gives the entry's path. */
+    /** Joins the queue and returns the entry's path. */
     String join(long session, String lock) {
         return join(session, lock, session + "-lock-");
     }
@@ -69,7 +69,7 @@ final class TrackedLockTree {
         return join(session, lock, session + "-__READ__");
     }
 
-    /** @param name of the entry, but for what all begin with and the number */
+    /** @param name the entry's name without the common prefix and the sequence number */
     String join(long session, String lock, String name) {
         String prefix = "/locks/" + lock + "/_c_" + name;
         submit(session, new Request.Create(prefix, null, Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL));
@@ -93,10 +93,10 @@ final class TrackedLockTree {
     void expire(long session) {
         DataTree before = leader.tree();
         Result result = leader.submit(Submission.ofServer(new Request.ExpireSession(session)));
-        follow(before, 0, result);
+        track(before, 0, result);
     }
 
-    /** Lets time pass. */
+    /** Advances the clock. */
     void idle(int ms) {
         for (int i = 0; i < ms; i++) {
             submit(0, new Request.Sync());
