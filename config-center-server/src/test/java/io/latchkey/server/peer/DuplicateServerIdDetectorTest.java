@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Two servers bear the same id. */
+/** Two servers use the same ID. */
 class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
-    /** Says that it is alive. */
-    private static final PeerStatus TALKS = new PeerStatus() {
+    /** Sends a status as a heartbeat. */
+    private static final PeerStatus HEARTBEAT = new PeerStatus() {
         @Override
         public byte[] localStatus() {
             return bytes("well");
@@ -21,30 +21,36 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
 
         @Override
         public void onStatus(int peer, byte[] status) {
-            // that is enough
+            // receiving it is sufficient
         }
 
         @Override
         public void onLinkDown(int peer) {
-            // nobody asks
+            // not needed here
         }
     };
 
-    private VertxPeerTransport talking(PeerConfig config) throws Exception {
+    private VertxPeerTransport startWithHeartbeat(PeerConfig config) throws Exception {
         VertxPeerTransport transport = start(config, new RecordingListener());
-        transport.startStatusExchange(TALKS);
+        transport.startStatusExchange(HEARTBEAT);
         return transport;
     }
 
     @Test
-    void all_who_meet_them_say_so() throws Exception {
-        VertxPeerTransport one = talking(config(1, PeerCredentials.NONE));
-        VertxPeerTransport three = talking(config(3, PeerCredentials.NONE));
-        talking(config(2, PeerCredentials.NONE));
-        PeerConfig usual = config(2, PeerCredentials.NONE);
+    void peers_with_lower_and_higher_ids_alert_on_a_duplicate_id() throws Exception {
+        VertxPeerTransport one = startWithHeartbeat(config(1, PeerCredentials.NONE));
+        VertxPeerTransport three = startWithHeartbeat(config(3, PeerCredentials.NONE));
+        startWithHeartbeat(config(2, PeerCredentials.NONE));
+        PeerConfig original = config(2, PeerCredentials.NONE);
         EnsembleConfig elsewhere = new EnsembleConfig(Map.of(1, address(1), 2, address(4), 3, address(3)));
-        talking(new PeerConfig(
-                2, elsewhere, "127.0.0.1", usual.credentials(), FRAME_MAX, usual.unsentBytesMax(), usual.timing()));
+        startWithHeartbeat(new PeerConfig(
+                2,
+                elsewhere,
+                "127.0.0.1",
+                original.credentials(),
+                FRAME_MAX,
+                original.unsentBytesMax(),
+                original.timing()));
         Waiting.until("the server with a lower id tells", () -> !one.alerts().isEmpty());
         Waiting.until("the server with a higher id tells", () -> !three.alerts().isEmpty());
         assertThat(one.alerts())
@@ -56,38 +62,38 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
     }
 
     private final AtomicLong nanos = new AtomicLong();
-    private final DuplicateServerIdDetector namesakes = new DuplicateServerIdDetector(
+    private final DuplicateServerIdDetector detector = new DuplicateServerIdDetector(
             2,
             new RateLimitedLogger(LoggerFactory.getLogger(DuplicateServerIdDetectorTest.class), nanos::get),
             nanos::get);
 
     @Test
-    void a_server_that_comes_twice_is_still_one() {
+    void reconnecting_server_is_not_reported_as_a_duplicate() {
         for (int i = 0; i < 5; i++) {
-            namesakes.recordConflict(1, "b:1", "a:1");
-            namesakes.recordConflict(1, "b:2", "a:1");
+            detector.recordConflict(1, "b:1", "a:1");
+            detector.recordConflict(1, "b:2", "a:1");
             nanos.addAndGet(TimeUnit.MINUTES.toNanos(2));
         }
-        for (int i = 0; i < 5; i++) { // its end of the link is gone, so nothing is heard over it
-            namesakes.rejected(3, "c:" + i);
+        for (int i = 0; i < 5; i++) { // the peer has closed its side of the old link, so no heartbeat arrives on it
+            detector.rejected(3, "c:" + i);
         }
-        namesakes.lost(3);
-        namesakes.alive(3, "c:9");
-        assertThat(namesakes.alerts()).isEmpty();
+        detector.lost(3);
+        detector.alive(3, "c:9");
+        assertThat(detector.alerts()).isEmpty();
     }
 
     @Test
-    void who_is_refused_for_long_is_told_why() {
+    void twenty_consecutive_rejections_raise_a_duplicate_id_alert() {
         for (int i = 0; i < 19; i++) {
-            namesakes.rejectedBy(3);
+            detector.rejectedBy(3);
         }
-        namesakes.linkedTo(3);
-        namesakes.rejectedBy(3);
-        assertThat(namesakes.alerts()).isEmpty();
+        detector.linkedTo(3);
+        detector.rejectedBy(3);
+        assertThat(detector.alerts()).isEmpty();
         for (int i = 0; i < 19; i++) {
-            namesakes.rejectedBy(3);
+            detector.rejectedBy(3);
         }
-        assertThat(namesakes.alerts())
+        assertThat(detector.alerts())
                 .containsExactly("server 3 rejects this server because it is connected to another server with ID 2;"
                         + " each server must have a unique ID");
     }

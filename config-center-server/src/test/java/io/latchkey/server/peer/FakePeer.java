@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** Somebody with a plain socket. */
+/** A scripted peer on a plain socket. */
 final class FakePeer implements AutoCloseable {
     private final Socket socket;
     final DataInputStream in;
@@ -25,34 +25,34 @@ final class FakePeer implements AutoCloseable {
         return new FakePeer(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** Of the unnamed cluster. */
+    /** Returns a hello for the unnamed cluster. */
     static HandshakeMessage.Hello hello(ProtocolVersions versions, int from, int to, boolean secret) {
         return new HandshakeMessage.Hello(versions, from, to, secret, new byte[HandshakeMessage.NONCE_BYTES], "");
     }
 
-    void say(HandshakeMessage message) throws IOException {
-        say(HandshakeCodec.encode(message));
+    void send(HandshakeMessage message) throws IOException {
+        send(HandshakeCodec.encode(message));
     }
 
-    void say(byte[] frame) throws IOException {
+    void send(byte[] frame) throws IOException {
         out.writeInt(frame.length);
         out.write(frame);
     }
 
-    byte[] hearBytes() throws IOException {
+    byte[] receiveBytes() throws IOException {
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
         return bytes;
     }
 
-    HandshakeMessage hear() throws IOException, ProtocolException {
-        return HandshakeCodec.decode(hearBytes());
+    HandshakeMessage receive() throws IOException, ProtocolException {
+        return HandshakeCodec.decode(receiveBytes());
     }
 
-    void enter(int from, int to) throws IOException, ProtocolException {
-        say(hello(ProtocolVersions.SUPPORTED, from, to, false));
-        assertThat(hear()).isInstanceOf(HandshakeMessage.Welcome.class);
-        say(new HandshakeMessage.Ready(new byte[0]));
+    void handshake(int from, int to) throws IOException, ProtocolException {
+        send(hello(ProtocolVersions.SUPPORTED, from, to, false));
+        assertThat(receive()).isInstanceOf(HandshakeMessage.Welcome.class);
+        send(new HandshakeMessage.Ready(new byte[0]));
     }
 
     void expectClosed() throws IOException {

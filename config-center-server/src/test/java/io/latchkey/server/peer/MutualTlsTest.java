@@ -19,16 +19,16 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links under mutual TLS. */
+/** Peer links over mutual TLS. */
 class MutualTlsTest extends PeerSocketTestBase {
-    private static final Predicate<String> REFUSED =
+    private static final Predicate<String> REJECTED =
             line -> line.contains("does not trust the certificate presented to it");
 
     @TempDir
     private Path dir;
 
     @Test
-    void servers_with_certificates_of_the_authority_are_linked_known_or_not() throws Exception {
+    void server_with_a_trusted_certificate_is_linked_even_if_unlisted() throws Exception {
         PeerCredentials trust = trusting(identity("ours", "ip:127.0.0.1"), "ours");
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
@@ -43,9 +43,9 @@ class MutualTlsTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_certificate_of_another_authority_gets_no_link_and_gives_none() throws Exception {
+    void certificate_from_another_ca_is_rejected_in_both_directions() throws Exception {
         PeerCredentials ours = trusting(identity("ours", "ip:127.0.0.1"), "ours");
-        // believes us, but is not believed
+        // Trusts the cluster's CA, but is not trusted by the cluster.
         PeerCredentials foreign = trusting(identity("foreign", "ip:127.0.0.1"), "ours");
         RecordingListener one = new RecordingListener();
         start(config(1, ours, 1, 2, 3), one);
@@ -55,9 +55,9 @@ class MutualTlsTest extends PeerSocketTestBase {
         start(config(3, ours, 1, 2, 3), three);
         one.expect("up 3");
         three.expect("up 1");
-        try (FakePeer inClear = impostor(1)) {
-            inClear.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
-            assertThat(closedWithoutGreeting(inClear)).isTrue();
+        try (FakePeer plaintext = fakePeer(1)) {
+            plaintext.send(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
+            assertThat(closedWithoutHandshake(plaintext)).isTrue();
         }
         one.expectNothing();
         two.expectNothing();
@@ -72,14 +72,14 @@ class MutualTlsTest extends PeerSocketTestBase {
                 dir.resolve("both.crt"), Files.readString(ours.certificate()) + Files.readString(lost.certificate()));
         Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS);
         Path revoked = TestRevocations.write(dir.resolve("lost.crl"), TestRevocations.of(lost, tomorrow, lost));
-        PeerCredentials.Tls wary = new PeerCredentials.Tls(ours.certificate(), ours.key(), both, revoked);
-        PeerCredentials.Tls thief = new PeerCredentials.Tls(lost.certificate(), lost.key(), both);
+        PeerCredentials.Tls withCrl = new PeerCredentials.Tls(ours.certificate(), ours.key(), both, revoked);
+        PeerCredentials.Tls revokedTls = new PeerCredentials.Tls(lost.certificate(), lost.key(), both);
         RecordingListener one = new RecordingListener();
-        start(config(1, new PeerCredentials("blue", null, wary, false), 1, 2, 3), one);
+        start(config(1, new PeerCredentials("blue", null, withCrl, false), 1, 2, 3), one);
         RecordingListener two = new RecordingListener();
-        start(config(2, new PeerCredentials("blue", null, thief, false), 1, 2), two);
+        start(config(2, new PeerCredentials("blue", null, revokedTls, false), 1, 2), two);
         RecordingListener three = new RecordingListener();
-        start(config(3, new PeerCredentials("blue", null, wary, false), 1, 2, 3), three);
+        start(config(3, new PeerCredentials("blue", null, withCrl, false), 1, 2, 3), three);
         one.expect("up 3");
         three.expect("up 1");
         one.expectNothing();
@@ -87,16 +87,15 @@ class MutualTlsTest extends PeerSocketTestBase {
         three.expectNothing();
     }
 
-    /** Three healthy servers would have no quorum once the certificates from before have ended. */
+    /** Without reloading, three healthy servers would lose their quorum once the old certificates expire. */
     @Test
-    void renewed_certificates_and_authorities_count_from_the_next_link_on() throws Exception {
+    void renewed_certificate_and_ca_apply_to_new_links() throws Exception {
         TestCertificate before = TestCertificate.make(dir, "before", "ip:127.0.0.1");
         TestCertificate renewed = TestCertificate.make(dir, "renewed", "ip:127.0.0.1");
         Path certificate = Files.copy(before.certificate(), dir.resolve("peer.crt"));
         Path key = Files.copy(before.key(), dir.resolve("peer.key"));
-        Path authority = Files.copy(before.certificate(), dir.resolve("authority.crt"));
-        PeerCredentials files =
-                new PeerCredentials("blue", null, new PeerCredentials.Tls(certificate, key, authority), false);
+        Path ca = Files.copy(before.certificate(), dir.resolve("authority.crt"));
+        PeerCredentials files = new PeerCredentials("blue", null, new PeerCredentials.Tls(certificate, key, ca), false);
         RecordingListener one = new RecordingListener();
         VertxPeerTransport acceptor = start(config(1, files, 1, 2, 3), one);
         RecordingListener three = new RecordingListener();
@@ -106,7 +105,7 @@ class MutualTlsTest extends PeerSocketTestBase {
 
         Files.copy(renewed.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
         Files.copy(renewed.key(), key, StandardCopyOption.REPLACE_EXISTING);
-        Files.copy(renewed.certificate(), authority, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(renewed.certificate(), ca, StandardCopyOption.REPLACE_EXISTING);
         Objects.requireNonNull(acceptor.tls()).refresh();
         Objects.requireNonNull(dialer.tls()).refresh();
         RecordingListener two = new RecordingListener();
@@ -116,7 +115,7 @@ class MutualTlsTest extends PeerSocketTestBase {
     }
 
     @Test
-    void the_log_names_the_server_that_refuses_a_certificate_and_the_file_that_has_it() throws Exception {
+    void certificate_rejection_is_logged_with_the_peer_and_the_certificate_file() throws Exception {
         TestCertificate ours = TestCertificate.make(dir, "ours", "ip:127.0.0.1");
         TestCertificate theirs = TestCertificate.make(dir, "theirs", "ip:127.0.0.1");
         Path both = Files.writeString(
@@ -126,45 +125,45 @@ class MutualTlsTest extends PeerSocketTestBase {
             start(config(1, trusting("theirs", "theirs"), 1, 2), new RecordingListener());
             start(config(2, new PeerCredentials("blue", null, trusting, false), 1, 2), new RecordingListener());
             Predicate<String> dialed = line -> line.contains("server 1 at " + address(1));
-            Waiting.until("the refusal is logged", () -> log.messages().stream().anyMatch(REFUSED.and(dialed)));
-            assertThat(log.messages().stream().filter(REFUSED))
+            Waiting.until("the refusal is logged", () -> log.messages().stream().anyMatch(REJECTED.and(dialed)));
+            assertThat(log.messages().stream().filter(REJECTED))
                     .allSatisfy(
                             line -> assertThat(line).contains(ours.certificate().toString(), "which expires at 20"));
         }
     }
 
     @Test
-    void a_certificate_that_names_another_host_is_not_believed() throws Exception {
+    void certificate_for_another_host_is_rejected() throws Exception {
         PeerCredentials elsewhere = trusting(identity("elsewhere", "dns:elsewhere.example"), "elsewhere");
         RecordingListener one = new RecordingListener();
         start(config(1, elsewhere, 1, 2), one);
         RecordingListener two = new RecordingListener();
         start(config(2, elsewhere, 1, 2), two);
-        try (FakePeer inClear = impostor(1)) {
-            inClear.say(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
-            assertThat(closedWithoutGreeting(inClear)).isTrue();
+        try (FakePeer plaintext = fakePeer(1)) {
+            plaintext.send(FakePeer.hello(ProtocolVersions.SUPPORTED, 2, 1, false));
+            assertThat(closedWithoutHandshake(plaintext)).isTrue();
         }
         one.expectNothing();
         two.expectNothing();
     }
 
-    /** TLS may send an alert before it closes; nothing of it is a greeting. */
-    private static boolean closedWithoutGreeting(FakePeer impostor) throws IOException {
-        byte[] all = impostor.in.readAllBytes();
+    /** TLS may send an alert before it closes the connection, but never a peer handshake message. */
+    private static boolean closedWithoutHandshake(FakePeer fake) throws IOException {
+        byte[] all = fake.in.readAllBytes();
         return !new String(all, StandardCharsets.ISO_8859_1).contains("LKPR");
     }
 
-    private String identity(String name, String place) throws Exception {
-        TestCertificate.make(dir, name, place);
+    private String identity(String name, String subjectAltName) throws Exception {
+        TestCertificate.make(dir, name, subjectAltName);
         return name;
     }
 
-    private PeerCredentials trusting(String self, String authority) {
+    private PeerCredentials trusting(String self, String ca) {
         return new PeerCredentials(
                 "blue",
                 null,
                 new PeerCredentials.Tls(
-                        dir.resolve(self + ".crt"), dir.resolve(self + ".key"), dir.resolve(authority + ".crt")),
+                        dir.resolve(self + ".crt"), dir.resolve(self + ".key"), dir.resolve(ca + ".crt")),
                 false);
     }
 }

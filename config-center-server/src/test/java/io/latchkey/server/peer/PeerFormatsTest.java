@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Greetings, frames and seals as bytes. */
+/** The wire format of handshake messages, frames and MACs. */
 class PeerFormatsTest {
     private static byte[] nonce(int fill) {
         byte[] nonce = new byte[HandshakeMessage.NONCE_BYTES];
@@ -36,7 +36,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void greetings_survive_the_wire() throws ProtocolException {
+    void handshake_messages_round_trip() throws ProtocolException {
         for (HandshakeMessage message : List.of(
                 hello(),
                 welcome(),
@@ -50,12 +50,12 @@ class PeerFormatsTest {
     }
 
     @Test
-    void the_longest_cluster_name_fits_and_a_wrong_one_does_not_get_in() throws ProtocolException {
+    void longest_cluster_name_round_trips_and_an_invalid_name_is_rejected() throws ProtocolException {
         String longest = "x".repeat(PeerCredentials.CLUSTER_CHARS_MAX);
         HandshakeMessage.Hello hello =
                 new HandshakeMessage.Hello(ProtocolVersions.SUPPORTED, 254, 253, false, nonce(3), longest);
-        HandshakeMessage.Hello back = (HandshakeMessage.Hello) HandshakeCodec.decode(HandshakeCodec.encode(hello));
-        assertThat(back.cluster()).isEqualTo(longest);
+        HandshakeMessage.Hello decoded = (HandshakeMessage.Hello) HandshakeCodec.decode(HandshakeCodec.encode(hello));
+        assertThat(decoded.cluster()).isEqualTo(longest);
         byte[] escape = HandshakeCodec.encode(hello);
         escape[escape.length - 1] = 27;
         assertThatThrownBy(() -> HandshakeCodec.decode(escape))
@@ -64,22 +64,22 @@ class PeerFormatsTest {
     }
 
     @Test
-    void damaged_greetings_are_refused_and_never_more_than_that() {
+    void corrupt_handshake_message_throws_only_protocol_exception() {
         Random random = new Random(1);
         for (HandshakeMessage message : List.of(
                 hello(), welcome(), new HandshakeMessage.Rejected(RejectReason.IDS, ProtocolVersions.SUPPORTED))) {
             byte[] whole = HandshakeCodec.encode(message);
             for (int length = 0; length < whole.length; length++) {
-                byte[] cut = Arrays.copyOf(whole, length);
-                assertThatThrownBy(() -> HandshakeCodec.decode(cut)).isInstanceOf(ProtocolException.class);
+                byte[] truncated = Arrays.copyOf(whole, length);
+                assertThatThrownBy(() -> HandshakeCodec.decode(truncated)).isInstanceOf(ProtocolException.class);
             }
             assertThatThrownBy(() -> HandshakeCodec.decode(Arrays.copyOf(whole, whole.length + 1)))
                     .isInstanceOf(ProtocolException.class);
             for (int i = 0; i < 2_000; i++) {
-                byte[] hit = whole.clone();
-                hit[random.nextInt(hit.length)] = (byte) random.nextInt();
+                byte[] corrupted = whole.clone();
+                corrupted[random.nextInt(corrupted.length)] = (byte) random.nextInt();
                 try {
-                    HandshakeCodec.decode(hit);
+                    HandshakeCodec.decode(corrupted);
                 } catch (ProtocolException expected) {
                     assertThat(expected).hasMessageNotContaining("\n");
                 }
@@ -88,7 +88,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void frames_are_cut_wherever_the_stream_is_cut() throws ProtocolException {
+    void frames_are_reassembled_however_the_stream_is_split() throws ProtocolException {
         Random random = new Random(2);
         List<byte[]> frames = new ArrayList<>();
         ByteBuf stream = Unpooled.buffer();
@@ -107,9 +107,9 @@ class PeerFormatsTest {
         assertThat(seen).usingRecursiveComparison().isEqualTo(frames);
     }
 
-    /** The socket's buffers go back to a pool. */
+    /** The socket's buffers are pooled and reused. */
     @Test
-    void a_frame_is_no_part_of_the_buffer_that_it_came_in() throws ProtocolException {
+    void decoded_frame_is_a_copy_of_the_input_buffer() throws ProtocolException {
         List<byte[]> seen = new ArrayList<>();
         byte[] frame = {1, 2, 3};
         ByteBuf buffer = Unpooled.buffer().writeInt(frame.length).writeBytes(frame);
@@ -119,7 +119,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void sealed_frames_are_cut_and_checked_wherever_the_stream_is_cut() throws ProtocolException {
+    void authenticated_frames_are_verified_however_the_stream_is_split() throws ProtocolException {
         FrameMac out = FrameMac.with(nonce(9));
         ByteBuf stream = Unpooled.buffer();
         List<byte[]> frames = List.of(new byte[0], new byte[] {1}, new byte[300]);
@@ -158,7 +158,7 @@ class PeerFormatsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {101, -1, Integer.MAX_VALUE, Integer.MIN_VALUE})
-    void a_length_beyond_the_limit_is_refused_before_room_is_made(int length) {
+    void frame_length_above_the_limit_is_rejected_at_the_header(int length) {
         FrameDecoder decoder = new FrameDecoder(100);
         ByteBuf header = Unpooled.buffer().writeInt(length);
         assertThatThrownBy(() -> decoder.feed(header, collecting(new ArrayList<>())))
@@ -167,7 +167,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void seals_notice_change_repetition_and_order() throws ProtocolException {
+    void frame_mac_detects_tampering_replay_and_reordering() throws ProtocolException {
         byte[] first = "first".getBytes(StandardCharsets.UTF_8);
         byte[] second = "second".getBytes(StandardCharsets.UTF_8);
         byte[] key = nonce(9);
@@ -178,20 +178,20 @@ class PeerFormatsTest {
         in.verify(first, false, one);
         in.verify(second, false, two);
 
-        refused(FrameMac.with(key), second, false, two);
+        assertRejected(FrameMac.with(key), second, false, two);
         FrameMac repeated = FrameMac.with(key);
         repeated.verify(first, false, one);
-        refused(repeated, first, false, one);
+        assertRejected(repeated, first, false, one);
         byte[] changed = first.clone();
         changed[0] ^= 1;
-        refused(FrameMac.with(key), changed, false, one);
-        refused(FrameMac.with(key), Arrays.copyOf(first, 3), false, one);
-        refused(FrameMac.with(nonce(8)), first, false, one);
-        refused(FrameMac.with(key), first, true, one);
+        assertRejected(FrameMac.with(key), changed, false, one);
+        assertRejected(FrameMac.with(key), Arrays.copyOf(first, 3), false, one);
+        assertRejected(FrameMac.with(nonce(8)), first, false, one);
+        assertRejected(FrameMac.with(key), first, true, one);
     }
 
-    private static void refused(FrameMac seal, byte[] frame, boolean isStatus, byte[] checkValue) {
-        assertThatThrownBy(() -> seal.verify(frame, isStatus, checkValue)).isInstanceOf(ProtocolException.class);
+    private static void assertRejected(FrameMac mac, byte[] frame, boolean isStatus, byte[] tag) {
+        assertThatThrownBy(() -> mac.verify(frame, isStatus, tag)).isInstanceOf(ProtocolException.class);
     }
 
     @Test
@@ -208,7 +208,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void addresses_that_name_the_same_place_differently_agree() {
+    void peer_addresses_are_validated_and_equivalent_hosts_are_compatible() {
         PeerAddress any = new PeerAddress("0.0.0.0", 5);
         assertThat(any.isCompatibleWith(PeerAddress.parse("A.example:5"))).isTrue();
         assertThat(any.isCompatibleWith(PeerAddress.parse("A.example:6"))).isFalse();

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Transports of servers 1 to 4 on free ports of this machine. */
+/** Transports for servers 1 to 4 on free loopback ports. */
 abstract class PeerSocketTestBase {
     static final int FRAME_MAX = 1_000_000;
 
-    /** Quick to try again, and patient with all that a slow machine does late. */
+    /** Short retry delays, and timeouts that are long enough for a slow machine. */
     private static final PeerConfig.Timing TIMING = new PeerConfig.Timing(5, 50, 60_000, 60_000, 3_000, 20);
 
     private static final long UNSENT_MAX = 8_000_000;
@@ -57,20 +57,20 @@ abstract class PeerSocketTestBase {
         return address(id).port();
     }
 
-    /** As the engine names servers. */
-    Map<Integer, String> texts(int... ids) {
-        Map<Integer, String> texts = new TreeMap<>();
+    /** Returns the addresses in the form that the engine passes to the transport. */
+    Map<Integer, String> addressStrings(int... ids) {
+        Map<Integer, String> addressStrings = new TreeMap<>();
         for (int id : ids) {
-            texts.put(id, address(id).toString());
+            addressStrings.put(id, address(id).toString());
         }
-        return texts;
+        return addressStrings;
     }
 
     PeerConfig config(int self, PeerCredentials trust) {
         return config(self, trust, 1, 2, 3);
     }
 
-    /** @param list the ids that the server knows of at first */
+    /** @param list the IDs of the initially known servers */
     PeerConfig config(int self, PeerCredentials trust, int... list) {
         Map<Integer, PeerAddress> known = new TreeMap<>();
         for (int id : list) {
@@ -79,8 +79,8 @@ abstract class PeerSocketTestBase {
         return new PeerConfig(self, new EnsembleConfig(known), "127.0.0.1", trust, FRAME_MAX, UNSENT_MAX, TIMING);
     }
 
-    /** The same, but for how long a stranger may take to greet. */
-    static PeerConfig withHandshake(int ms, PeerConfig c) {
+    /** Returns the configuration with another handshake timeout. */
+    static PeerConfig withHandshakeTimeout(int ms, PeerConfig c) {
         PeerConfig.Timing t = c.timing();
         PeerConfig.Timing timing =
                 new PeerConfig.Timing(t.retryMin(), t.retryMax(), t.connect(), ms, t.linger(), t.status());
@@ -103,17 +103,17 @@ abstract class PeerSocketTestBase {
         return transport;
     }
 
-    VertxPeerTransport start(int self, PeerCredentials trust, RecordingListener ear) throws Exception {
-        return start(config(self, trust), ear);
+    VertxPeerTransport start(int self, PeerCredentials trust, RecordingListener listener) throws Exception {
+        return start(config(self, trust), listener);
     }
 
-    VertxPeerTransport start(PeerConfig config, RecordingListener ear) throws Exception {
+    VertxPeerTransport start(PeerConfig config, RecordingListener listener) throws Exception {
         VertxPeerTransport transport = open(config);
-        transport.start(ear);
+        transport.start(listener);
         return transport;
     }
 
-    FakePeer impostor(int to) throws IOException {
+    FakePeer fakePeer(int to) throws IOException {
         return FakePeer.connect(port(to));
     }
 

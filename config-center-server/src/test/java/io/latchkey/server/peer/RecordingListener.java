@@ -8,14 +8,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps what a transport tells, in order, for tests to wait for. */
+/** Records a transport's events in order, so that tests can wait for them. */
 final class RecordingListener implements PeerTransport.Listener {
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
-    record Event(String what, int peer, long link, byte[] frame) {
+    record Event(String type, int peer, long link, byte[] frame) {
         @Override
         public String toString() {
-            return what + " " + peer + (frame.length == 0 ? "" : " " + new String(frame, StandardCharsets.UTF_8));
+            return type + " " + peer + (frame.length == 0 ? "" : " " + new String(frame, StandardCharsets.UTF_8));
         }
     }
 
@@ -36,16 +36,16 @@ final class RecordingListener implements PeerTransport.Listener {
         events.add(new Event("frame", peer, link, frame));
     }
 
-    /** The next event, which has to be this one. */
+    /** Waits for the next event and asserts that it is the expected one. */
     Event expect(String expected) throws InterruptedException {
-        Event next = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Event next = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(next).as("waiting for " + expected).isNotNull();
         assertThat(next).hasToString(expected);
         return next;
     }
 
     Event next() throws InterruptedException {
-        Event next = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Event next = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Two servers, or one and somebody who only pretends, on real sockets. */
+/** The transport on real sockets, between real servers or with a fake peer. */
 class VertxPeerTransportTest extends PeerSocketTestBase {
     @Test
-    void each_pair_gets_one_link_whoever_starts_first() throws Exception {
+    void each_pair_gets_one_link_regardless_of_start_order() throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         RecordingListener three = new RecordingListener();
@@ -37,72 +37,72 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
 
     @Test
     void frames_arrive_whole_and_in_order_both_ways() throws Exception {
-        both_ways(null);
+        exchangeFrames(null);
     }
 
     @Test
-    void frames_arrive_whole_and_in_order_under_a_secret() throws Exception {
-        both_ways("a secret");
+    void frames_arrive_whole_and_in_order_with_a_secret() throws Exception {
+        exchangeFrames("a secret");
     }
 
-    private void both_ways(@Nullable String secret) throws Exception {
+    private void exchangeFrames(@Nullable String secret) throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         VertxPeerTransport first = start(1, trust(secret), one);
         VertxPeerTransport second = start(2, trust(secret), two);
         long toTwo = one.expect("up 2").link();
         long toOne = two.expect("up 1").link();
-        byte[] long1 = new byte[FRAME_MAX];
-        long1[FRAME_MAX - 1] = 7;
+        byte[] largest = new byte[FRAME_MAX];
+        largest[FRAME_MAX - 1] = 7;
         for (int i = 0; i < 500; i++) {
             first.send(2, toTwo, List.of(bytes("a" + i), bytes("b" + i)));
             second.send(1, toOne, List.of(bytes("c" + i)));
         }
-        first.send(2, toTwo, List.of(long1, new byte[0]));
+        first.send(2, toTwo, List.of(largest, new byte[0]));
         for (int i = 0; i < 500; i++) {
             two.expect("frame 1 a" + i);
             two.expect("frame 1 b" + i);
             one.expect("frame 2 c" + i);
         }
-        assertThat(two.next().frame()).isEqualTo(long1);
+        assertThat(two.next().frame()).isEqualTo(largest);
         assertThat(two.next().frame()).isEmpty();
     }
 
     @Test
-    void servers_tell_each_other_news_beside_the_frames() throws Exception {
-        news(PeerCredentials.NONE);
+    void servers_exchange_status_alongside_engine_frames() throws Exception {
+        exchangeStatus(PeerCredentials.NONE);
     }
 
     @Test
-    void servers_tell_each_other_news_under_a_secret() throws Exception {
-        news(trust("a secret"));
+    void servers_exchange_status_with_a_secret() throws Exception {
+        exchangeStatus(trust("a secret"));
     }
 
-    private void news(PeerCredentials trust) throws Exception {
+    private void exchangeStatus(PeerCredentials trust) throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         VertxPeerTransport first = start(1, trust, one);
         VertxPeerTransport second = start(2, trust, two);
-        NewsStand paper = new NewsStand("{from one");
-        NewsStand rival = new NewsStand("{from two");
-        first.startStatusExchange(paper);
-        second.startStatusExchange(rival);
+        RecordingStatus firstStatus = new RecordingStatus("{from one");
+        RecordingStatus secondStatus = new RecordingStatus("{from two");
+        first.startStatusExchange(firstStatus);
+        second.startStatusExchange(secondStatus);
         long toTwo = one.expect("up 2").link();
         two.expect("up 1");
         first.send(2, toTwo, List.of(bytes("for the engine")));
         two.expect("frame 1 for the engine");
-        assertThat(paper.next()).isEqualTo("2 {from two");
-        assertThat(rival.next()).isEqualTo("1 {from one");
+        assertThat(firstStatus.next()).isEqualTo("2 {from two");
+        assertThat(secondStatus.next()).isEqualTo("1 {from one");
         first.reset(2, toTwo);
-        assertThat(paper.nextLoss()).isEqualTo("2 lost");
+        assertThat(firstStatus.nextLoss()).isEqualTo("2 lost");
     }
 
-    /** Tells one thing and keeps what is told. */
-    private static final class NewsStand implements PeerStatus {
-        private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    /** Sends a fixed status and records the statuses that it receives. */
+    private static final class RecordingStatus implements PeerStatus {
+        private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
         private final byte[] own;
 
-        NewsStand(String own) {
+        RecordingStatus(String own) {
             this.own = bytes(own);
         }
 
@@ -113,16 +113,16 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
 
         @Override
         public void onStatus(int peer, byte[] status) {
-            heard.add(peer + " " + new String(status, StandardCharsets.UTF_8));
+            received.add(peer + " " + new String(status, StandardCharsets.UTF_8));
         }
 
         @Override
         public void onLinkDown(int peer) {
-            heard.add(peer + " lost");
+            received.add(peer + " lost");
         }
 
         String next() throws InterruptedException {
-            String next = heard.poll(5, TimeUnit.MINUTES);
+            String next = received.poll(5, TimeUnit.MINUTES);
             return next == null ? "nothing" : next;
         }
 
@@ -136,7 +136,7 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_reset_link_comes_back_under_a_higher_number_and_drops_what_is_for_the_old_one() throws Exception {
+    void reset_link_reconnects_with_a_higher_number_and_drops_stale_frames() throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         VertxPeerTransport first = start(1, PeerCredentials.NONE, one);
@@ -157,7 +157,7 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_server_that_stops_is_missed_at_once_and_linked_again_when_it_is_back() throws Exception {
+    void stopped_server_is_reported_down_and_relinked_after_a_restart() throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         start(1, PeerCredentials.NONE, one);
@@ -174,14 +174,14 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
     }
 
     @Test
-    void whoever_does_not_greet_is_closed_and_keeps_no_peer_out() throws Exception {
+    void connections_without_a_handshake_are_closed_and_do_not_block_peers() throws Exception {
         RecordingListener one = new RecordingListener();
-        start(withHandshake(2_000, config(1, PeerCredentials.NONE)), one);
-        List<FakePeer> crowd = new ArrayList<>();
+        start(withHandshakeTimeout(2_000, config(1, PeerCredentials.NONE)), one);
+        List<FakePeer> idlePeers = new ArrayList<>();
         for (int i = 0; i < PeerAcceptor.PENDING_MAX + 20; i++) {
-            crowd.add(impostor(1));
+            idlePeers.add(fakePeer(1));
         }
-        try (FakePeer browser = impostor(1)) {
+        try (FakePeer browser = fakePeer(1)) {
             browser.out.write(bytes("GET / HTTP/1.1\r\n\r\n"));
             assertThat(browser.in.read()).isEqualTo(-1);
         }
@@ -189,43 +189,43 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
         start(2, PeerCredentials.NONE, two);
         one.expect("up 2");
         two.expect("up 1");
-        for (FakePeer impostor : crowd) {
-            assertThat(impostor.in.read()).isEqualTo(-1);
-            impostor.close();
+        for (FakePeer fake : idlePeers) {
+            assertThat(fake.in.read()).isEqualTo(-1);
+            fake.close();
         }
     }
 
     @Test
-    void a_frame_beyond_the_limit_breaks_the_link() throws Exception {
+    void frame_above_the_size_limit_closes_the_link() throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, PeerCredentials.NONE, one);
-        try (FakePeer impostor = impostor(1)) {
-            impostor.enter(2, 1);
+        try (FakePeer fake = fakePeer(1)) {
+            fake.handshake(2, 1);
             one.expect("up 2");
-            impostor.out.writeInt(3);
-            impostor.out.write(bytes("abc"));
+            fake.out.writeInt(3);
+            fake.out.write(bytes("abc"));
             one.expect("frame 2 abc");
-            impostor.out.writeInt(FRAME_MAX + 1);
+            fake.out.writeInt(FRAME_MAX + 1);
             one.expect("down 2");
-            assertThat(impostor.in.read()).isEqualTo(-1);
+            assertThat(fake.in.read()).isEqualTo(-1);
         }
-        try (FakePeer impostor = impostor(1)) {
-            impostor.enter(2, 1);
+        try (FakePeer fake = fakePeer(1)) {
+            fake.handshake(2, 1);
             one.expect("up 2");
-            impostor.out.writeInt(-1);
+            fake.out.writeInt(-1);
             one.expect("down 2");
         }
     }
 
     @Test
-    void a_peer_that_does_not_read_loses_its_link_at_the_bound() throws Exception {
+    void peer_that_does_not_read_is_disconnected_at_the_unsent_limit() throws Exception {
         RecordingListener one = new RecordingListener();
         VertxPeerTransport first = start(1, PeerCredentials.NONE, one);
-        try (FakePeer impostor = impostor(1)) {
-            impostor.enter(2, 1);
+        try (FakePeer fake = fakePeer(1)) {
+            fake.handshake(2, 1);
             long link = one.expect("up 2").link();
             byte[] frame = new byte[FRAME_MAX];
-            // what the kernel holds for both ends comes on top of the bound
+            // The kernel's socket buffers add to the limit.
             for (int i = 0; i < 200; i++) {
                 first.send(2, link, List.of(frame));
             }
@@ -234,14 +234,14 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_newer_link_of_the_same_server_takes_the_place_of_the_older() throws Exception {
+    void new_link_from_the_same_server_replaces_the_old_one() throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, PeerCredentials.NONE, one);
-        try (FakePeer older = impostor(1);
-                FakePeer newer = impostor(1)) {
-            older.enter(2, 1);
+        try (FakePeer older = fakePeer(1);
+                FakePeer newer = fakePeer(1)) {
+            older.handshake(2, 1);
             long first = one.expect("up 2").link();
-            newer.enter(2, 1);
+            newer.handshake(2, 1);
             one.expect("down 2");
             assertThat(one.expect("up 2").link()).isGreaterThan(first);
             assertThat(older.in.read()).isEqualTo(-1);
@@ -249,7 +249,7 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_busy_port_is_said_with_the_address() throws Exception {
+    void bind_failure_reports_the_address() throws Exception {
         try (ServerSocket busy = new ServerSocket(port(1), 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> open(config(1, PeerCredentials.NONE)))
                     .hasRootCauseInstanceOf(BindException.class)
