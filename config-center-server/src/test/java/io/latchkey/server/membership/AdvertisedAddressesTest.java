@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that take their servers from the configuration must not be led to one server, or to their own machine. */
+/**
+ * Clients that read their server list from the configuration must not be directed to a single server or to their own
+ * host.
+ */
 class AdvertisedAddressesTest {
     private static final String FIRST = "server.1=a.example:2888:3888:participant;2181";
 
@@ -31,7 +34,7 @@ class AdvertisedAddressesTest {
                 "server.2=b.example:2888:3888:observer;[::1]:2181",
                 "server.2=[2001:db8::2]:2888:3888:participant;[::]:2181",
             })
-    void they_stand_there_as_people_wrote_them(String second) {
+    void client_addresses_are_unchanged_if_every_member_has_one(String second) {
         assertThat(read(FIRST, second)).containsExactly(FIRST, second, "version=10000002a");
     }
 
@@ -42,7 +45,7 @@ class AdvertisedAddressesTest {
                 "server.2=localhost:1:1001:participant;2181",
                 "server.2=localhost:1:1001:participant;0.0.0.0:2181",
             })
-    void there_is_none_where_one_is_missing_or_nobody_wrote_it(String second) {
+    void all_client_addresses_are_stripped_if_one_is_missing_or_a_placeholder(String second) {
         assertThat(read(FIRST, second))
                 .containsExactly(
                         "server.1=a.example:2888:3888:participant", second.replaceAll(";.*", ""), "version=10000002a");

@@ -25,7 +25,7 @@ class ClusterCapacityTest {
 
     private static final QuorumConfig MEMBERS = QuorumConfig.majorityOf(1, 2, 3, 4);
 
-    private final ClusterCapacity room = new ClusterCapacity(new MemoryBudget(10 * DATA_BYTES));
+    private final ClusterCapacity capacity = new ClusterCapacity(new MemoryBudget(10 * DATA_BYTES));
 
     private static DataTree tree(int bytes) {
         Request create = new Request.Create("/a", new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT);
@@ -37,36 +37,36 @@ class ClusterCapacityTest {
 
     @Test
     void the_smallest_heap_sets_the_limit_while_its_member_is_down() {
-        long own = room.bytesMax(MEMBERS);
+        long own = capacity.bytesMax(MEMBERS);
         ClusterStatus cluster = new ClusterStatus(
                 () -> {
                     throw new AssertionError("nobody asks for the status");
                 },
-                room,
+                capacity,
                 new FeatureLevels(1));
         cluster.onStatus(2, status(own + 1));
-        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own);
+        assertThat(capacity.bytesMax(MEMBERS)).isEqualTo(own);
         cluster.onStatus(3, status(own / 2));
-        cluster.onStatus(4, status(0)); // of an earlier release
-        cluster.onStatus(5, status(1)); // no member
-        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
+        cluster.onStatus(4, status(0)); // a server of an earlier release
+        cluster.onStatus(5, status(1)); // not a member
+        assertThat(capacity.bytesMax(MEMBERS)).isEqualTo(own / 2);
         cluster.onLinkDown(3);
-        assertThat(room.bytesMax(MEMBERS)).isEqualTo(own / 2);
-        assertThat(room.bytesMax(QuorumConfig.majorityOf(1, 2, 4)))
+        assertThat(capacity.bytesMax(MEMBERS)).isEqualTo(own / 2);
+        assertThat(capacity.bytesMax(QuorumConfig.majorityOf(1, 2, 4)))
                 .as("after its removal")
                 .isEqualTo(own);
         cluster.onStatus(3, status(own));
-        assertThat(room.bytesMax(MEMBERS))
+        assertThat(capacity.bytesMax(MEMBERS))
                 .as("after its restart with a larger heap")
                 .isEqualTo(own);
     }
 
     @Test
     void the_limit_of_a_member_survives_a_restart(@TempDir Path dir) {
-        MemberReportedValuesFile.attach(dir.resolve("member-limits"), room.reported(), Runnable::run);
-        room.recordLimit(3, 1_000);
+        MemberReportedValuesFile.attach(dir.resolve("member-limits"), capacity.reported(), Runnable::run);
+        capacity.recordLimit(3, 1_000);
 
-        ClusterCapacity restarted = new ClusterCapacity(room.budget());
+        ClusterCapacity restarted = new ClusterCapacity(capacity.budget());
         MemberReportedValuesFile.attach(dir.resolve("member-limits"), restarted.reported(), Runnable::run);
         assertThat(restarted.bytesMax(MEMBERS)).isEqualTo(1_000);
         restarted.recordLimit(3, 2_000);
@@ -82,20 +82,20 @@ class ClusterCapacityTest {
     }
 
     @Test
-    void people_hear_of_it_before_data_are_refused() {
-        assertThat(room.alert(tree(DATA_BYTES / 10), MEMBERS)).isNull();
-        assertThat(room.alert(tree((int) (room.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
+    void alert_is_raised_before_the_data_limit_rejects_writes() {
+        assertThat(capacity.alert(tree(DATA_BYTES / 10), MEMBERS)).isNull();
+        assertThat(capacity.alert(tree((int) (capacity.bytesMax(MEMBERS) * 3 / 4) - 10_000), MEMBERS))
                 .startsWith("data uses 7")
                 .contains(
                         "percent of the limit derived from this server's heap",
                         "at 100 percent",
                         "jvm.options",
                         "latchkey memory");
-        DataTree full = tree((int) room.bytesMax(MEMBERS));
-        assertThat(room.isFull(full, MEMBERS)).isTrue();
-        assertThat(room.alert(full, MEMBERS))
+        DataTree full = tree((int) capacity.bytesMax(MEMBERS));
+        assertThat(capacity.isFull(full, MEMBERS)).isTrue();
+        assertThat(capacity.alert(full, MEMBERS))
                 .contains("writes that add data are rejected; reads, locks and deletions continue");
-        room.recordLimit(2, room.bytesMax(MEMBERS) / 2);
-        assertThat(room.alert(full, MEMBERS)).contains("the smallest heap (server 2)");
+        capacity.recordLimit(2, capacity.bytesMax(MEMBERS) / 2);
+        assertThat(capacity.alert(full, MEMBERS)).contains("the smallest heap (server 2)");
     }
 }

@@ -23,13 +23,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a loop hears and sees, and in which order. The tests run on the loop; what happens between turns is scripted.
+ * The order in which an event loop sees events, tree updates and replies. The tests run on the loop and script the
+ * engine between its turns.
  */
 class LocalTreeViewTest {
     private static final int WAITING_MAX = 10;
 
     private final ScriptedEngine engine = new ScriptedEngine();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private Vertx vertx;
     private Context loop;
     private LocalTreeView view;
@@ -40,11 +41,11 @@ class LocalTreeViewTest {
         loop = vertx.getOrCreateContext();
         onLoop(() -> {
             view = LocalTreeView.attach(loop, engine, WAITING_MAX);
-            view.addObserver(new Ear());
+            view.addObserver(new RecordingObserver());
             return null;
         });
         nextTurn();
-        heard.clear();
+        events.clear();
     }
 
     @AfterEach
@@ -52,21 +53,21 @@ class LocalTreeViewTest {
         vertx.close().toCompletionStage().toCompletableFuture().get(5, TimeUnit.MINUTES);
     }
 
-    private final class Ear implements LoopObserver {
+    private final class RecordingObserver implements LoopObserver {
         @Override
         public void beforeReply(Committed committed) {
-            heard.add("event " + committed.zxid() + " while the tree is "
+            events.add("event " + committed.zxid() + " while the tree is "
                     + view.tree().zxid());
         }
 
         @Override
         public void onLost() {
-            heard.add("lost");
+            events.add("lost");
         }
 
         @Override
         public void onCaughtUp(ServerState state) {
-            heard.add("caught up at " + view.tree().zxid());
+            events.add("caught up at " + view.tree().zxid());
         }
     }
 
@@ -82,13 +83,13 @@ class LocalTreeViewTest {
         return done.get(5, TimeUnit.MINUTES);
     }
 
-    /** What was asked of the loop before has been done. */
+    /** Waits for the tasks that are already queued on the loop. */
     private void nextTurn() throws Exception {
         onLoop(() -> null);
     }
 
-    /** Of the server alone, and of nothing that was submitted. */
-    private void tell(ServerState state) throws Exception {
+    /** Delivers a server state without committing any pending submission. */
+    private void deliverState(ServerState state) throws Exception {
         onLoop(() -> {
             view.onBatch(new Batch(engine.tree(), List.of(), state));
             view.catchUp();
@@ -101,25 +102,25 @@ class LocalTreeViewTest {
     }
 
     @Test
-    void the_first_batch_tells_the_state_as_it_is() throws Exception {
+    void first_batch_starts_the_view_with_the_current_server_state() throws Exception {
         assertThat(onLoop(() -> view.started().isComplete())).isTrue();
         assertThat(onLoop(() -> view.state().serving())).isTrue();
     }
 
     @Test
-    void events_come_before_the_tree_shows_the_change_and_the_tree_before_the_reply() throws Exception {
+    void event_precedes_the_tree_update_which_precedes_the_reply() throws Exception {
         onLoop(() -> {
             view.submit(
                     create("/a"),
-                    c -> heard.add("reply " + c.zxid() + " at " + view.tree().zxid()));
+                    c -> events.add("reply " + c.zxid() + " at " + view.tree().zxid()));
             view.submit(
                     create("/b"),
-                    c -> heard.add("reply " + c.zxid() + " at " + view.tree().zxid()));
+                    c -> events.add("reply " + c.zxid() + " at " + view.tree().zxid()));
             engine.publish();
             view.catchUp();
             return null;
         });
-        assertThat(heard)
+        assertThat(events)
                 .containsExactly(
                         "event 1 while the tree is 0",
                         "reply 1 at 1",
@@ -129,7 +130,7 @@ class LocalTreeViewTest {
     }
 
     @Test
-    void the_tree_changes_between_turns_only() throws Exception {
+    void tree_changes_only_between_event_loop_turns() throws Exception {
         onLoop(() -> {
             engine.commit(create("/a"));
             engine.publish();
@@ -141,7 +142,7 @@ class LocalTreeViewTest {
     }
 
     @Test
-    void a_lazy_loop_sleeps_through_the_writes_of_others_until_it_asks() throws Exception {
+    void lazy_loop_defers_other_writes_until_it_catches_up() throws Exception {
         onLoop(() -> {
             view.setEager(false);
             engine.commit(create("/a"));
@@ -149,25 +150,25 @@ class LocalTreeViewTest {
             return null;
         });
         nextTurn();
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
         onLoop(() -> {
             view.catchUp();
             return null;
         });
-        assertThat(heard).containsExactly("event 1 while the tree is 0", "caught up at 1");
+        assertThat(events).containsExactly("event 1 while the tree is 0", "caught up at 1");
     }
 
     @Test
     void a_lazy_loop_wakes_for_its_own_submission_and_for_sessions() throws Exception {
         onLoop(() -> {
             view.setEager(false);
-            view.submit(create("/a"), c -> heard.add("reply"));
+            view.submit(create("/a"), c -> events.add("reply"));
             engine.publish();
             return null;
         });
         nextTurn();
-        assertThat(heard).contains("reply");
-        heard.clear();
+        assertThat(events).contains("reply");
+        events.clear();
         onLoop(() -> {
             engine.commit(Submission.ofServer(new Request.OpenSession(5, new byte[16], 1_000)));
             engine.commit(Submission.ofServer(new Request.AttachSession(5, new byte[16])));
@@ -175,24 +176,24 @@ class LocalTreeViewTest {
             return null;
         });
         nextTurn();
-        assertThat(heard).hasSize(3);
+        assertThat(events).hasSize(3);
     }
 
     @Test
-    void a_lazy_loop_wakes_for_its_own_sync_that_comes_with_the_writes_of_others() throws Exception {
+    void lazy_loop_wakes_for_its_sync_batched_with_other_writes() throws Exception {
         onLoop(() -> {
             view.setEager(false);
-            view.sync(() -> heard.add("synced at " + view.tree().zxid()));
+            view.sync(() -> events.add("synced at " + view.tree().zxid()));
             engine.commit(create("/a"));
             engine.publish();
             return null;
         });
         nextTurn();
-        assertThat(heard).containsExactly("event 1 while the tree is 0", "synced at 1", "caught up at 1");
+        assertThat(events).containsExactly("event 1 while the tree is 0", "synced at 1", "caught up at 1");
     }
 
     @Test
-    void a_loop_that_becomes_eager_hears_at_once_what_waited() throws Exception {
+    void loop_that_becomes_eager_receives_pending_batches() throws Exception {
         onLoop(() -> {
             view.setEager(false);
             engine.commit(create("/a"));
@@ -201,11 +202,11 @@ class LocalTreeViewTest {
             return null;
         });
         nextTurn();
-        assertThat(heard).containsExactly("event 1 while the tree is 0", "caught up at 1");
+        assertThat(events).containsExactly("event 1 while the tree is 0", "caught up at 1");
     }
 
     @Test
-    void a_loop_that_is_too_late_starts_afresh_with_the_newest_tree() throws Exception {
+    void loop_that_falls_too_far_behind_resets_to_the_latest_tree() throws Exception {
         onLoop(() -> {
             for (int i = 0; i < 3 * WAITING_MAX; i++) {
                 engine.commit(create("/n" + i));
@@ -214,68 +215,68 @@ class LocalTreeViewTest {
             return null;
         });
         nextTurn();
-        assertThat(heard).hasSize(WAITING_MAX + 2).endsWith("lost", "caught up at " + 3 * WAITING_MAX);
-        heard.clear();
+        assertThat(events).hasSize(WAITING_MAX + 2).endsWith("lost", "caught up at " + 3 * WAITING_MAX);
+        events.clear();
         onLoop(() -> {
             engine.commit(create("/then"));
             engine.publish();
             view.catchUp();
             return null;
         });
-        assertThat(heard).containsExactly("event 31 while the tree is 30", "caught up at 31");
+        assertThat(events).containsExactly("event 31 while the tree is 30", "caught up at 31");
     }
 
     @Test
-    void when_the_server_stops_serving_observers_hear_it_and_promises_fail() throws Exception {
-        Future<Committed> answer = onLoop(() -> {
+    void server_that_stops_serving_notifies_observers_and_rejects_submissions() throws Exception {
+        Future<Committed> first = onLoop(() -> {
             Future<Committed> submitted = view.submit(create("/a"));
             engine.become(ScriptedEngine.looking());
             return submitted;
         });
-        // the script commits it with the change of state, so it is answered; the next one isn't
+        // The script commits this submission with the state change, so it succeeds. The next one fails.
         nextTurn();
-        assertThat(answer.succeeded()).isTrue();
-        assertThat(heard).endsWith("lost", "caught up at 1");
-        Future<Committed> refused = onLoop(() -> view.submit(create("/b")));
-        assertThat(refused.cause()).isInstanceOf(NotServingException.class);
-        assertThat(((NotServingException) refused.cause()).outcomeUnknown()).isFalse();
+        assertThat(first.succeeded()).isTrue();
+        assertThat(events).endsWith("lost", "caught up at 1");
+        Future<Committed> rejected = onLoop(() -> view.submit(create("/b")));
+        assertThat(rejected.cause()).isInstanceOf(NotServingException.class);
+        assertThat(((NotServingException) rejected.cause()).outcomeUnknown()).isFalse();
     }
 
     @Test
-    void an_election_grace_and_a_new_epoch_are_no_loss_and_what_was_under_way_is_answered() throws Exception {
-        Future<Committed> underWay = onLoop(() -> view.submit(create("/a")));
-        tell(ScriptedEngine.betweenLeaders());
-        Future<Committed> meanwhile = onLoop(() -> view.submit(create("/b")));
-        assertThat(List.of(underWay.isComplete(), meanwhile.isComplete())).containsOnly(false);
+    void in_flight_writes_succeed_if_a_leader_is_elected_within_the_grace_period() throws Exception {
+        Future<Committed> inFlight = onLoop(() -> view.submit(create("/a")));
+        deliverState(ScriptedEngine.betweenLeaders());
+        Future<Committed> duringElection = onLoop(() -> view.submit(create("/b")));
+        assertThat(List.of(inFlight.isComplete(), duringElection.isComplete())).containsOnly(false);
         onLoop(() -> {
             engine.become(ScriptedEngine.serving(2));
             return null;
         });
         nextTurn();
-        assertThat(List.of(underWay.succeeded(), meanwhile.succeeded())).containsOnly(true);
-        assertThat(heard).doesNotContain("lost");
+        assertThat(List.of(inFlight.succeeded(), duringElection.succeeded())).containsOnly(true);
+        assertThat(events).doesNotContain("lost");
     }
 
     @Test
-    void an_election_grace_that_ends_without_a_leader_leaves_what_was_under_way_of_unknown_outcome() throws Exception {
-        Future<Committed> underWay = onLoop(() -> view.submit(create("/a")));
-        tell(ScriptedEngine.betweenLeaders());
-        tell(ScriptedEngine.looking());
-        assertThat(heard).contains("lost");
-        assertThat(underWay.cause()).isInstanceOf(NotServingException.class);
-        assertThat(((NotServingException) underWay.cause()).outcomeUnknown()).isTrue();
+    void in_flight_write_has_an_unknown_outcome_if_the_election_grace_expires() throws Exception {
+        Future<Committed> inFlight = onLoop(() -> view.submit(create("/a")));
+        deliverState(ScriptedEngine.betweenLeaders());
+        deliverState(ScriptedEngine.looking());
+        assertThat(events).contains("lost");
+        assertThat(inFlight.cause()).isInstanceOf(NotServingException.class);
+        assertThat(((NotServingException) inFlight.cause()).outcomeUnknown()).isTrue();
     }
 
     @Test
-    void a_sync_is_answered_after_what_was_committed_before_it() throws Exception {
+    void sync_completes_after_earlier_commits_and_fails_without_a_leader() throws Exception {
         onLoop(() -> {
             engine.commit(create("/a"));
-            view.sync(() -> heard.add("synced at " + view.tree().zxid()));
+            view.sync(() -> events.add("synced at " + view.tree().zxid()));
             engine.publish();
             view.catchUp();
             return null;
         });
-        assertThat(heard).containsExactly("event 1 while the tree is 0", "synced at 1", "caught up at 1");
+        assertThat(events).containsExactly("event 1 while the tree is 0", "synced at 1", "caught up at 1");
         Future<DataTree> lost = onLoop(view::sync);
         onLoop(() -> {
             view.onBatch(new Batch(engine.tree(), List.of(), ScriptedEngine.looking()));
@@ -286,28 +287,28 @@ class LocalTreeViewTest {
     }
 
     @Test
-    void a_full_engine_is_an_overload() throws Exception {
-        engine.setRoom(0);
+    void full_engine_fails_requests_as_overloaded() throws Exception {
+        engine.setCapacity(0);
         assertThat(onLoop(() -> view.submit(create("/a"))).cause()).isInstanceOf(OverloadedException.class);
         assertThat(onLoop(() -> view.submit(create("/a"), c -> {}))).isFalse();
         assertThat(onLoop(() -> view.sync()).cause()).isInstanceOf(OverloadedException.class);
     }
 
     @Test
-    void a_detached_view_hears_nothing_more() throws Exception {
+    void detached_view_receives_no_events() throws Exception {
         onLoop(() -> {
             view.detach();
-            heard.clear();
+            events.clear();
             engine.commit(create("/a"));
             engine.publish();
             return null;
         });
         nextTurn();
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void an_observer_that_fails_costs_the_loop_its_clients_not_their_truth() throws Exception {
+    void observer_exception_reports_a_loss_to_all_observers_and_the_view_catches_up() throws Exception {
         onLoop(() -> {
             view.addObserver(new LoopObserver() {
                 @Override
@@ -317,7 +318,7 @@ class LocalTreeViewTest {
 
                 @Override
                 public void onLost() {
-                    heard.add("the failing one is told too");
+                    events.add("the failing one is told too");
                 }
 
                 @Override
@@ -328,6 +329,6 @@ class LocalTreeViewTest {
             view.catchUp();
             return null;
         });
-        assertThat(heard).contains("lost", "the failing one is told too", "caught up at 1");
+        assertThat(events).contains("lost", "the failing one is told too", "caught up at 1");
     }
 }

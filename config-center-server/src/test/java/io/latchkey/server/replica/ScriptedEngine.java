@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An engine that publishes when the test says so: what was submitted commits with the next {@link #publish}. */
+/** An engine that the test drives: submissions commit with the next {@link #publish}. */
 final class ScriptedEngine implements ZabServer {
     private final Preparer preparer = new Preparer(List.of());
     private final List<ReplyTo> synced = new ArrayList<>();
@@ -26,7 +26,7 @@ final class ScriptedEngine implements ZabServer {
     private @Nullable Subscriber subscriber;
     private DataTree tree = DataTree.empty();
     private ServerState state = serving(1);
-    private int room = Integer.MAX_VALUE;
+    private int capacity = Integer.MAX_VALUE;
 
     static ServerState serving(long epoch) {
         return new ServerState(1, Role.LEADING, Phase.BROADCAST, epoch, 1);
@@ -54,17 +54,17 @@ final class ScriptedEngine implements ZabServer {
         subscriber = null;
     }
 
-    /** From now on takes so many submissions and no more. */
-    void setRoom(int submissions) {
-        room = submissions;
+    /** Limits the number of further submissions that are accepted. */
+    void setCapacity(int submissions) {
+        capacity = submissions;
     }
 
     @Override
     public boolean submit(Submission submission, @Nullable ReplyTo pending) {
-        if (room == 0) {
+        if (capacity == 0) {
             return false;
         }
-        room--;
+        capacity--;
         Preparer.Prepared prepared = preparer.prepare(tree, tree.zxid() + 1, 1, 1, 1, submission);
         tree = prepared.applied().tree();
         next.add(new Committed(
@@ -79,15 +79,15 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public boolean sync(ReplyTo pending) {
-        if (room == 0) {
+        if (capacity == 0) {
             return false;
         }
-        room--;
+        capacity--;
         synced.add(pending);
         return true;
     }
 
-    /** Somebody else's. */
+    /** Commits a submission from another event loop or server. */
     void commit(Submission submission) {
         submit(submission, null);
     }
