@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Refused sign-ins in the audit trail: strangers send as many as they like. */
+/** Failed sign-ins in the audit log. Unauthenticated clients can cause any number of them. */
 class AuditEventRecorderTest {
-    private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1_000); // clocks may overflow
+    private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1_000); // the clock may overflow
     private final AuditEventRecorder audit = new AuditEventRecorder(nanos::get);
 
-    /** As many as would be written in this time, a look each minute. */
+    /** Returns the records that are written in this time, draining once a minute. */
     private List<AuditEventRecorder.FailedSignIns> written(long minutes, Runnable attack) {
         List<AuditEventRecorder.FailedSignIns> written = new ArrayList<>();
         for (long i = 0; i < minutes; i++) {
@@ -30,7 +30,7 @@ class AuditEventRecorderTest {
     }
 
     @Test
-    void one_who_mistypes_is_recorded_within_a_minute_as_he_is() {
+    void failed_sign_ins_are_recorded_within_a_minute_with_user_and_address() {
         List<AuditEventRecorder.FailedSignIns> written = written(1, () -> {
             audit.recordFailedSignIn("ann", true, "192.0.2.7", "http");
             audit.recordFailedSignIn("ann", true, "192.0.2.7", "http");
@@ -43,11 +43,11 @@ class AuditEventRecorderTest {
 
     @Test
     @Tag("access-40")
-    void an_attack_of_days_adds_a_handful_of_records_that_tell_whom_it_is_for_and_where_it_comes_from() {
+    void sustained_attack_is_aggregated_into_few_records_with_users_and_addresses() {
         AtomicLong number = new AtomicLong();
         long minutes = TimeUnit.DAYS.toMinutes(3);
         long attempts = 1_000_000;
-        long invented = attempts / minutes; // and those for ann come on top
+        long invented = attempts / minutes; // in addition to the attempts for ann
         List<AuditEventRecorder.FailedSignIns> written = written(minutes, () -> {
             for (int i = 0; i < invented; i++) {
                 long one = number.incrementAndGet();

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the audit trail keeps. */
+/** The content and retention of the audit log. */
 @Tag("e2e")
 class AuditWriteRuleTest {
     private static final int KEPT = 3;
@@ -40,7 +40,7 @@ class AuditWriteRuleTest {
     private final Leader leader =
             new Leader(new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(), KEPT, Map.of()));
 
-    private static void makeUser(Leader leader, String name, String role) {
+    private static void createUser(Leader leader, String name, String role) {
         leader.in(0).as(new RequestAttribution("ann", "192.0.2.1", RequestAttribution.HTTP).caller());
         leader.submit(new Request.Multi(AccessChange.plan(
                 leader.tree(), change -> change.put(new User(name, "hash", null, List.of(role), false)))));
@@ -66,7 +66,7 @@ class AuditWriteRuleTest {
 
     @Test
     void a_removed_waiter_is_distinguished_from_a_force_release() {
-        makeUser(leader, "ann", Role.ADMIN);
+        createUser(leader, "ann", Role.ADMIN);
         publish(leader, "/latchkey/forced-releases");
         for (boolean held : List.of(true, false)) {
             byte[] record = ("{\"held\": " + held + "}").getBytes(StandardCharsets.UTF_8);
@@ -79,9 +79,9 @@ class AuditWriteRuleTest {
     }
 
     @Test
-    void the_newest_stay_and_no_client_changes_them() {
+    void newest_records_are_retained_and_clients_cannot_modify_them() {
         for (String name : List.of("ann", "ben", "cid", "dan", "eve")) {
-            makeUser(leader, name, Role.ADMIN);
+            createUser(leader, name, Role.ADMIN);
         }
         assertThat(targets(leader)).containsExactly("user eve", "user dan", "user cid");
         assertThat(leader.tree().node(AuditTrail.PATH).childNames()).hasSize(KEPT);
@@ -98,13 +98,13 @@ class AuditWriteRuleTest {
 
     @Test
     @Tag("access-61")
-    void however_much_an_editor_changes_what_administrators_did_stays() {
+    void config_changes_do_not_evict_administration_records() {
         Leader busy = new Leader(new AuditWriteRule(
                 new PendingStores(),
                 AuditTrail.NEWEST_RETAINED,
                 Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 3)));
         for (String name : List.of("ann", "ben", "cid")) {
-            makeUser(busy, name, Role.ADMIN);
+            createUser(busy, name, Role.ADMIN);
         }
         publish(busy, "/config", "/config/orders", "/config/orders/a");
         for (int i = 0; i < AuditTrail.NEWEST_RETAINED + 10; i++) {
@@ -128,9 +128,9 @@ class AuditWriteRuleTest {
 
     @Test
     @Tag("access-61")
-    void a_large_release_is_few_records_that_name_all_keys() {
+    void large_release_yields_few_records_that_list_all_keys() {
         Leader large = new Leader(new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of()));
-        makeUser(large, "ann", Role.ADMIN);
+        createUser(large, "ann", Role.ADMIN);
         publish(large, "/config", "/config/orders");
         String[] keys = IntStream.range(0, 1_000)
                 .mapToObj(i -> "/config/orders/limit." + i)
@@ -152,7 +152,7 @@ class AuditWriteRuleTest {
         }
     }
 
-    /** Of the releases before: it knows one kind of records, and numbers them in the same way. */
+    /** The rule of earlier releases, which has one retention class and the same record numbering. */
     private static final class EarlierRule implements WriteRule {
         @Override
         public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
@@ -176,13 +176,13 @@ class AuditWriteRuleTest {
 
     /** During an upgrade, servers of both releases may lead in turn. */
     @Test
-    void a_trail_of_an_earlier_release_goes_on_and_nothing_stays_for_ever() {
+    void retention_stays_bounded_when_old_and_new_releases_alternate_as_leader() {
         Leader now = new Leader(new AuditWriteRule(
                 new PendingStores(),
                 KEPT,
                 Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 1)));
         for (String name : List.of("ann", "ben", "cid", "dan")) {
-            makeUser(now, name, Role.ADMIN);
+            createUser(now, name, Role.ADMIN);
         }
         publish(now, "/config", "/config/orders", "/config/orders/a");
         Leader earlier = new Leader(new EarlierRule());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of backups, and the data directories that are made of them. */
+/** Backup files, and the data directories that are restored from them. */
 class BackupTest {
     private static final BackupRestore.Options PLAIN = new BackupRestore.Options(null, false, false);
     private static final BackupRestore.Options REPLACE = new BackupRestore.Options(null, true, false);
@@ -61,13 +61,13 @@ class BackupTest {
         return new BackupRestore(line -> {}, () -> nowMs).run(file, dir.resolve(to), dir.resolve(to), options);
     }
 
-    /** Servers have users of their own; their directories are read by these alone. */
+    /** A server runs as a dedicated user, and only that user can read its directories. */
     @Test
-    void what_root_restores_belongs_to_the_owner_of_the_directory() throws IOException {
+    void files_restored_by_root_belong_to_the_directory_owner() throws IOException {
         Path home = Files.createDirectory(dir.resolve("home"));
         assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "needs root");
-        Path theirs = Files.createDirectories(home.resolve("data/version-2"));
-        for (Path own : List.of(home, theirs.getParent())) {
+        Path zooKeeperDir = Files.createDirectories(home.resolve("data/version-2"));
+        for (Path own : List.of(home, zooKeeperDir.getParent())) {
             Files.setAttribute(own, "unix:uid", 65_534);
             Files.setAttribute(own, "unix:gid", 65_534);
         }
@@ -77,17 +77,19 @@ class BackupTest {
         restore("home/new/data", PLAIN);
 
         try (Stream<Path> all = Files.walk(home)) {
-            assertThat(all.filter(path -> !path.equals(theirs)))
+            assertThat(all.filter(path -> !path.equals(zooKeeperDir)))
                     .hasSizeGreaterThan(12)
                     .allSatisfy(path -> assertThat(
                                     List.of(Files.getAttribute(path, "unix:uid"), Files.getAttribute(path, "unix:gid")))
                             .containsOnly(65_534));
         }
-        assertThat(Files.getAttribute(theirs, "unix:uid")).as("of ZooKeeper").isEqualTo(0);
+        assertThat(Files.getAttribute(zooKeeperDir, "unix:uid"))
+                .as("of ZooKeeper")
+                .isEqualTo(0);
     }
 
     @Test
-    void a_file_that_was_cut_off_or_changed_anywhere_is_refused() throws IOException {
+    void truncated_or_corrupt_backup_is_rejected() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         for (int length : new int[] {0, 3, 15, 16, whole.length / 2, whole.length - 1}) {
             Files.write(file, Arrays.copyOf(whole, length));
@@ -107,7 +109,7 @@ class BackupTest {
     }
 
     @Test
-    void every_server_gets_the_same_with_an_epoch_far_above() throws IOException {
+    void restore_gives_every_server_the_same_snapshot_in_a_much_higher_epoch() throws IOException {
         BackupRestore.RestoreResult one = restore("one", PLAIN);
         assertThat(one.epoch()).isEqualTo(7 + RestoreMarker.EPOCHS_AHEAD);
         assertThat(one.tokens()).isEqualTo(1);
@@ -130,13 +132,13 @@ class BackupTest {
 
     @Test
     @Tag("access-09")
-    void tokens_can_stay_dead() throws IOException {
+    void restore_can_drop_all_access_tokens() throws IOException {
         assertThat(restore("data", new BackupRestore.Options(null, false, true)).tokens())
                 .isZero();
     }
 
     @Test
-    void data_is_replaced_only_if_wanted_and_then_kept() throws IOException {
+    void existing_data_requires_replace_and_is_quarantined() throws IOException {
         Path data = dir.resolve("data");
         restore("data", PLAIN);
         assertThatThrownBy(() -> restore("data", PLAIN)).hasMessageContaining("--replace");

@@ -50,7 +50,7 @@ class ReceiverResponseTest {
     }
 
     @Test
-    void a_point_in_time_refers_to_the_clock_of_the_receiver() {
+    void absolute_retry_time_is_relative_to_the_receivers_date_header() {
         String date = "Fri, 01 Jan 2027 07:00:00 GMT";
         String reset = Long.toString(Instant.parse("2027-01-01T07:05:00Z").getEpochSecond());
 

@@ -77,9 +77,9 @@ class WebhookSenderTest {
 
     @Test
     void a_receiver_that_never_responds_times_out() throws Exception {
-        WebhookSender impatient = new WebhookSender(vertx, WebhookNetwork.DIRECT, InetAddress::getAllByName, 100);
+        WebhookSender shortTimeout = new WebhookSender(vertx, WebhookNetwork.DIRECT, InetAddress::getAllByName, 100);
 
-        AttemptResult result = await(impatient.send(webhook(receiver.url("silent")), "msg_1", BODY, 0));
+        AttemptResult result = await(shortTimeout.send(webhook(receiver.url("silent")), "msg_1", BODY, 0));
 
         assertThat(result).isEqualTo(new AttemptResult(0, "timed out"));
     }

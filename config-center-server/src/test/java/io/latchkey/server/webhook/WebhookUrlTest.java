@@ -66,7 +66,7 @@ class WebhookUrlTest {
     }
 
     @Test
-    void the_length_is_limited() {
+    void url_above_the_length_limit_is_rejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WebhookUrl.parse("https://ci.example/" + "x".repeat(2_000)))
                 .withMessageContaining("2000");
@@ -74,7 +74,7 @@ class WebhookUrlTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, true", "192.168.1.1, true", "2001:db8::1, true", "169.254.0.1, false", "::, false"})
-    void resolved_addresses_follow_the_same_rule(String address, boolean allowed) {
+    void link_local_and_wildcard_addresses_are_not_allowed(String address, boolean allowed) {
         assertThat(WebhookUrl.isAllowed(NetUtil.createInetAddressFromIpAddressString(address)))
                 .isEqualTo(allowed);
     }
