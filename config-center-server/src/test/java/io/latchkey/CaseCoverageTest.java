@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each case in {@code src/test/cases} is shown by a test that bears its number, in whatever module. */
+/** Each case in {@code src/test/cases} is covered by a test, in any module, that is tagged with its number. */
 class CaseCoverageTest {
     private static final Pattern ROW = Pattern.compile("^\\| (\\d\\d) \\|", Pattern.MULTILINE);
 
@@ -26,17 +26,17 @@ class CaseCoverageTest {
 
     @ParameterizedTest
     @CsvSource({"locks.md, trap", "access.md, access"})
-    void each_case_has_a_test_and_each_number_is_that_of_a_case(String page, String tag) throws IOException {
+    void documented_cases_and_test_tags_match(String page, String tag) throws IOException {
         Pattern tagged = Pattern.compile("@Tag\\(\"" + tag + "-(\\w+)\"\\)");
-        Set<String> shown = new TreeSet<>();
+        Set<String> covered = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("..").toAbsolutePath().normalize())) {
             for (Path file : files.filter(file -> file.toString().matches(".*/src/test/java/.*\\.java"))
                     .toList()) {
-                shown.addAll(found(tagged, file));
+                covered.addAll(found(tagged, file));
             }
         }
         assertThat(found(ROW, Path.of("src/test/cases", page)))
                 .hasSizeGreaterThan(40)
-                .containsExactlyInAnyOrderElementsOf(shown);
+                .containsExactlyInAnyOrderElementsOf(covered);
     }
 }

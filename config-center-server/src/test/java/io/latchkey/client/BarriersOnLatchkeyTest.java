@@ -5,7 +5,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** Barriers, as on Apache ZooKeeper: on this server. */
+/** Runs the lock client's barrier tests against a Latchkey server. */
 class BarriersOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

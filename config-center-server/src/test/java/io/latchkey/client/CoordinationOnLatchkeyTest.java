@@ -6,7 +6,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** What the other kinds of coordination must withstand on Apache ZooKeeper, they must withstand on this server. */
+/** Runs the lock client's tests of counters, elections, groups and other recipes against a Latchkey server. */
 class CoordinationOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

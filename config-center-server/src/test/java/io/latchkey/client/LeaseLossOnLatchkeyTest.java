@@ -5,7 +5,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** How holds end without being given back, on this server. Sessions live and end alike in both protocols. */
+/** Runs the lock client's lease loss tests against a Latchkey server. Sessions behave the same in both protocols. */
 class LeaseLossOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

@@ -27,22 +27,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Locks that were used once, under names that never come again, in all the ways there are. */
+/** Locks of every kind that are used once, under unique names, must not leak resources. */
 @Isolated("counts objects and threads")
 class LockCleanupTest {
     private static final int WARM_UP = 3_000;
-    /** Locks that are in use at a time. */
+    /** The number of locks in use concurrently. */
     private static final int LANES = 64;
 
-    /** The entry of a map for each lock, without key and value. */
+    /** The size of one map entry per lock, without its key and value. */
     private static final long BYTES_EACH_MAX = 32;
-    /** What the process itself takes and gives back meanwhile. */
-    private static final long BYTES_BY_CHANCE = 256 << 10;
-    /** Of one class of ours, more or less by chance: requests under way, transactions since the last snapshot. */
+    /** Tolerance for the JVM's own heap fluctuation. */
+    private static final long BYTES_TOLERANCE = 256 << 10;
+    /** Tolerance per Latchkey class, for in-flight requests and transactions since the last snapshot. */
     private static final long OBJECTS_MAX = 2_000;
 
-    /** Pools that have a bound begin their threads when there is work for them. */
-    private static final int THREADS_BY_CHANCE = 20;
+    /** Tolerance for bounded pools, which start their threads on demand. */
+    private static final int THREADS_TOLERANCE = 20;
 
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
     private static final AcquireOptions HOUR = FOREVER.withMaxHold(Duration.ofHours(1));
@@ -52,29 +52,29 @@ class LockCleanupTest {
 
     private BenchNode node;
     private ClientTestBed bench;
-    private LockMonitor watch;
+    private LockMonitor monitor;
     private LockClient extended;
     private LockClient stock;
 
     @BeforeEach
     void start() {
-        // journal and history are no longer than since the last snapshot, empty containers are looked for each second
-        ZabConfig usual = ZabConfig.of(1, QuorumConfig.majorityOf(1));
-        ZabConfig forgetful = new ZabConfig(
+        // Retains the journal and history only since the last snapshot, and checks for empty containers every second.
+        ZabConfig defaults = ZabConfig.of(1, QuorumConfig.majorityOf(1));
+        ZabConfig shortHistory = new ZabConfig(
                 1,
-                usual.quorum(),
-                usual.electionQuietTicks(),
-                usual.discoveryLimitTicks(),
-                usual.initLimitTicks(),
-                usual.syncLimitTicks(),
+                defaults.quorum(),
+                defaults.electionQuietTicks(),
+                defaults.discoveryLimitTicks(),
+                defaults.initLimitTicks(),
+                defaults.syncLimitTicks(),
                 100,
-                usual.diffBytesMax(),
-                usual.epochTxnsMax(),
-                usual.epochStart());
-        EngineConfig engine = new EngineConfig(forgetful, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50);
+                defaults.diffBytesMax(),
+                defaults.epochTxnsMax(),
+                defaults.epochStart());
+        EngineConfig engine = new EngineConfig(shortHistory, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50);
         node = new BenchNode(engine, System::currentTimeMillis);
         bench = new ClientTestBed(node, false);
-        watch = node.watchLocks();
+        monitor = node.watchLocks();
         extended = bench.direct();
         stock = bench.open(bench.options(node.address(), ClientTestBed.STEADY).stockProtocol(true));
     }
@@ -84,18 +84,24 @@ class LockCleanupTest {
         bench.close();
     }
 
-    /** What there is when nobody uses a lock. */
-    private record Rest(
-            int znodes, int ephemerals, int queues, int watchesOnServer, long inUse, int watches, int places) {}
+    /** Resource usage while no lock is in use. */
+    private record IdleUsage(
+            int znodes,
+            int ephemerals,
+            int queues,
+            int watchesOnServer,
+            long inUse,
+            int watches,
+            int subscribedEntries) {}
 
-    private Rest rest() {
+    private IdleUsage idleUsage() {
         DataTree tree = node.tree();
-        return new Rest(
+        return new IdleUsage(
                 tree.nodeCount(),
                 tree.ephemeralCount(),
                 tree.queuePaths().size(),
                 node.figure("zk_watch_count"),
-                watch.stats().inUse(),
+                monitor.stats().inUse(),
                 extended.core.session().watchCount() + stock.core.session().watchCount(),
                 extended.core.session().subscribedEntryCount()
                         + stock.core.session().subscribedEntryCount());
@@ -103,42 +109,42 @@ class LockCleanupTest {
 
     @Test
     @Tag("trap-45")
-    void ten_thousand_locks_leave_nothing_behind() throws Exception {
-        leaveNothing(10_000);
+    void ten_thousand_single_use_locks_leak_no_znodes_threads_or_memory() throws Exception {
+        assertNoLeak(10_000);
     }
 
     @Test
     @Tag("long")
     @Tag("trap-45")
-    void a_hundred_thousand_locks_leave_nothing_behind() throws Exception {
-        leaveNothing(100_000);
+    void hundred_thousand_single_use_locks_leak_no_znodes_threads_or_memory() throws Exception {
+        assertNoLeak(100_000);
     }
 
-    private void leaveNothing(int locks) throws Exception {
+    private void assertNoLeak(int locks) throws Exception {
         int empty = node.tree().nodeCount();
         use(0, WARM_UP);
         settle(empty);
-        Rest before = rest();
+        IdleUsage before = idleUsage();
         int threadsBefore = Thread.getAllStackTraces().size();
         LiveObjects.count(dir.resolve("before"));
         use(WARM_UP, locks);
         settle(before.znodes());
-        Rest after = rest();
+        IdleUsage after = idleUsage();
         int threadsAfter = Thread.getAllStackTraces().size();
         LiveObjects.count(dir.resolve("after"));
         LiveObjects objectsBefore = LiveObjects.read(dir.resolve("before"));
         LiveObjects objectsAfter = LiveObjects.read(dir.resolve("after"));
         assertThat(after).isEqualTo(before);
-        assertThat(threadsAfter).as("threads").isLessThanOrEqualTo(threadsBefore + THREADS_BY_CHANCE);
+        assertThat(threadsAfter).as("threads").isLessThanOrEqualTo(threadsBefore + THREADS_TOLERANCE);
         assertThat(objectsAfter.moreThan(objectsBefore, "io.latchkey.", OBJECTS_MAX))
                 .as("objects of our own")
                 .isEmpty();
         assertThat(objectsAfter.bytes() - objectsBefore.bytes())
                 .as("bytes in use; most of it: %s", objectsAfter.most(objectsBefore))
-                .isLessThan(BYTES_BY_CHANCE + BYTES_EACH_MAX * locks);
+                .isLessThan(BYTES_TOLERANCE + BYTES_EACH_MAX * locks);
     }
 
-    /** Until the containers have been deleted, and what has been logged is in a snapshot. */
+    /** Waits until the containers are deleted and a snapshot covers the journal. */
     private void settle(int znodes) throws Exception {
         until("the tree is as it was", () -> node.tree().nodeCount() <= znodes);
         long zxid = node.zxid();
@@ -156,14 +162,14 @@ class LockCleanupTest {
         for (int i = 0; i < LANES; i++) {
             CompletableFuture<Void> lane = new CompletableFuture<>();
             lanes.add(lane);
-            goOn(next, from + count, lane);
+            useNext(next, from + count, lane);
         }
         for (CompletableFuture<Void> lane : lanes) {
             get(lane);
         }
     }
 
-    private void goOn(AtomicInteger next, int end, CompletableFuture<Void> lane) {
+    private void useNext(AtomicInteger next, int end, CompletableFuture<Void> lane) {
         int number = next.getAndIncrement();
         if (number >= end) {
             lane.complete(null);
@@ -174,15 +180,15 @@ class LockCleanupTest {
             if (failure != null) {
                 lane.completeExceptionally(failure);
             } else {
-                goOn(next, end, lane);
+                useNext(next, end, lane);
             }
         });
     }
 
-    private static CompletionStage<?> useOnce(LockClient client, String name, int way) {
-        return switch (way) {
+    private static CompletionStage<?> useOnce(LockClient client, String name, int variant) {
+        return switch (variant) {
             case 0 -> contended(client.lock(name));
-            case 1 -> givenUp(client.lock(name));
+            case 1 -> abandoned(client.lock(name));
             case 2 -> readAndWritten(client.readWriteLock(name));
             case 3 -> client.all(name + "/a", name + "/b").acquireAsync(FOREVER).thenCompose(MultiLease::releaseAsync);
             case 4 -> client.semaphore(name, 3).acquireAsync(2, FOREVER).thenCompose(LockLease::releaseAsync);
@@ -200,7 +206,7 @@ class LockCleanupTest {
         };
     }
 
-    /** One waits, and gets it. */
+    /** One waiter is queued and then granted the lock. */
     private static CompletionStage<?> contended(DLock lock) {
         return lock.acquireAsync(FOREVER).thenCompose(holder -> {
             CompletionStage<LockLease> waiting = lock.acquireAsync(FOREVER);
@@ -208,8 +214,8 @@ class LockCleanupTest {
         });
     }
 
-    /** One is cancelled, and one waits in vain. */
-    private static CompletionStage<?> givenUp(DLock lock) {
+    /** One waiter is cancelled and another times out. */
+    private static CompletionStage<?> abandoned(DLock lock) {
         return lock.acquireAsync(FOREVER).thenCompose(holder -> {
             CompletableFuture<LockLease> cancelled = lock.acquireAsync(FOREVER).toCompletableFuture();
             CompletionStage<LockLease> late = lock.acquireAsync(AcquireOptions.within(Duration.ofMillis(5)));

@@ -22,15 +22,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nobody gets a lock for a while after its holder's session has expired. */
+/** With a lock delay, a lock is not granted for a period after its holder's session expires. */
 class LockDelayTest {
-    /** Of a session that ends by itself. */
+    /** The timeout of a session that is meant to expire. */
     private static final Duration SHORT = Duration.ofSeconds(4);
 
     private static final long DELAY_MILLIS = 700;
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
     private static final AcquireOptions DELAYED = FOREVER.withLockDelay(Duration.ofMillis(DELAY_MILLIS));
-    /** Longer than any test takes to look what holds meanwhile. */
+    /** Longer than any test needs to check the state during the delay. */
     private static final AcquireOptions MINUTE = FOREVER.withLockDelay(Duration.ofSeconds(60));
 
     private ClientTestBed bench;
@@ -61,8 +61,11 @@ class LockDelayTest {
         bench.server.expire(session.id());
     }
 
-    /** Queues up, and completes with how long after {@code start} the lock was granted; then gives it back. */
-    private CompletableFuture<Long> queueUp(LockClient client, long start, int place) throws Exception {
+    /**
+     * Joins the queue, releases the lock when it is granted, and completes with the milliseconds from {@code start} to
+     * the grant.
+     */
+    private CompletableFuture<Long> queueUp(LockClient client, long start, int position) throws Exception {
         CompletableFuture<Long> elapsed = client.lock("door")
                 .acquireAsync(FOREVER)
                 .thenApply(lease -> {
@@ -71,12 +74,12 @@ class LockDelayTest {
                     return millis;
                 })
                 .toCompletableFuture();
-        until("in the queue", () -> bench.queued("door") == place);
+        until("in the queue", () -> bench.queued("door") == position);
         return elapsed;
     }
 
     @Test
-    void all_who_wait_wait_for_its_end_and_are_served_in_order() throws Exception {
+    void waiters_are_granted_in_fifo_order_after_the_lock_delay() throws Exception {
         LockClient holder = bench.behindProxy();
         LockLease lease = acquire(holder, DELAYED);
         long start = System.nanoTime();
@@ -84,11 +87,11 @@ class LockDelayTest {
         waiting.add(queueUp(bench.direct(), start, 2));
         waiting.add(queueUp(stock(), start, 3));
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/door");
-        CompletableFuture<Long> theirs = new CompletableFuture<>();
-        Thread curators = new Thread(() -> theirs.complete(enter(mutex, start)));
-        curators.start();
+        CompletableFuture<Long> curatorElapsed = new CompletableFuture<>();
+        Thread curatorThread = new Thread(() -> curatorElapsed.complete(enter(mutex, start)));
+        curatorThread.start();
         until("in the queue", () -> bench.queued("door") == 4);
-        waiting.add(theirs);
+        waiting.add(curatorElapsed);
         waiting.add(queueUp(bench.direct(), start, 5));
         expire(bench, holder);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
@@ -97,24 +100,24 @@ class LockDelayTest {
             assertThat(get(next)).isGreaterThanOrEqualTo(last);
             last = get(next);
         }
-        curators.join();
+        curatorThread.join();
         until("nobody in the queue", () -> bench.queued("door") == 0);
     }
 
     @Test
-    void nobody_gets_past_it() throws Exception {
+    void lock_cannot_be_acquired_during_the_lock_delay() throws Exception {
         LockClient holder = bench.behindProxy();
         LockLease lease = acquire(holder, MINUTE);
         CompletableFuture<Long> waiting = queueUp(bench.direct(), System.nanoTime(), 2);
         expire(bench, holder);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door")).as("the place is kept").isEqualTo(2);
-        LockInfo.Entry kept = ClientTestBase.catchUp(bench.direct())
+        LockInfo.Entry tombstoneEntry = ClientTestBase.catchUp(bench.direct())
                 .lock("door")
                 .inspect()
                 .holder()
                 .orElseThrow();
-        assertThat(kept.sessionId()).isZero();
+        assertThat(tombstoneEntry.sessionId()).isZero();
         assertThat(bench.direct().lock("door").tryAcquire()).isEmpty();
         assertThat(stock().lock("door").tryAcquire()).isEmpty();
         assertThat(bench.direct().lock("door").requestRelease()).isFalse();
@@ -146,7 +149,7 @@ class LockDelayTest {
     }
 
     @Test
-    void a_clean_end_costs_no_delay() throws Exception {
+    void lock_delay_does_not_apply_unless_the_session_expires() throws Exception {
         LockClient first = bench.direct();
         get(acquire(first, MINUTE).releaseAsync());
         LockClient second = bench.direct();
@@ -163,7 +166,7 @@ class LockDelayTest {
 
     @Test
     @Tag("trap-19")
-    void a_holder_that_was_stopped_does_not_close_its_session_to_get_around_it() throws Exception {
+    void paused_holder_does_not_bypass_the_lock_delay_by_closing_its_session() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient holder = bench.behindProxy(clock);
         LockLease lease = acquire(holder, DELAYED);
@@ -180,7 +183,7 @@ class LockDelayTest {
     }
 
     @Test
-    void writes_guarded_by_the_lost_lock_are_refused_during_the_delay() throws Exception {
+    void writes_guarded_by_the_lost_lock_are_rejected_during_the_delay() throws Exception {
         LockClient holder = bench.behindProxy();
         LockLease lease = acquire(holder, MINUTE);
         expire(bench, holder);
@@ -189,12 +192,12 @@ class LockDelayTest {
         assertThatThrownBy(() -> get(config.publish("orders/raced", "too late", lease.guard())))
                 .hasCauseInstanceOf(LeaseLostException.class);
         String tombstone = bench.server.children("/locks/door").get(0);
-        bench.server.remove("/locks/door/" + tombstone); // as an operator who can't wait
+        bench.server.remove("/locks/door/" + tombstone); // as an operator would, to skip the delay
         acquire(bench.direct(), FOREVER).close();
     }
 
     @Test
-    void where_servers_do_not_know_it_it_is_refused() throws Exception {
+    void lock_delay_is_rejected_without_the_native_lock_protocol() throws Exception {
         assertThatThrownBy(() -> acquire(stock(), DELAYED))
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("lock-delay");

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 
-/** Locks for readers and writers, and several locks at once, as on Apache ZooKeeper: on this server, in both ways. */
+/** Runs the lock client's read-write lock and multi-lock tests against a Latchkey server, with both protocols. */
 class LockKindsOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

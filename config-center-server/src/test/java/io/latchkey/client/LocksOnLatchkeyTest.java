@@ -6,7 +6,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** What locks must withstand on Apache ZooKeeper, they must withstand on this server, by its own requests. */
+/** Runs the lock client's mutex tests against a Latchkey server, with the native lock protocol. */
 class LocksOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

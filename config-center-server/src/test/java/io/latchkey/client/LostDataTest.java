@@ -8,10 +8,10 @@ import io.latchkey.server.zk.BenchNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Servers that come back without their data, or with an older backup of it. */
+/** Servers that restart without their data, or from an older backup. */
 class LostDataTest {
     @Test
-    void a_client_says_what_is_lost_and_starts_over() throws Exception {
+    void client_reports_its_lease_lost_and_reacquires_after_server_data_loss() throws Exception {
         try (BenchNode after = new BenchNode();
                 ClientTestBed bench = new ClientTestBed(new BenchNode(), false)) {
             for (int i = 0; i < 10; i++) {
@@ -24,9 +24,9 @@ class LostDataTest {
             bench.proxy.leadTo(after);
             bench.proxy.cut();
             assertThat(get(lost.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
-            LockLease anew = client.lock("door").acquire();
+            LockLease reacquired = client.lock("door").acquire();
             assertThat(after.children("/locks/door")).hasSize(1);
-            get(anew.releaseAsync());
+            get(reacquired.releaseAsync());
         }
     }
 }

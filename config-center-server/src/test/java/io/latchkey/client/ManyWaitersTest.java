@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
-/** More who wait than there could be threads. */
+/** More waiters than a JVM could have threads. */
 class ManyWaitersTest {
     private static final int VIRTUAL_THREADS = 1_000;
     private static final int ROUNDS = 4;
@@ -38,26 +38,26 @@ class ManyWaitersTest {
 
     @Test
     @Tag("trap-31")
-    void ten_thousand_wait_in_one_client_and_leave_with_it() throws Exception {
-        crowd(10_000);
+    void ten_thousand_async_waiters_use_few_threads_and_are_removed_on_close() throws Exception {
+        queueWaitersAndClose(10_000);
     }
 
     @Test
     @Tag("long")
     @Tag("trap-31")
-    void a_hundred_thousand_wait_in_one_client_and_leave_with_it() throws Exception {
-        crowd(100_000);
+    void hundred_thousand_async_waiters_use_few_threads_and_are_removed_on_close() throws Exception {
+        queueWaitersAndClose(100_000);
     }
 
-    private void crowd(int waiters) throws Exception {
+    private void queueWaitersAndClose(int waiters) throws Exception {
         DLock door = bench.direct().lock("door");
         LockLease held = door.acquire();
-        LockClient crowded = bench.direct();
-        DLock theirs = crowded.lock("door");
+        LockClient waitingClient = bench.direct();
+        DLock contended = waitingClient.lock("door");
         int threads = CurrentTestClass.threadsStarted();
-        List<CompletableFuture<LockLease>> crowd = new ArrayList<>(waiters);
+        List<CompletableFuture<LockLease>> pending = new ArrayList<>(waiters);
         for (int i = 0; i < waiters; i++) {
-            crowd.add(theirs.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture());
+            pending.add(contended.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture());
         }
         until("all stand in the queue", () -> node.tree().queue(DOOR).size() == waiters + 1);
         assertThat(CurrentTestClass.threadsStarted() - threads)
@@ -65,34 +65,34 @@ class ManyWaitersTest {
                 .isLessThan(20);
 
         held.close();
-        long first = get(crowd.get(0)).token().zxid();
+        long first = get(pending.get(0)).token().zxid();
         assertThat(first).isGreaterThan(held.token().zxid());
-        assertThat(crowd.get(1)).isNotDone();
+        assertThat(pending.get(1)).isNotDone();
 
-        crowded.close(); // one transaction takes all of them away
+        waitingClient.close(); // one transaction removes all waiters
         LockLease next = door.acquire();
         assertThat(next.token().zxid()).isGreaterThan(first);
         assertThat(node.tree().queue(DOOR).size()).isEqualTo(1);
     }
 
     @Test
-    void connections_that_are_lost_meanwhile_neither_double_a_place_nor_change_the_order() throws Exception {
+    void reconnects_neither_duplicate_nor_reorder_queued_waiters() throws Exception {
         LockLease held = bench.direct().lock("door").acquire();
-        DLock theirs = bench.behindProxy().lock("door");
-        List<String> asked = new ArrayList<>();
+        DLock contended = bench.behindProxy().lock("door");
+        List<String> requested = new ArrayList<>();
         for (int round = 1; round <= ROUNDS; round++) {
             for (int i = 0; i < WAITERS_A_ROUND; i++) {
-                String name = String.valueOf(asked.size());
-                asked.add(name);
-                var unused = theirs.acquireAsync(AcquireOptions.waitForever().withOwnerInfo(name));
+                String name = String.valueOf(requested.size());
+                requested.add(name);
+                var unused = contended.acquireAsync(AcquireOptions.waitForever().withOwnerInfo(name));
             }
-            int some = asked.size() - WAITERS_A_ROUND / 2;
+            int some = requested.size() - WAITERS_A_ROUND / 2;
             until("some stand in the queue", () -> node.tree().queue(DOOR).size() > some);
             bench.proxy.cut();
         }
-        until("all stand in the queue", () -> node.tree().queue(DOOR).size() > asked.size());
+        until("all stand in the queue", () -> node.tree().queue(DOOR).size() > requested.size());
         assertThat(node.tree().queue(DOOR).names().stream().skip(1).map(this::owner))
-                .containsExactlyElementsOf(asked);
+                .containsExactlyElementsOf(requested);
         assertThat(held.isValid()).isTrue();
     }
 
@@ -105,9 +105,9 @@ class ManyWaitersTest {
     @Test
     @Tag("trap-32")
     @EnabledForJreRange(min = JRE.JAVA_21)
-    void virtual_threads_take_locks_like_others() throws Exception {
+    void lock_is_mutually_exclusive_among_virtual_threads() throws Exception {
         DLock door = bench.direct().lock("door");
-        int[] inside = new int[2]; // how many, and how many there were in all
+        int[] inside = new int[2]; // the current and the total number of holders
         ExecutorService threads = (ExecutorService)
                 Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
         List<Future<?>> all = new ArrayList<>();

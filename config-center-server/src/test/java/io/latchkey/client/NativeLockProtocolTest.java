@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What locks cost on servers that take the places themselves, and what becomes of them on servers that don't. */
+/** The cost of locks with the native lock protocol, and the fallback on servers that do not support it. */
 class NativeLockProtocolTest {
 
     private BenchNode node;
@@ -39,19 +39,22 @@ class NativeLockProtocolTest {
         return client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
     }
 
-    /** A watch is counted when the server has answered, which nobody waits for. */
-    private static void assertUses(LockClient client, int watches, int places) throws Exception {
+    /**
+     * Makes a round trip first, because a watch is counted only when its response arrives, which the client does not
+     * wait for.
+     */
+    private static void assertUses(LockClient client, int watches, int subscribedEntries) throws Exception {
         get(client.lock("elsewhere").inspectAsync());
         assertThat(client.core.session().watchCount()).as("watches").isEqualTo(watches);
-        assertThat(client.core.session().subscribedEntryCount()).as("places").isEqualTo(places);
+        assertThat(client.core.session().subscribedEntryCount()).as("places").isEqualTo(subscribedEntries);
     }
 
-    // ---- what it costs
+    // ---- Cost
 
     @Test
-    void taking_and_giving_back_cost_one_request_and_one_transaction_each() throws Exception {
+    void acquire_and_release_cost_one_request_and_one_transaction_each() throws Exception {
         LockClient client = bench.behindProxy();
-        for (int i = 0; i < 3; i++) { // the first one makes the lock's nodes too
+        for (int i = 0; i < 3; i++) { // the first iteration also creates the lock's parent znodes
             int requests = bench.proxy.requests();
             long zxid = node.zxid();
             LockLease lease = client.lock("orders/42/door").acquire();
@@ -102,7 +105,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-38")
-    void several_locks_cost_one_request_and_one_transaction_and_none_if_one_is_held() throws Exception {
+    void multi_lock_costs_one_transaction_and_a_failed_try_costs_none() throws Exception {
         LockClient client = bench.behindProxy();
         int requests = bench.proxy.requests();
         long zxid = node.zxid();
@@ -122,7 +125,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-28")
-    void a_batch_of_readers_is_granted_by_one_transaction_and_asks_for_nothing() throws Exception {
+    void queued_readers_are_granted_by_one_transaction_without_requests() throws Exception {
         LockLease writer = bench.direct().readWriteLock("door").writeLock().acquire();
         LockClient client = bench.behindProxy();
         List<CompletableFuture<LockLease>> readers = new ArrayList<>();
@@ -145,7 +148,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-33")
-    void permits_cost_one_transaction_to_take_one_to_give_back_and_none_when_there_are_none() throws Exception {
+    void permit_acquire_and_release_cost_one_transaction_and_a_failed_try_none() throws Exception {
         DSemaphore pool = bench.behindProxy().semaphore("pool", 2);
         get(pool.acquire().releaseAsync());
         long zxid = node.zxid();
@@ -153,7 +156,7 @@ class NativeLockProtocolTest {
         assertThat(first.token().zxid()).isEqualTo(zxid + 1);
         LockLease second = pool.tryAcquire().orElseThrow();
         assertThat(second.token().zxid()).isEqualTo(zxid + 2);
-        get(second.verify()); // behind the watches on what is held
+        get(second.verify()); // ordered after the watches on the held permits
         int requests = bench.proxy.requests();
         assertThat(pool.tryAcquire()).isEmpty();
         assertThat(bench.proxy.requests() - requests).isEqualTo(1);
@@ -165,7 +168,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-07")
-    void permits_whose_answer_is_lost_on_the_way_to_an_older_server_are_found_there() throws Exception {
+    void permits_with_a_lost_response_are_recovered_on_an_older_server() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension(); // for the next connection
         bench.proxy.dropNextReplyTo(FaultProxy.TAKE_PERMITS);
@@ -183,11 +186,11 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void a_reconnect_costs_no_transaction_but_its_own() throws Exception {
+    void reconnect_costs_one_transaction_regardless_of_queued_entries() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease holder = client.lock("door").acquire();
         List<CompletableFuture<LockLease>> waiting = List.of(queueUp(client), queueUp(client), queueUp(client));
-        // whoever has no answer yet asks again by a transaction
+        // A request without a response would be retried, which costs a transaction.
         until("four places are known", () -> client.core.session().subscribedEntryCount() == 4);
         long zxid = node.zxid();
         bench.proxy.cut();
@@ -200,10 +203,10 @@ class NativeLockProtocolTest {
         assertUses(client, 0, 1);
     }
 
-    // ---- giving up
+    // ---- Lost responses and cancellation
 
     @Test
-    void a_try_whose_answer_is_lost_holds_what_it_got() throws Exception {
+    void try_acquire_with_a_lost_response_still_holds_the_lock() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.dropNextReplyTo(FaultProxy.ACQUIRE);
         LockLease lease = client.lock("door").tryAcquire().orElseThrow();
@@ -214,7 +217,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-01")
-    void however_many_answers_are_lost_everything_is_had_once_and_nothing_is_left() throws Exception {
+    void repeatedly_lost_responses_create_no_duplicate_or_orphaned_entries() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.dropNextRepliesTo(FaultProxy.ACQUIRE, 20);
         MultiLease both = client.all("door", "gate").acquire();
@@ -232,24 +235,24 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-01")
-    void what_was_had_by_a_request_that_is_refused_when_it_is_repeated_goes_again() throws Exception {
+    void entry_is_removed_if_the_retry_after_a_lost_response_is_rejected() throws Exception {
         LockClient client = bench.behindProxy();
-        for (WaitTarget goal : WaitTarget.values()) {
-            int request = goal == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE;
+        for (WaitTarget target : WaitTarget.values()) {
+            int request = target == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE;
             bench.proxy.dropNextReplyTo(request);
             bench.proxy.refuse();
-            var waiting = goal.ask(client, "busy", AcquireOptions.waitForever());
+            var waiting = target.ask(client, "busy", AcquireOptions.waitForever());
             until("its answer is lost", bench.proxy::dropped);
-            assertThat(goal.entries(bench, "busy")).isPositive();
+            assertThat(target.entries(bench, "busy")).isPositive();
             bench.proxy.refuseNext(request, FaultProxy.THROTTLED);
             bench.proxy.heal();
             assertThatThrownBy(() -> get(waiting)).hasMessageContaining("THROTTLED");
-            until("nothing of it is left", () -> goal.entries(bench, "busy") == 0);
+            until("nothing of it is left", () -> target.entries(bench, "busy") == 0);
         }
     }
 
     @Test
-    void a_waiter_that_is_cancelled_leaves_and_hears_no_more() throws Exception {
+    void cancelled_waiter_leaves_the_queue_and_unsubscribes() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.direct();
         CompletableFuture<LockLease> leaving = queueUp(client);
@@ -264,14 +267,15 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void a_grant_that_comes_after_the_cancellation_is_given_back() throws Exception {
+    void grant_that_races_with_cancellation_is_released() throws Exception {
         LockClient other = bench.direct();
         LockClient client = bench.direct();
         for (int i = 0; i < 200; i++) {
             LockLease holder = other.lock("door").acquire();
             CompletableFuture<LockLease> waiting = queueUp(client);
             holder.close();
-            if (i % 2 == 1 || !waiting.cancel(false)) { // else it had come already, and is ours to give back
+            if (i % 2 == 1
+                    || !waiting.cancel(false)) { // the grant has won the race, so the caller must release the lock
                 var unused = waiting.thenAccept(LockLease::close);
             }
         }
@@ -284,39 +288,39 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void an_entry_that_is_taken_away_ends_the_hold_and_the_wait() throws Exception {
+    void entries_removed_while_disconnected_fail_the_holder_and_the_waiter() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting = queueUp(client);
-        // whoever has no answer yet would ask again, and get a new entry
+        // A request without a response would be retried and create a new entry.
         until("two places are known", () -> client.core.session().subscribedEntryCount() == 2);
         bench.proxy.refuse();
         bench.proxy.cut();
         for (String entry : bench.server.children("/locks/door")) {
-            bench.server.remove("/locks/door/" + entry); // told after the reconnect
+            bench.server.remove("/locks/door/" + entry); // reported after the reconnect
         }
         bench.proxy.heal();
         assertThat(get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
         assertThatThrownBy(() -> get(waiting)).hasMessageContaining("has been removed");
     }
 
-    // ---- servers that do not know it
+    // ---- Servers without the native protocol
 
     @Test
-    void a_leader_that_does_not_know_it_yet_is_asked_in_the_old_way() throws Exception {
+    void client_falls_back_to_the_stock_protocol_if_the_leader_rejects_acquire() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.refuseNext(FaultProxy.ACQUIRE);
         LockLease lease = client.lock("door").acquire();
         assertThat(bench.proxy.dropped()).isTrue();
         assertUses(client, 1, 0);
         LockLease other = client.lock("other").acquire();
-        assertUses(client, 2, 0); // and is left alone for a while
+        assertUses(client, 2, 0); // the client stays with the stock protocol for a while
         assertThat(get(lease.releaseAsync())).isTrue();
         assertThat(get(other.releaseAsync())).isTrue();
     }
 
     @Test
-    void holds_and_waits_go_on_in_the_old_way_on_a_server_that_does_not_know_it() throws Exception {
+    void holders_and_waiters_fall_back_to_watches_on_an_older_server() throws Exception {
         LockLease first = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         LockLease held = client.lock("held").acquire();
@@ -338,7 +342,7 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void an_answer_that_is_lost_on_the_way_to_such_a_server_is_found_there() throws Exception {
+    void lock_with_a_lost_response_is_recovered_on_an_older_server() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension(); // for the next connection
         bench.proxy.dropNextReplyTo(FaultProxy.ACQUIRE);
@@ -350,7 +354,7 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void a_request_that_waited_for_a_connection_goes_the_old_way_there_too() throws Exception {
+    void request_queued_while_disconnected_uses_the_stock_protocol_on_an_older_server() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension();
         bench.proxy.refuse();
@@ -363,7 +367,7 @@ class NativeLockProtocolTest {
             client.core.session().addListener((state, session) -> states.add(state));
             listening.complete(true);
         });
-        get(listening); // else it might hear of the connection before
+        get(listening); // otherwise the listener might miss the reconnect
         bench.proxy.heal();
         assertThat(get(get(waiting).releaseAsync())).isTrue();
         assertThat(client.core.session().maySupportExtension()).isFalse();

@@ -5,7 +5,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** Permits, as on Apache ZooKeeper: on this server, in both ways. */
+/** Runs the lock client's semaphore tests against a Latchkey server, with both protocols. */
 class SemaphoresOnLatchkeyTest {
     private static ClientTestBed extended() {
         return new ClientTestBed(new BenchNode(), false);

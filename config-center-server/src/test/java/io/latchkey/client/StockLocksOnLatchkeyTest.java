@@ -5,7 +5,7 @@ import io.latchkey.server.zk.BenchNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** The same for clients that speak ZooKeeper's protocol only. */
+/** Runs the lock client's mutex tests against a Latchkey server, with only the stock ZooKeeper protocol. */
 class StockLocksOnLatchkeyTest {
     private static ClientTestBed stock() {
         return new ClientTestBed(new BenchNode(), true);

@@ -25,29 +25,29 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clocks that people set, and that steps of the network's time set, move nothing that a lock depends on. */
+/** Wall clock steps, whether manual or from NTP, do not affect locks. */
 class WallClockTest {
     private static final long HOUR_MS = 3_600_000;
-    /** Of a session that ends by itself. */
+    /** The timeout of a session that is meant to expire. */
     private static final Duration SHORT = Duration.ofSeconds(4);
-    /** Much less than the clock is set by, and much more than any machine needs. */
+    /** Much less than the clock step, and much more than a slow machine needs. */
     private static final long MINUTES_MS = 1_200_000;
 
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
-    /** Who reads the clock, and what for. */
+    /** The methods that read the wall clock, and why. */
     private static final Map<String, String> READERS = Map.of(
             "io.latchkey.zab.runtime.engine.EngineEnvironment.of", "the leader's, for the times in znodes' Stats",
             "io.latchkey.server.common.WallClock.nowMs",
                     "told beside those times, so that ages can be reckoned; and ends tokens and certificates",
             "io.latchkey.server.zk.ConnectionStats.opened", "since when a connection is open, as cons tells it");
 
-    private final AtomicLong setBy = new AtomicLong();
+    private final AtomicLong clockOffsetMs = new AtomicLong();
     private ClientTestBed bench;
 
     @BeforeEach
     void start() {
-        bench = new ClientTestBed(new BenchNode(() -> System.currentTimeMillis() + setBy.get()), false);
+        bench = new ClientTestBed(new BenchNode(() -> System.currentTimeMillis() + clockOffsetMs.get()), false);
     }
 
     @AfterEach
@@ -57,7 +57,7 @@ class WallClockTest {
 
     @Test
     @Tag("trap-22")
-    void nobody_ends_or_is_put_out_early_or_late() throws Exception {
+    void wall_clock_steps_do_not_affect_sessions_timeouts_or_max_hold() throws Exception {
         for (long step : new long[] {HOUR_MS, -HOUR_MS}) {
             LockLease holder = bench.behindProxy().lock("door").acquire();
             CompletableFuture<LockLease> waiting =
@@ -66,24 +66,24 @@ class WallClockTest {
                     .lock("door")
                     .acquireAsync(AcquireOptions.within(Duration.ofSeconds(2)))
                     .toCompletableFuture();
-            CompletableFuture<Long> gaveUp = new CompletableFuture<>();
-            long begun = System.nanoTime();
-            var unused = inTime.whenComplete((lease, failure) -> gaveUp.complete(millisSince(begun)));
+            CompletableFuture<Long> timedOut = new CompletableFuture<>();
+            long startNanos = System.nanoTime();
+            var unused = inTime.whenComplete((lease, failure) -> timedOut.complete(millisSince(startNanos)));
             LockLease limited = bench.direct()
                     .lock("gate")
                     .tryAcquire(FOREVER.withMaxHold(Duration.ofSeconds(1)))
                     .orElseThrow();
             CompletableFuture<Long> limitedLost = new CompletableFuture<>();
-            limited.onLost(reason -> limitedLost.complete(millisSince(begun)), Runnable::run);
+            limited.onLost(reason -> limitedLost.complete(millisSince(startNanos)), Runnable::run);
             until("three in the queue", () -> bench.queued("door") == 3);
 
-            step(step, () -> limitedLost.isDone() && gaveUp.isDone());
+            step(step, () -> limitedLost.isDone() && timedOut.isDone());
             assertThat(holder.isValid()).isTrue();
             get(holder.verify());
             assertThat(waiting).isNotDone();
             assertThat(bench.queued("door")).isEqualTo(2);
             assertThat(get(limitedLost)).isBetween(1_000L, MINUTES_MS);
-            assertThat(get(gaveUp)).isBetween(2_000L, MINUTES_MS);
+            assertThat(get(timedOut)).isBetween(2_000L, MINUTES_MS);
             get(holder.releaseAsync());
             get(get(waiting).releaseAsync());
         }
@@ -91,19 +91,19 @@ class WallClockTest {
 
     @Test
     @Tag("trap-22")
-    void who_is_dead_is_succeeded_in_time() throws Exception {
+    void partitioned_holder_expires_on_time_despite_wall_clock_steps() throws Exception {
         for (long step : new long[] {HOUR_MS, -HOUR_MS}) {
-            LockLease dead = bench.behindProxy(SHORT).lock("door").acquire();
-            CompletableFuture<Boolean> validAtHandOver = new CompletableFuture<>();
+            LockLease partitioned = bench.behindProxy(SHORT).lock("door").acquire();
+            CompletableFuture<Boolean> validAtHandoff = new CompletableFuture<>();
             CompletableFuture<LockLease> next =
                     bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
-            var unused = next.thenAccept(granted -> validAtHandOver.complete(dead.isValid()));
+            var unused = next.thenAccept(granted -> validAtHandoff.complete(partitioned.isValid()));
             until("two in the queue", () -> bench.queued("door") == 2);
             bench.proxy.blackhole();
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             step(step, next::isDone);
-            assertThat(millisSince(begun)).isLessThan(MINUTES_MS);
-            assertThat(get(validAtHandOver)).as("too early").isFalse();
+            assertThat(millisSince(startNanos)).isLessThan(MINUTES_MS);
+            assertThat(get(validAtHandoff)).as("too early").isFalse();
             bench.proxy.heal();
             get(get(next).releaseAsync());
         }
@@ -113,22 +113,22 @@ class WallClockTest {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
-    /** Sets the clock, and lets transactions with that time come, until something has happened. */
-    private void step(long step, BooleanSupplier happened) throws Exception {
-        setBy.addAndGet(step);
+    /** Steps the clock, and commits transactions with the new time until the condition is true. */
+    private void step(long step, BooleanSupplier condition) throws Exception {
+        clockOffsetMs.addAndGet(step);
         DLock busy = bench.direct().lock("busy");
         do {
             busy.acquire().close();
             LockSupport.parkNanos(50_000_000);
-        } while (!happened.getAsBoolean());
+        } while (!condition.getAsBoolean());
     }
 
     @Test
     @Tag("trap-22")
-    void nobody_reads_the_clock_of_the_wall_but_to_show_it() {
+    void only_allowlisted_methods_read_the_wall_clock() {
         Set<String> found = new TreeSet<>();
         ArchConfiguration.withThreadLocalScope(configuration -> {
-            configuration.setResolveMissingDependenciesFromClassPath(false); // their names are enough
+            configuration.setResolveMissingDependenciesFromClassPath(false); // class names are sufficient
             JavaClasses classes = new ClassFileImporter()
                     .withImportOption(at -> !at.contains("test-classes") && !at.contains("-tests.jar"))
                     .importPackages("io.latchkey.zab", "io.latchkey.server", "io.latchkey.client");

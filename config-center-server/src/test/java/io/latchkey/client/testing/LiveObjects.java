@@ -11,10 +11,10 @@ import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/** What is alive in this process after a full collection of garbage, by class; counted by the virtual machine. */
+/** The JVM's class histogram: the objects that are live after a full garbage collection. */
 public final class LiveObjects {
-    private static final int MOST = 8;
-    /** Number, instances, bytes, name, and maybe the module. */
+    private static final int TOP_CLASSES = 8;
+    /** Rank, instances, bytes and class name, optionally followed by the module. */
     private static final int COLUMNS_MIN = 4;
 
     private final Map<String, Long> objects = new HashMap<>();
@@ -22,9 +22,7 @@ public final class LiveObjects {
 
     private LiveObjects() {}
 
-    /**
-     * Counts what is there now, and writes it down: a count in memory would itself be among what the next one finds.
-     */
+    /** Writes the current histogram to a file, because a histogram in memory would be counted by the next one. */
     public static void count(Path file) throws JMException, IOException {
         String text = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(
@@ -35,7 +33,7 @@ public final class LiveObjects {
         Files.writeString(file, text);
     }
 
-    /** What {@link #count} has written. */
+    /** Reads a histogram that {@link #count} has written. */
     public static LiveObjects read(Path file) throws IOException {
         LiveObjects counted = new LiveObjects();
         Files.readString(file).lines().map(line -> line.strip().split("\\s+")).forEach(counted::add);
@@ -49,21 +47,21 @@ public final class LiveObjects {
         }
     }
 
-    /** Of all classes together. */
+    /** Returns the total size of all objects. */
     public long bytes() {
         return bytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** How many there are of one class. */
+    /** Returns the number of instances of a class. */
     public long of(String className) {
         return objects.getOrDefault(className, 0L);
     }
 
-    /** The classes below {@code prefix} of which there are more than then, by more than {@code tolerated}. */
-    public Map<String, Long> moreThan(LiveObjects then, String prefix, long tolerated) {
+    /** Returns the classes under {@code prefix} whose instance count has grown by more than {@code tolerated}. */
+    public Map<String, Long> moreThan(LiveObjects baseline, String prefix, long tolerated) {
         Map<String, Long> more = new HashMap<>();
         for (String name : objects.keySet()) {
-            long difference = of(name) - then.of(name);
+            long difference = of(name) - baseline.of(name);
             if (name.startsWith(prefix) && difference > tolerated) {
                 more.put(name, difference);
             }
@@ -71,18 +69,18 @@ public final class LiveObjects {
         return more;
     }
 
-    /** The classes that have grown most, in words. */
-    public String most(LiveObjects then) {
+    /** Describes the classes that have grown most. */
+    public String most(LiveObjects baseline) {
         List<String> names = new ArrayList<>(objects.keySet());
-        names.sort((a, b) -> Long.compare(growth(then, b), growth(then, a)));
+        names.sort((a, b) -> Long.compare(growth(baseline, b), growth(baseline, a)));
         StringBuilder text = new StringBuilder();
-        for (String name : names.subList(0, Math.min(MOST, names.size()))) {
-            text.append(name).append(" +").append(growth(then, name)).append("; ");
+        for (String name : names.subList(0, Math.min(TOP_CLASSES, names.size()))) {
+            text.append(name).append(" +").append(growth(baseline, name)).append("; ");
         }
         return text.toString();
     }
 
-    private long growth(LiveObjects then, String name) {
-        return bytes.getOrDefault(name, 0L) - then.bytes.getOrDefault(name, 0L);
+    private long growth(LiveObjects baseline, String name) {
+        return bytes.getOrDefault(name, 0L) - baseline.bytes.getOrDefault(name, 0L);
     }
 }
