@@ -25,16 +25,16 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * All that was committed: random changes to a few keys of the namespace {@code app}, one or several at once. A backup
- * may take the place of the last ones.
+ * The committed transactions: random changes to one or more keys of the namespace {@code app}. A restore can discard
+ * the latest ones.
  */
 final class ChangeLog {
     static final String NAMESPACE = "app";
 
     private static final List<String> KEYS = List.of("a", "b", "d/e", "d/f", "d/g/h");
-    /** Few deletions are remembered, so that some followers need everything again. */
+    /** Retains few deletions, so that some subscribers need a new snapshot. */
     private static final HistoryLimits LIMITS = new HistoryLimits(4, 500, 2);
-    /** Some of these are more than is kept for a follower that catches up. */
+    /** A few values of this size exceed the buffer of a subscriber that is catching up. */
     private static final int LONG_BYTES = 400_000;
 
     private static final int LONG_ONE_IN = 60;
@@ -51,7 +51,7 @@ final class ChangeLog {
         }
     }
 
-    /** The tree after so many transactions. */
+    /** Returns the tree after this many transactions. */
     DataTree tree(int position) {
         return committed.get(position - 1).tree();
     }
@@ -64,7 +64,7 @@ final class ChangeLog {
         return committed.size();
     }
 
-    /** The tree after the transaction with that zxid. */
+    /** Returns the tree after the transaction with this zxid. */
     DataTree at(long zxid) {
         return committed.stream()
                 .filter(one -> one.zxid() == zxid)
@@ -73,15 +73,18 @@ final class ChangeLog {
                 .tree();
     }
 
-    /** The servers stop, get the tree as it was at any time, and start again. */
-    void restore(Random random, boolean inSilence) {
+    /** Restores the cluster from a backup of a random earlier tree. */
+    void restore(Random random, boolean withoutMarker) {
         int saved = 1 + random.nextInt(size());
-        long epoch = Zxid.epoch(tree(saved).zxid()) + (inSilence ? 1 : RestoreMarker.EPOCHS_AHEAD);
+        long epoch = Zxid.epoch(tree(saved).zxid()) + (withoutMarker ? 1 : RestoreMarker.EPOCHS_AHEAD);
         DataTree restored = new RestoredTreeFactory(List.of()).of(tree(saved), Zxid.of(epoch, 1), List.of());
         Request.SetData first = (Request.SetData) Objects.requireNonNull(RestoreMarker.firstRequest(restored));
         committed.subList(saved, size()).clear();
         long next = RestoreMarker.epoch(epoch, ++restores * RESTORE_MS) + 1;
-        commit(restored, Zxid.of(next, 1), inSilence ? new Request.Delete(first.path(), Request.ANY_VERSION) : first);
+        commit(
+                restored,
+                Zxid.of(next, 1),
+                withoutMarker ? new Request.Delete(first.path(), Request.ANY_VERSION) : first);
     }
 
     private void commit(Request request) {
@@ -106,10 +109,10 @@ final class ChangeLog {
         List<Request> changes = new ArrayList<>();
         for (String key : keys.subList(0, 1 + random.nextInt(3))) {
             String path = new ConfigKey(NAMESPACE, key).path();
-            boolean there = tree(size()).node(path) != null;
-            if (there && random.nextInt(4) == 0) {
+            boolean exists = tree(size()).node(path) != null;
+            if (exists && random.nextInt(4) == 0) {
                 changes.add(new Request.Delete(path, -1));
-            } else if (there) {
+            } else if (exists) {
                 changes.add(new Request.SetData(path, value(random), -1));
             } else {
                 changes.add(new Request.Create(path, value(random), Acl.OPEN, CreateMode.PERSISTENT));
@@ -128,12 +131,12 @@ final class ChangeLog {
         return padded;
     }
 
-    /** A value without what makes it long. */
+    /** Returns a value without its padding. */
     static String text(byte[] value) {
         return new String(value, 0, Math.min(value.length, 10), StandardCharsets.US_ASCII).trim();
     }
 
-    /** The values of all keys whose names begin so. */
+    /** Returns the values of all keys with this prefix. */
     static Map<String, String> values(DataTree tree, String prefix) {
         Map<String, String> values = new TreeMap<>();
         for (String key : KEYS) {

@@ -15,13 +15,13 @@ class DeliveryReportTest {
     private static final long CHANGED_MS = 5_000;
 
     /**
-     * Only the folder db was changed; its key url has version 3, and client 7 has another value of it by gray release
-     * 2.
+     * Only keys under {@code db} have changed. {@code db/url} is at version 3, and gray release 2 gives client 7
+     * another value for it.
      */
-    private static final ExpectedValues WANTED = new ExpectedValues() {
+    private static final ExpectedValues EXPECTED = new ExpectedValues() {
         @Override
-        public LastChange lastFor(ConfigSubscriber who) {
-            return who.prefix().equals("db") || who.prefix().isEmpty()
+        public LastChange lastFor(ConfigSubscriber subscriber) {
+            return subscriber.prefix().equals("db") || subscriber.prefix().isEmpty()
                     ? new LastChange(CHANGED, CHANGED_MS)
                     : LastChange.NONE;
         }
@@ -35,37 +35,37 @@ class DeliveryReportTest {
         }
 
         @Override
-        public Map<String, Integer> gray(ConfigSubscriber who) {
-            return who.client() == 7 ? Map.of("db/url", 2) : Map.of();
+        public Map<String, Integer> gray(ConfigSubscriber subscriber) {
+            return subscriber.client() == 7 ? Map.of("db/url", 2) : Map.of();
         }
 
-        /** Gray releases were changed after what client 8 has. */
+        /** The gray releases have changed after the zxid that client 8 acknowledged. */
         @Override
-        public long grayZxid(SubscriberEntry known) {
-            return known.who().client() == 8 ? CHANGED + 10 : 0;
+        public long grayZxid(SubscriberEntry entry) {
+            return entry.who().client() == 8 ? CHANGED + 10 : 0;
         }
     };
 
     private static SubscriberEntry client(
-            int id, String prefix, SubscriberPresence presence, long zxid, RejectedValue... refused) {
+            int id, String prefix, SubscriberPresence presence, long zxid, RejectedValue... rejected) {
         return new SubscriberEntry(
-                who(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(refused)), 0);
+                subscriber(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(rejected)), 0);
     }
 
-    private static ConfigSubscriber who(int id, String prefix, String instance) {
+    private static ConfigSubscriber subscriber(int id, String prefix, String instance) {
         return new ConfigSubscriber(id, 0, "shop", prefix, "app", instance, "10.0.0.1", Map.of());
     }
 
-    private static DeliveryReport.ClientStatus only(SubscriberEntry known) {
-        return DeliveryReport.of(List.of(known), WANTED).clients().get(0);
+    private static DeliveryReport.ClientStatus only(SubscriberEntry entry) {
+        return DeliveryReport.of(List.of(entry), EXPECTED).clients().get(0);
     }
 
-    private static DeliveryState of(SubscriberEntry known) {
-        return only(known).state();
+    private static DeliveryState of(SubscriberEntry entry) {
+        return only(entry).state();
     }
 
     @Test
-    void who_lacks_no_change_of_his_keys_is_up_to_date() {
+    void state_depends_on_presence_and_on_changes_under_the_subscribed_prefix() {
         assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED))).isEqualTo(DeliveryState.APPLIED);
         assertThat(of(client(2, "db", SubscriberPresence.CONNECTED, CHANGED - 1)))
                 .isEqualTo(DeliveryState.PENDING);
@@ -74,7 +74,7 @@ class DeliveryReportTest {
     }
 
     @Test
-    void a_refusal_counts_until_the_key_has_another_version() {
+    void rejection_applies_only_to_the_current_version_of_the_key() {
         assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "no URL"))))
                 .isEqualTo(DeliveryState.REFUSED);
         assertThat(of(client(2, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 2, "no URL"))))
@@ -86,19 +86,19 @@ class DeliveryReportTest {
     }
 
     @Test
-    void who_needs_a_key_that_is_gone_refuses_its_deletion() {
-        SubscriberEntry known = client(
+    void rejected_deletion_is_reported_as_refused_at_the_current_version() {
+        SubscriberEntry entry = client(
                 1,
                 "db",
                 SubscriberPresence.CONNECTED,
                 CHANGED,
                 new RejectedValue("db/url", RejectedValue.GONE, "is missing"));
-        assertThat(of(known)).isEqualTo(DeliveryState.REFUSED);
-        assertThat(only(known).refused()).containsExactly(new RejectedValue("db/url", 3, "is missing"));
+        assertThat(of(entry)).isEqualTo(DeliveryState.REFUSED);
+        assertThat(only(entry).refused()).containsExactly(new RejectedValue("db/url", 3, "is missing"));
     }
 
     @Test
-    void the_worst_of_several_reasons_tells_the_state() {
+    void most_severe_rejection_reason_determines_the_state() {
         RejectedValue overridden = new RejectedValue("db/url", 3, "overridden by the command line");
         RejectedValue restart = new RejectedValue("db/pool", 1, "needs a restart: Pool is a record");
         assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, overridden)))
@@ -122,10 +122,10 @@ class DeliveryReportTest {
     @Test
     void an_unconfirmed_note_applies_to_its_version_and_ranks_below_every_failure() {
         RejectedValue note = note(DeliveryRemark.UNCONFIRMED, 3);
-        SubscriberEntry known = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note);
-        assertThat(of(known)).isEqualTo(DeliveryState.UNCONFIRMED);
-        assertThat(only(known).unconfirmed()).containsExactly(new RejectedValue("db/url", 3, "bean 'pool'"));
-        assertThat(only(known).refused()).isEmpty();
+        SubscriberEntry entry = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note);
+        assertThat(of(entry)).isEqualTo(DeliveryState.UNCONFIRMED);
+        assertThat(only(entry).unconfirmed()).containsExactly(new RejectedValue("db/url", 3, "bean 'pool'"));
+        assertThat(only(entry).refused()).isEmpty();
         assertThat(of(client(
                         1,
                         "db",
@@ -149,9 +149,9 @@ class DeliveryReportTest {
 
     @Test
     void an_unread_note_leaves_the_change_applied() {
-        SubscriberEntry known = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
-        assertThat(of(known)).isEqualTo(DeliveryState.APPLIED);
-        assertThat(only(known).unread()).hasSize(1);
+        SubscriberEntry entry = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
+        assertThat(of(entry)).isEqualTo(DeliveryState.APPLIED);
+        assertThat(only(entry).unread()).hasSize(1);
     }
 
     @Test
@@ -163,10 +163,10 @@ class DeliveryReportTest {
     }
 
     @Test
-    void who_has_a_gray_value_does_not_have_the_published_one() {
-        SubscriberEntry known = client(7, "db", SubscriberPresence.CONNECTED, CHANGED);
-        assertThat(of(known)).isEqualTo(DeliveryState.GRAY);
-        assertThat(only(known).gray()).containsEntry("db/url", 2);
+    void gray_subscriber_is_reported_as_gray_unless_it_rejects_that_value() {
+        SubscriberEntry entry = client(7, "db", SubscriberPresence.CONNECTED, CHANGED);
+        assertThat(of(entry)).isEqualTo(DeliveryState.GRAY);
+        assertThat(only(entry).gray()).containsEntry("db/url", 2);
         assertThat(of(client(
                         7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
                 .as("it can't use the gray value")
@@ -178,7 +178,7 @@ class DeliveryReportTest {
     }
 
     @Test
-    void who_may_have_a_gray_value_that_is_over_is_pending() {
+    void subscriber_is_pending_until_it_acknowledges_the_gray_release_change() {
         assertThat(of(client(8, "db", SubscriberPresence.CONNECTED, CHANGED + 9)))
                 .isEqualTo(DeliveryState.PENDING);
         assertThat(of(client(8, "db", SubscriberPresence.CONNECTED, CHANGED + 10)))
@@ -186,12 +186,12 @@ class DeliveryReportTest {
     }
 
     @Test
-    void they_are_sorted_by_name_and_counted() {
+    void clients_are_sorted_by_instance_name_and_counted_by_state() {
         DeliveryReport report = DeliveryReport.of(
                 List.of(
                         client(2, "db", SubscriberPresence.CONNECTED, 1),
                         client(1, "db", SubscriberPresence.CONNECTED, CHANGED)),
-                WANTED);
+                EXPECTED);
         assertThat(report.clients())
                 .extracting(each -> each.known().who().instance())
                 .containsExactly("i1", "i2");
@@ -199,36 +199,36 @@ class DeliveryReportTest {
     }
 
     @Test
-    void since_tells_when_it_got_the_value() {
+    void since_is_the_change_time_unless_the_subscriber_was_paused() {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
-        ConfigSubscriber who = who(1, "db", "a");
-        table.joined(who, 1);
-        table.acknowledge(who, 50, 10, List.of());
+        ConfigSubscriber subscriber = subscriber(1, "db", "a");
+        table.joined(subscriber, 1);
+        table.acknowledge(subscriber, 50, 10, List.of());
         now.set(CHANGED_MS + 30);
-        table.acknowledge(who, CHANGED, 10, List.of());
+        table.acknowledge(subscriber, CHANGED, 10, List.of());
         assertThat(only(table.of(DataTree.empty(), "shop").get(0)).sinceMs())
                 .as("at once")
                 .isEqualTo(CHANGED_MS);
         now.set(90_000);
-        table.acknowledge(who, CHANGED + 1, 10, List.of(), true);
+        table.acknowledge(subscriber, CHANGED + 1, 10, List.of(), true);
         assertThat(only(table.of(DataTree.empty(), "shop").get(0)).sinceMs())
                 .as("it was frozen, and may have taken this change then too")
                 .isEqualTo(90_000);
     }
 
     @Test
-    void a_successor_ends_what_its_predecessor_has_left() {
+    void new_client_with_the_same_instance_name_replaces_the_lost_one() {
         AtomicLong now = new AtomicLong();
         DeliveryTable table = new DeliveryTable(now::incrementAndGet);
-        ConfigSubscriber killed = who(1, "db", "shop-1");
-        ConfigSubscriber other = who(2, "db", "shop-2");
+        ConfigSubscriber killed = subscriber(1, "db", "shop-1");
+        ConfigSubscriber other = subscriber(2, "db", "shop-2");
         table.joined(killed, 1);
         table.joined(other, 2);
         table.unregister(killed, false);
         table.unregister(other, false);
         assertThat(table.of(DataTree.empty(), "shop")).hasSize(2);
-        ConfigSubscriber successor = who(3, "db", "shop-1");
+        ConfigSubscriber successor = subscriber(3, "db", "shop-1");
         table.joined(successor, 3);
         table.unregister(successor, false);
         assertThat(table.of(DataTree.empty(), "shop"))
@@ -246,14 +246,14 @@ class DeliveryReportTest {
     }
 
     @Test
-    void who_has_left_is_not_shown_again_by_a_server_that_had_lost_him() {
+    void cleanly_closed_subscriber_does_not_reappear_from_a_peers_lost_entry() {
         AtomicLong now = new AtomicLong(1_000);
         DeliveryTable table = new DeliveryTable(now::get);
-        ConfigSubscriber who = who(1, "db", "a");
-        table.peerUpdate(2, who, new DeliveryAck(SubscriberPresence.LOST, now.get(), CHANGED, 0, List.of()));
+        ConfigSubscriber subscriber = subscriber(1, "db", "a");
+        table.peerUpdate(2, subscriber, new DeliveryAck(SubscriberPresence.LOST, now.get(), CHANGED, 0, List.of()));
         now.addAndGet(5);
-        table.joined(who, 1);
-        table.unregister(who, true);
+        table.joined(subscriber, 1);
+        table.unregister(subscriber, true);
         for (long passed = 0; passed <= DeliveryTable.LOST_MS; passed += 5_000) {
             now.addAndGet(5_000);
             table.evictExpired();
@@ -262,14 +262,14 @@ class DeliveryReportTest {
     }
 
     @Test
-    void who_is_told_other_values_has_nothing_until_he_says_so() {
+    void subscriber_marked_pending_stays_pending_until_it_acknowledges() {
         DeliveryTable table = new DeliveryTable(() -> 1_000);
-        ConfigSubscriber who = who(1, "db", "a");
-        table.joined(who, 1);
-        table.acknowledge(who, CHANGED, 10, List.of());
-        table.markPending(who);
+        ConfigSubscriber subscriber = subscriber(1, "db", "a");
+        table.joined(subscriber, 1);
+        table.acknowledge(subscriber, CHANGED, 10, List.of());
+        table.markPending(subscriber);
         assertThat(of(table.of(DataTree.empty(), "shop").get(0))).isEqualTo(DeliveryState.PENDING);
-        table.acknowledge(who, CHANGED + 7, 10, List.of());
+        table.acknowledge(subscriber, CHANGED + 7, 10, List.of());
         assertThat(of(table.of(DataTree.empty(), "shop").get(0))).isEqualTo(DeliveryState.APPLIED);
     }
 }

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Clients come, acknowledge, move and go at three servers whose links break at times, in thousands of orders. Once all
- * is said, each server knows of each client what it has acknowledged last.
+ * Clients connect, acknowledge, move and disconnect on three servers with unreliable links, in thousands of random
+ * schedules. Once gossip has settled, every server must have each client's latest acknowledgment.
  */
 class DeliveryScheduleTest {
     private static final int SERVERS = 3;
@@ -23,35 +23,39 @@ class DeliveryScheduleTest {
     private static final int STEPS = 60;
     private static final int SCHEDULES = 3_000;
 
-    /** What a server could do wrong. */
-    private enum Mistake {
+    /** Bugs that the test injects. */
+    private enum Mutation {
         NONE,
-        /** After a link was down, only what is new is told. */
-        GOES_ON_AFTER_A_LOSS,
-        /** A piece is lost on its way. */
-        LOSES_A_PIECE,
-        /** The end of a link is not noticed. */
-        KEEPS_WHO_IS_LOST
+        /** Sends only new changes after a link was down. */
+        NO_RESYNC_AFTER_LINK_LOSS,
+        /** Drops a gossip message. */
+        DROPS_A_MESSAGE,
+        /** Ignores the loss of a link. */
+        IGNORES_LINK_LOSS
     }
 
-    /** A client as it is, whatever servers know of it. @param server 0 if it is nowhere */
-    private record Truth(int server, ConfigSubscriber who, SubscriberPresence presence, long zxid) {}
+    /**
+     * A client's actual state, regardless of what the servers have recorded.
+     *
+     * @param server 0 if the client is disconnected
+     */
+    private record ClientState(int server, ConfigSubscriber who, SubscriberPresence presence, long zxid) {}
 
-    /** Three servers and what happens to them. */
-    private static final class Simulated {
+    /** Three servers and one random schedule. */
+    private static final class Simulation {
         private final Random random;
-        private final Mistake mistake;
+        private final Mutation mutation;
         private final Map<Integer, DeliveryTable> tables = new HashMap<>();
         private final Map<Integer, DeliveryGossip> exchanges = new HashMap<>();
         private final Map<List<Integer>, Long> links = new HashMap<>();
-        private final Map<Integer, Truth> clients = new TreeMap<>();
+        private final Map<Integer, ClientState> clients = new TreeMap<>();
         private long now = 1_000;
         private long zxid = 1;
-        private long made = 1;
+        private long connections = 1;
 
-        Simulated(long seed, Mistake mistake) {
+        Simulation(long seed, Mutation mutation) {
             this.random = new Random(seed);
-            this.mistake = mistake;
+            this.mutation = mutation;
             for (int server = 1; server <= SERVERS; server++) {
                 DeliveryTable table = new DeliveryTable(() -> now);
                 tables.put(server, table);
@@ -68,51 +72,54 @@ class DeliveryScheduleTest {
             int client = 1 + random.nextInt(CLIENTS);
             int server = 1 + random.nextInt(SERVERS);
             int other = 1 + (server + random.nextInt(SERVERS - 1)) % SERVERS;
-            Truth is = clients.get(client);
+            ClientState state = clients.get(client);
             switch (random.nextInt(7)) {
-                case 0, 1 -> come(client, server);
-                case 2 -> go(client, is, random.nextBoolean());
-                case 3, 4 -> acknowledge(client, is);
+                case 0, 1 -> connect(client, server);
+                case 2 -> disconnect(client, state, random.nextBoolean());
+                case 3, 4 -> acknowledge(client, state);
                 case 5 -> cut(server, other);
-                default -> tell(server, other);
+                default -> gossip(server, other);
             }
         }
 
-        /** A client that is elsewhere moves: its old server notices that later, or never before it is asked. */
-        private void come(int client, int server) {
-            Truth before = clients.get(client);
-            ConfigSubscriber who =
-                    new ConfigSubscriber(client, 1, "shop", "", "app", "i" + client, "10.0.0." + made++, Map.of());
-            tables.get(server).joined(who, made);
-            clients.put(client, new Truth(server, who, SubscriberPresence.CONNECTED, 0));
+        /** A client that is connected elsewhere moves. Its old server detects that only afterward. */
+        private void connect(int client, int server) {
+            ClientState before = clients.get(client);
+            ConfigSubscriber who = new ConfigSubscriber(
+                    client, 1, "shop", "", "app", "i" + client, "10.0.0." + connections++, Map.of());
+            tables.get(server).joined(who, connections);
+            clients.put(client, new ClientState(server, who, SubscriberPresence.CONNECTED, 0));
             if (before != null && before.server() != 0 && before.server() != server) {
                 now++;
                 tables.get(before.server()).unregister(before.who(), false);
             }
         }
 
-        private void go(int client, Truth is, boolean byItself) {
-            if (is != null && is.presence() == SubscriberPresence.CONNECTED) {
-                tables.get(is.server()).unregister(is.who(), byItself);
+        private void disconnect(int client, ClientState state, boolean clean) {
+            if (state != null && state.presence() == SubscriberPresence.CONNECTED) {
+                tables.get(state.server()).unregister(state.who(), clean);
                 clients.put(
                         client,
-                        new Truth(
-                                0, is.who(), byItself ? SubscriberPresence.LEFT : SubscriberPresence.LOST, is.zxid()));
+                        new ClientState(
+                                0,
+                                state.who(),
+                                clean ? SubscriberPresence.LEFT : SubscriberPresence.LOST,
+                                state.zxid()));
             }
         }
 
-        private void acknowledge(int client, Truth is) {
-            if (is != null && is.presence() == SubscriberPresence.CONNECTED) {
-                tables.get(is.server()).acknowledge(is.who(), ++zxid, 1, List.of());
-                clients.put(client, new Truth(is.server(), is.who(), is.presence(), zxid));
+        private void acknowledge(int client, ClientState state) {
+            if (state != null && state.presence() == SubscriberPresence.CONNECTED) {
+                tables.get(state.server()).acknowledge(state.who(), ++zxid, 1, List.of());
+                clients.put(client, new ClientState(state.server(), state.who(), state.presence(), zxid));
             }
         }
 
         private void cut(int a, int b) {
-            if (mistake != Mistake.KEEPS_WHO_IS_LOST) {
+            if (mutation != Mutation.IGNORES_LINK_LOSS) {
                 exchanges.get(b).onPeerLost(a);
             }
-            if (mistake != Mistake.KEEPS_WHO_IS_LOST && mistake != Mistake.GOES_ON_AFTER_A_LOSS) {
+            if (mutation != Mutation.IGNORES_LINK_LOSS && mutation != Mutation.NO_RESYNC_AFTER_LINK_LOSS) {
                 links.merge(pair(a, b), 1L, Long::sum);
                 exchanges.get(a).onPeerLost(b);
             }
@@ -121,10 +128,10 @@ class DeliveryScheduleTest {
                     .noneMatch(each -> each.server() == a && each.receipt().presence() == SubscriberPresence.CONNECTED);
         }
 
-        private void tell(int from, int to) {
-            for (byte[] piece : exchanges.get(from).pendingMessages(to, links.getOrDefault(pair(from, to), 0L))) {
-                if (mistake != Mistake.LOSES_A_PIECE || random.nextInt(5) != 0) {
-                    exchanges.get(to).onMessage(from, piece);
+        private void gossip(int from, int to) {
+            for (byte[] message : exchanges.get(from).pendingMessages(to, links.getOrDefault(pair(from, to), 0L))) {
+                if (mutation != Mutation.DROPS_A_MESSAGE || random.nextInt(5) != 0) {
+                    exchanges.get(to).onMessage(from, message);
                 }
             }
         }
@@ -136,7 +143,7 @@ class DeliveryScheduleTest {
             for (int from = 1; from <= SERVERS; from++) {
                 for (int to = 1; to <= SERVERS; to++) {
                     if (from != to) {
-                        tell(from, to);
+                        gossip(from, to);
                     }
                 }
             }
@@ -147,20 +154,20 @@ class DeliveryScheduleTest {
             Map<Long, SubscriberEntry> known = new HashMap<>();
             table.of(DataTree.empty(), "shop")
                     .forEach(each -> known.put(each.who().client(), each));
-            clients.forEach((client, truth) -> {
-                SubscriberEntry told = known.remove((long) client);
-                if (truth.presence() == SubscriberPresence.CONNECTED) {
-                    assertThat(told)
+            clients.forEach((client, actual) -> {
+                SubscriberEntry entry = known.remove((long) client);
+                if (actual.presence() == SubscriberPresence.CONNECTED) {
+                    assertThat(entry)
                             .as("client %s at server %s", client, server)
                             .isNotNull();
-                    assertThat(told.receipt().presence())
+                    assertThat(entry.receipt().presence())
                             .as("client %s at server %s", client, server)
                             .isEqualTo(SubscriberPresence.CONNECTED);
-                    assertThat(told.receipt().zxid())
+                    assertThat(entry.receipt().zxid())
                             .as("what client %s has, as server %s says", client, server)
-                            .isEqualTo(truth.zxid());
-                } else if (told != null) {
-                    assertThat(told.receipt().presence())
+                            .isEqualTo(actual.zxid());
+                } else if (entry != null) {
+                    assertThat(entry.receipt().presence())
                             .as("client %s, which is nowhere, at server %s", client, server)
                             .isEqualTo(SubscriberPresence.LOST);
                 }
@@ -171,10 +178,10 @@ class DeliveryScheduleTest {
         }
     }
 
-    private static void simulate(Mistake mistake) {
+    private static void simulate(Mutation mutation) {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             try {
-                new Simulated(seed, mistake).run();
+                new Simulation(seed, mutation).run();
             } catch (AssertionError e) {
                 throw new AssertionError("schedule " + seed + ": " + e.getMessage(), e);
             }
@@ -182,14 +189,14 @@ class DeliveryScheduleTest {
     }
 
     @Test
-    void each_server_knows_what_each_client_has_acknowledged() {
-        simulate(Mistake.NONE);
+    void every_server_converges_on_each_clients_latest_acknowledgment() {
+        simulate(Mutation.NONE);
     }
 
     @ParameterizedTest
-    @EnumSource(value = Mistake.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void a_server_that_does_it_wrong_is_found(Mistake mistake) {
-        assertThatThrownBy(() -> simulate(mistake))
+    @EnumSource(value = Mutation.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void injected_gossip_bug_is_detected(Mutation mutation) {
+        assertThatThrownBy(() -> simulate(mutation))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("schedule");
     }

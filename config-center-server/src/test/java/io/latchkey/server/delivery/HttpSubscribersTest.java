@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status of HTTP subscribers as another server sees it, with two servers behind a load balancer. */
 class HttpSubscribersTest {
-    private static final ConfigSubscriber WHO =
+    private static final ConfigSubscriber SUBSCRIBER =
             new ConfigSubscriber(1, HttpSubscribers.FEED, "orders", "", "shop", "shop-1", "127.0.0.1", Map.of());
 
     private long nowMs = 1_000;
@@ -33,7 +33,7 @@ class HttpSubscribersTest {
 
     private HttpSubscribers.Request begin(int server) {
         nowMs++;
-        return servers.get(server).subscribers.begin(WHO, ++sequence, List.of());
+        return servers.get(server).subscribers.begin(SUBSCRIBER, ++sequence, List.of());
     }
 
     private void acknowledge(int server, long zxid) {
@@ -56,7 +56,7 @@ class HttpSubscribersTest {
     }
 
     @Test
-    void the_latest_acknowledgment_counts_whichever_server_receives_it() {
+    void latest_acknowledgment_wins_whichever_server_receives_it() {
         acknowledge(0, 5);
         acknowledge(1, 6);
         acknowledge(0, 7);
@@ -75,7 +75,7 @@ class HttpSubscribersTest {
     }
 
     @Test
-    void a_request_that_repeats_its_sequence_number_still_counts() {
+    void request_with_a_repeated_sequence_number_is_still_acknowledged() {
         acknowledge(0, 5);
         after(HttpSubscribers.RESPONSE_GRACE_NANOS / 2);
         sequence--;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Gray releases that a server of an earlier release has begun: it noted no versions. */
+/** Gray releases that were started by an earlier server version, which recorded no base versions. */
 class LegacyGrayReleasesTest {
     private static final ConfigKey KEY = new ConfigKey("shop", "pool");
 
@@ -47,8 +47,8 @@ class LegacyGrayReleasesTest {
                 write.plan(new ConfigTree(leader.tree()), Provenance.SERVER).requests()));
     }
 
-    /** As commit be7ce10e has stored it. */
-    private void begin() {
+    /** Creates the records as commit be7ce10e stored them. */
+    private void startLegacyGrayRelease() {
         submit(new Request.Create("/config/shop", null, Acl.OPEN, CreateMode.PERSISTENT));
         publish("20");
         for (Map.Entry<String, String> node : List.of(
@@ -68,15 +68,15 @@ class LegacyGrayReleasesTest {
     }
 
     @Test
-    void they_are_published_as_before() {
-        begin();
+    void legacy_gray_release_can_be_promoted() {
+        startLegacyGrayRelease();
         promote(false);
         assertThat(live()).isEqualTo("50");
     }
 
     @Test
-    void what_was_published_since_is_replaced_by_force_alone() {
-        begin();
+    void promoting_a_legacy_gray_release_over_a_newer_value_requires_force() {
+        startLegacyGrayRelease();
         publish("5");
         assertThatThrownBy(() -> promote(false))
                 .isInstanceOf(ConfigWriteException.class)

@@ -15,25 +15,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** A server that has a part of the log, and the event loop of its followers. It does a step when it is told to. */
+/**
+ * A server that has applied a prefix of the log, and the event loop of its subscribers. The schedule drives each step.
+ */
 final class SimulatedServer {
     private static final ServerState SERVING = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 1, 2);
     private static final ServerState LOOKING = ServerState.isolated(1, 1);
 
     private final ChangeLog log;
-    private final SubscriptionMutation mistake;
+    private final SubscriptionMutation mutation;
     private final Source source = new Source();
     private final SubscriptionDispatcher hub = new SubscriptionDispatcher(source, new NoHost());
-    private final List<Runnable> working = new ArrayList<>();
+    private final List<Runnable> workerTasks = new ArrayList<>();
     private final List<Sync> syncs = new ArrayList<>();
     private int position;
     private boolean serving = true;
 
     private record Sync(int position, Promise<DataTree> done) {}
 
-    SimulatedServer(ChangeLog log, SubscriptionMutation mistake) {
+    SimulatedServer(ChangeLog log, SubscriptionMutation mutation) {
         this.log = log;
-        this.mistake = mistake;
+        this.mutation = mutation;
         position = log.size();
     }
 
@@ -49,16 +51,16 @@ final class SimulatedServer {
         return source.tree().zxid();
     }
 
-    /** Applies what was committed, up to so many transactions. */
-    void play(int most) {
+    /** Applies up to this many committed transactions. */
+    void applyUpTo(int count) {
         if (!serving) {
             return;
         }
-        int end = Math.min(log.size(), position + most);
+        int end = Math.min(log.size(), position + count);
         while (position < end) {
             Committed next = log.get(position);
             hub.beforeReply(next);
-            if (mistake == SubscriptionMutation.PLAYED_TWICE && next.zxid() % 16 == 0) {
+            if (mutation == SubscriptionMutation.DISPATCHED_TWICE && next.zxid() % 16 == 0) {
                 hub.beforeReply(next);
             }
             position++;
@@ -72,23 +74,23 @@ final class SimulatedServer {
         hub.onCaughtUp(SERVING);
     }
 
-    /** The server has lost its leader, or this loop could not keep up. */
-    void lose() {
+    /** Stops serving, as when the server loses its leader or the event loop falls behind. */
+    void stopServing() {
         if (!serving) {
             return;
         }
         serving = false;
-        if (mistake != SubscriptionMutation.LOSS_NOT_TOLD) {
+        if (mutation != SubscriptionMutation.LOSS_NOT_REPORTED) {
             hub.onLost();
         }
-        List<Sync> unanswered = List.copyOf(syncs);
+        List<Sync> pendingSyncs = List.copyOf(syncs);
         syncs.clear();
-        unanswered.forEach(sync -> sync.done().fail("the server does not serve"));
+        pendingSyncs.forEach(sync -> sync.done().fail("the server does not serve"));
         hub.onCaughtUp(LOOKING);
     }
 
-    /** The server serves again, with a tree that may be much newer. */
-    void find(Random random) {
+    /** Resumes serving, with a tree that may be much newer. */
+    void resumeServing(Random random) {
         if (!serving) {
             position += random.nextInt(log.size() - position + 1);
             serving = true;
@@ -96,29 +98,29 @@ final class SimulatedServer {
         }
     }
 
-    /** Ends one of the tasks that other threads do. */
+    /** Completes one random worker thread task. */
     void work(Random random) {
-        if (!working.isEmpty()) {
-            working.remove(random.nextInt(working.size())).run();
+        if (!workerTasks.isEmpty()) {
+            workerTasks.remove(random.nextInt(workerTasks.size())).run();
         }
     }
 
-    /** Ends all that other threads do now. */
+    /** Completes all pending worker thread tasks. */
     void finishWork() {
-        List<Runnable> now = List.copyOf(working);
-        working.clear();
+        List<Runnable> now = List.copyOf(workerTasks);
+        workerTasks.clear();
         now.forEach(Runnable::run);
     }
 
     private static final class NoHost implements SubscriptionDispatcher.Host {
         @Override
         public void onFeedAdded() {
-            // plays each transaction anyhow
+            // every transaction is dispatched anyway
         }
 
         @Override
         public void release() {
-            // the same
+            // every transaction is dispatched anyway
         }
 
         @Override
@@ -142,14 +144,14 @@ final class SimulatedServer {
 
         @Override
         public void catchUp() {
-            // the schedule says when
+            // the schedule controls catching up
         }
 
         @Override
         public Future<DataTree> sync() {
             if (!serving) {
                 return Future.failedFuture("the server does not serve");
-            } else if (mistake == SubscriptionMutation.SYNCED_ALONE) {
+            } else if (mutation == SubscriptionMutation.SYNC_WITHOUT_LEADER) {
                 return Future.succeededFuture(tree());
             }
             Promise<DataTree> done = Promise.promise();
@@ -158,12 +160,14 @@ final class SimulatedServer {
         }
 
         @Override
-        public Future<Optional<List<KeyChange>>> missedChanges(DataTree tree, String namespace, long told, int max) {
+        public Future<Optional<List<KeyChange>>> missedChanges(
+                DataTree tree, String namespace, long afterZxid, int max) {
             Promise<Optional<List<KeyChange>>> done = Promise.promise();
-            working.add(() -> {
-                DataTree read = mistake == SubscriptionMutation.HISTORY_TOO_NEW ? tree() : tree;
-                Optional<List<KeyChange>> missed = history.changesAfter(new ConfigTree(read), namespace, told, max);
-                boolean loses = mistake == SubscriptionMutation.HISTORY_INCOMPLETE;
+            workerTasks.add(() -> {
+                DataTree read = mutation == SubscriptionMutation.HISTORY_TOO_NEW ? tree() : tree;
+                Optional<List<KeyChange>> missed =
+                        history.changesAfter(new ConfigTree(read), namespace, afterZxid, max);
+                boolean loses = mutation == SubscriptionMutation.HISTORY_INCOMPLETE;
                 done.complete(loses ? missed.map(all -> all.subList(Math.min(1, all.size()), all.size())) : missed);
             });
             return done.future();

@@ -12,60 +12,62 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that follows a part of the namespace, at one server after the other. It checks that it hears of each change
- * in the order of the commits, of none twice, and that whatever it shows to its application once was the present.
+ * A client that subscribes to a key prefix and moves between servers. It checks that it receives each change once and
+ * in commit order, and that every state that it exposes to its application existed at some zxid.
  */
 final class SimulatedSubscriber implements ChangeSubscriber {
     private final ChangeLog log;
-    private final SubscriptionMutation mistake;
+    private final SubscriptionMutation mutation;
     private final String prefix;
     private final Map<String, String> values = new TreeMap<>();
-    /** What was told and is not shown yet; null for a key that is gone. */
+    /** Changes that were received but are not exposed yet. A null value is a deleted key. */
     private final Map<String, @Nullable String> parts = new HashMap<>();
 
     private @Nullable SimulatedServer server;
     private @Nullable ChangeSubscription feed;
-    /** All values are on their way, as of this tree. */
-    private @Nullable DataTree restart;
-    /** Everything up to this zxid is shown; below 0 if it is unknown up to where. */
+    /** The tree whose snapshot is in flight. */
+    private @Nullable DataTree pendingSnapshot;
+    /** The zxid up to which all changes are exposed, or negative if it is unknown. */
     private long held = -1;
 
-    private long shown;
-    private long told;
+    private long exposedZxid;
+    private long receivedZxid;
     private boolean full;
-    /** What a check has found first, since whoever completes a future does not hear of it. */
-    private @Nullable AssertionError found;
+    /** The first failed check. It is stored because a future's callback does not propagate exceptions. */
+    private @Nullable AssertionError failure;
 
-    SimulatedSubscriber(ChangeLog log, SubscriptionMutation mistake, String prefix) {
+    SimulatedSubscriber(ChangeLog log, SubscriptionMutation mutation, String prefix) {
         this.log = log;
-        this.mistake = mistake;
+        this.mutation = mutation;
         this.prefix = prefix;
     }
 
-    /** As by the client protocol, a server refuses clients that have seen more, unless they can say what they have. */
+    /**
+     * As in the client protocol, a server rejects a client that is ahead of it, unless the client can state its zxid.
+     */
     void connect(SimulatedServer next) {
-        if (held < 0 && next.zxid() < shown) {
+        if (held < 0 && next.zxid() < exposedZxid) {
             return;
         }
         disconnect();
         server = next;
-        told = held;
+        receivedZxid = held;
         full = false;
-        ChangeSubscription begun = new ChangeSubscription(next.hub(), ChangeLog.NAMESPACE, this, held);
-        feed = begun;
-        next.hub().add(begun);
+        ChangeSubscription subscription = new ChangeSubscription(next.hub(), ChangeLog.NAMESPACE, this, held);
+        feed = subscription;
+        next.hub().add(subscription);
     }
 
-    /** The servers have stopped, and begin anew. */
-    void lose() {
+    /** Resets the client after all servers have restarted. */
+    void reset() {
         disconnect();
         server = null;
         feed = null;
-        shown = 0;
+        exposedZxid = 0;
     }
 
-    /** Finds a server if it has none. */
-    void comeBack(SimulatedServer next) {
+    /** Connects to the server unless the client is already connected. */
+    void reconnect(SimulatedServer next) {
         if (server == null) {
             connect(next);
         }
@@ -76,24 +78,24 @@ final class SimulatedSubscriber implements ChangeSubscriber {
             server.hub().remove(feed);
         }
         parts.clear();
-        restart = null;
+        pendingSnapshot = null;
     }
 
-    /** The client reads nothing for a while. */
+    /** Stops reading. */
     void fill() {
         full = true;
     }
 
-    /** The client has read everything. */
+    /** Reads all pending data. */
     void read() {
         full = false;
-        DataTree tree = restart;
+        DataTree tree = pendingSnapshot;
         if (tree != null) {
-            restart = null;
+            pendingSnapshot = null;
             values.clear();
             ChangeLog.values(tree, prefix).forEach(parts::put);
-            told = tree.zxid();
-            show(tree.zxid());
+            receivedZxid = tree.zxid();
+            expose(tree.zxid());
             feed().onSnapshotSent(tree.zxid());
         } else if (feed != null) {
             feed.onDrain();
@@ -105,15 +107,15 @@ final class SimulatedSubscriber implements ChangeSubscriber {
         return feed;
     }
 
-    /** Nothing more happens: the client has what the servers have. */
+    /** Checks that the client has converged on the servers' final values. */
     void checkEnd() {
-        if (found != null) {
-            throw found;
+        if (failure != null) {
+            throw failure;
         }
         assertThat(values).as("in the end").isEqualTo(ChangeLog.values(log.tree(log.size()), prefix));
     }
 
-    private void show(long zxid) {
+    private void expose(long zxid) {
         parts.forEach((key, value) -> {
             if (value == null) {
                 values.remove(key);
@@ -122,9 +124,9 @@ final class SimulatedSubscriber implements ChangeSubscriber {
             }
         });
         parts.clear();
-        assertThat(zxid).as("time goes on").isGreaterThanOrEqualTo(shown);
+        assertThat(zxid).as("time goes on").isGreaterThanOrEqualTo(exposedZxid);
         held = zxid;
-        shown = zxid;
+        exposedZxid = zxid;
         check(zxid);
     }
 
@@ -134,7 +136,7 @@ final class SimulatedSubscriber implements ChangeSubscriber {
 
     @Override
     public boolean isFull() {
-        return full && mistake != SubscriptionMutation.ROOM_NOT_ASKED;
+        return full && mutation != SubscriptionMutation.BACKPRESSURE_IGNORED;
     }
 
     @Override
@@ -148,26 +150,28 @@ final class SimulatedSubscriber implements ChangeSubscriber {
     @Override
     public void send(ChangeSet changes) {
         try {
-            take(changes);
+            receive(changes);
         } catch (AssertionError e) {
-            found = found == null ? e : found;
+            failure = failure == null ? e : failure;
             throw e;
         }
     }
 
-    private void take(ChangeSet changes) {
-        assertThat(restart).as("nothing is told before all values are there").isNull();
-        assertThat(changes.zxid()).as("in order, and once").isGreaterThan(told);
-        told = changes.zxid();
+    private void receive(ChangeSet changes) {
+        assertThat(pendingSnapshot)
+                .as("nothing is told before all values are there")
+                .isNull();
+        assertThat(changes.zxid()).as("in order, and once").isGreaterThan(receivedZxid);
+        receivedZxid = changes.zxid();
         if (full) {
-            return; // lost
+            return; // dropped
         }
         for (KeyChange change : changes.changes()) {
             byte[] value = change.value();
             parts.put(change.key().key(), value == null ? null : ChangeLog.text(value));
         }
-        if (changes.isComplete() || mistake == SubscriptionMutation.HALF_SHOWN) {
-            show(changes.tree().zxid());
+        if (changes.isComplete() || mutation == SubscriptionMutation.PARTIAL_STATE_EXPOSED) {
+            expose(changes.tree().zxid());
         }
     }
 
@@ -175,20 +179,20 @@ final class SimulatedSubscriber implements ChangeSubscriber {
     public void sendSnapshot(DataTree tree) {
         held = -1;
         parts.clear();
-        restart = tree;
+        pendingSnapshot = tree;
     }
 
     @Override
     public void skip(ChangeSet changes) {
         if (!parts.isEmpty()) {
-            show(changes.tree().zxid());
+            expose(changes.tree().zxid());
         }
     }
 
     @Override
     public void heartbeat(long zxid) {
         if (parts.isEmpty()) {
-            show(zxid);
+            expose(zxid);
         }
     }
 
@@ -198,13 +202,13 @@ final class SimulatedSubscriber implements ChangeSubscriber {
     }
 
     @Override
-    public void checkPermissions(DataTree tree, AccessPolicy rights) {
-        // they never change
+    public void checkPermissions(DataTree tree, AccessPolicy policy) {
+        // permissions never change
     }
 
     @Override
     public void flush() {
-        // each change is there at once
+        // changes are delivered immediately
     }
 
     @Override

@@ -1,22 +1,22 @@
 package io.latchkey.server.delivery;
 
-/** Mistakes that somebody might make around the feeds. Each is made on purpose, to see that a follower notices it. */
+/** Bugs that are injected into subscriptions, to prove that the simulated subscriber detects them. */
 enum SubscriptionMutation {
     NONE,
-    /** What was changed meanwhile is told without its oldest change. */
+    /** The missed changes lack the oldest one. */
     HISTORY_INCOMPLETE,
-    /** What was changed meanwhile is read from the newest tree, not from the one that the follower is brought to. */
+    /** The missed changes are read from the newest tree instead of the tree that the subscriber catches up to. */
     HISTORY_TOO_NEW,
-    /** A server says that it has everything without asking its leader. */
-    SYNCED_ALONE,
-    /** Feeds do not hear that their server has missed transactions. */
-    LOSS_NOT_TOLD,
-    /** A transaction is played twice. */
-    PLAYED_TWICE,
-    /** A follower that reads slowly is sent changes that find no room. */
-    ROOM_NOT_ASKED,
-    /** A follower's values count as those of one moment before it has all of them. */
-    HALF_SHOWN,
-    /** A backup is restored, and the tree does not say so. */
-    RESTORED_IN_SILENCE
+    /** A server completes a sync without contacting its leader. */
+    SYNC_WITHOUT_LEADER,
+    /** Subscriptions are not notified that their server has missed transactions. */
+    LOSS_NOT_REPORTED,
+    /** A transaction is dispatched twice. */
+    DISPATCHED_TWICE,
+    /** A slow subscriber is sent changes although its buffer is full. */
+    BACKPRESSURE_IGNORED,
+    /** A subscriber exposes its values before it has received all of them. */
+    PARTIAL_STATE_EXPOSED,
+    /** A backup is restored without a restore marker. */
+    RESTORED_WITHOUT_MARKER
 }

@@ -11,9 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Followers go from server to server, read slowly and come back, while servers fall behind, lose their leader and skip
- * transactions, or all start anew from a backup. All of it in an order that a number decides, so that each finding can
- * be repeated.
+ * Subscribers move between servers, read slowly and reconnect, while servers lag, lose their leader, skip transactions
+ * or restart from a backup. A seed determines the schedule, so that every failure is reproducible.
  */
 @Tag("e2e")
 class SubscriptionScheduleTest {
@@ -21,63 +20,63 @@ class SubscriptionScheduleTest {
     private static final int STEPS = 250;
     private static final int SERVERS = 3;
     private static final int RESTORED_ONE_IN = 120;
-    /** After the last change, each round lets everything go on that waits. */
+    /** The rounds after the last change, each of which completes all pending work. */
     private static final int LAST_ROUNDS = 40;
 
-    private static void run(long seed, SubscriptionMutation mistake) {
+    private static void run(long seed, SubscriptionMutation mutation) {
         Random random = new Random(seed);
         ChangeLog log = new ChangeLog();
         List<SimulatedServer> servers = new ArrayList<>();
         for (int i = 0; i < SERVERS; i++) {
-            servers.add(new SimulatedServer(log, mistake));
+            servers.add(new SimulatedServer(log, mutation));
         }
-        List<SimulatedSubscriber> followers = new ArrayList<>();
+        List<SimulatedSubscriber> subscribers = new ArrayList<>();
         for (String prefix : List.of("", "", "d/", "d/g/")) {
-            SimulatedSubscriber follower = new SimulatedSubscriber(log, mistake, prefix);
-            follower.connect(servers.get(random.nextInt(SERVERS)));
-            followers.add(follower);
+            SimulatedSubscriber subscriber = new SimulatedSubscriber(log, mutation, prefix);
+            subscriber.connect(servers.get(random.nextInt(SERVERS)));
+            subscribers.add(subscriber);
         }
         for (int i = 0; i < STEPS; i++) {
             SimulatedServer server = servers.get(random.nextInt(SERVERS));
-            SimulatedSubscriber follower = followers.get(random.nextInt(followers.size()));
+            SimulatedSubscriber subscriber = subscribers.get(random.nextInt(subscribers.size()));
             if (random.nextInt(RESTORED_ONE_IN) == 0) {
-                log.restore(random, mistake == SubscriptionMutation.RESTORED_IN_SILENCE);
-                followers.forEach(SimulatedSubscriber::lose);
-                servers.replaceAll(stopped -> new SimulatedServer(log, mistake));
+                log.restore(random, mutation == SubscriptionMutation.RESTORED_WITHOUT_MARKER);
+                subscribers.forEach(SimulatedSubscriber::reset);
+                servers.replaceAll(stopped -> new SimulatedServer(log, mutation));
                 continue;
             }
             switch (random.nextInt(16)) {
                 case 0, 1, 2 -> log.change(random);
-                case 3, 4, 5 -> server.play(1 + random.nextInt(4));
+                case 3, 4, 5 -> server.applyUpTo(1 + random.nextInt(4));
                 case 6, 7, 8 -> server.work(random);
                 case 9 -> server.hub().heartbeat();
-                case 10 -> follower.fill();
-                case 11, 12, 13 -> follower.read();
-                case 14 -> follower.connect(server);
+                case 10 -> subscriber.fill();
+                case 11, 12, 13 -> subscriber.read();
+                case 14 -> subscriber.connect(server);
                 default -> {
                     if (server.isServing()) {
-                        server.lose();
+                        server.stopServing();
                     } else {
-                        server.find(random);
+                        server.resumeServing(random);
                     }
                 }
             }
         }
         for (int i = 0; i < LAST_ROUNDS; i++) {
             for (SimulatedServer server : servers) {
-                server.find(random);
-                server.play(log.size());
+                server.resumeServing(random);
+                server.applyUpTo(log.size());
                 server.hub().heartbeat();
                 server.finishWork();
             }
-            followers.forEach(follower -> follower.comeBack(servers.get(0)));
-            followers.forEach(SimulatedSubscriber::read);
+            subscribers.forEach(subscriber -> subscriber.reconnect(servers.get(0)));
+            subscribers.forEach(SimulatedSubscriber::read);
         }
-        followers.forEach(SimulatedSubscriber::checkEnd);
+        subscribers.forEach(SimulatedSubscriber::checkEnd);
     }
 
     @Test
-    void each_follower_has_all_changes_in_order_and_only_values_that_were_true_together() {
+    void subscribers_receive_changes_in_order_and_see_only_consistent_states() {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             try {
                 run(seed, SubscriptionMutation.NONE);
@@ -89,15 +88,15 @@ class SubscriptionScheduleTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void mistakes_are_noticed(SubscriptionMutation mistake) {
-        int noticed = 0;
-        for (long seed = 0; seed < SCHEDULES && noticed == 0; seed++) {
+    void injected_subscription_bug_is_detected(SubscriptionMutation mutation) {
+        int detected = 0;
+        for (long seed = 0; seed < SCHEDULES && detected == 0; seed++) {
             try {
-                run(seed, mistake);
+                run(seed, mutation);
             } catch (AssertionError e) {
-                noticed++;
+                detected++;
             }
         }
-        assertThat(noticed).isPositive();
+        assertThat(detected).isPositive();
     }
 }

@@ -43,7 +43,7 @@ class FleetSimulationTest {
             SimulatedFleet.Result result = fleet.run();
             boolean resumed = result.paused() && result.outcome() == RolloutState.COMPLETED;
             tally.merge(
-                    (result.harmful() ? "harmful " : "harmless ") + result.weather() + " " + result.outcome()
+                    (result.harmful() ? "harmful " : "harmless ") + result.conditions() + " " + result.outcome()
                             + (resumed ? " after a pause" : ""),
                     1,
                     Integer::sum);

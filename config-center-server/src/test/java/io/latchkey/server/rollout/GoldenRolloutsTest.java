@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Decodes the rollouts of f5332747 without a server, whose driver would advance or cancel the active ones. */
 class GoldenRolloutsTest {
     @Test
-    void ended_running_and_scheduled_rollouts_keep_their_meaning() throws Exception {
+    void stored_rollouts_of_an_earlier_release_decode_unchanged() throws Exception {
         RolloutStore store = new RolloutStore(goldenTree(), "shop");
         assertThat(store.all())
                 .extracting(Rollout::state)

@@ -35,7 +35,7 @@ class KeySchedulesTest {
     }
 
     private List<RolloutState> states() {
-        return new RolloutStore(shop.center().tree(), "shop")
+        return new RolloutStore(shop.configTree().tree(), "shop")
                 .all().stream().map(Rollout::state).toList();
     }
 
@@ -116,7 +116,7 @@ class KeySchedulesTest {
         shop.run(4 * MINUTE_MS);
 
         assertThat(states()).hasSize(3).containsOnly(RolloutState.COMPLETED);
-        assertThat(shop.center().liveVersion(banner)).isEqualTo(3);
+        assertThat(shop.configTree().liveVersion(banner)).isEqualTo(3);
     }
 
     @Test

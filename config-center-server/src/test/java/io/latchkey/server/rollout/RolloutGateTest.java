@@ -26,7 +26,7 @@ class RolloutGateTest {
         shop.fleet.forEach(shop::reconnect);
         shop.run(10 * HOLD_MS);
         assertThat(shop.canaries()).hasSize(1);
-        assertThat(new RolloutIndex().alerts(shop.center().tree(), 0)).isEmpty();
+        assertThat(new RolloutIndex().alerts(shop.configTree().tree(), 0)).isEmpty();
 
         shop.act(UserAction.RESUME);
 
@@ -68,7 +68,7 @@ class RolloutGateTest {
 
     @Test
     void a_repeated_step_pauses_again_if_the_harm_recurs() {
-        shop.reactions = who -> SimulatedRollout.Reaction.CRASHES;
+        shop.reactions = subscriber -> SimulatedRollout.Reaction.CRASHES;
         shop.start("1,all", true, null).runToOutcome();
 
         shop.act(UserAction.REPEAT);
@@ -81,8 +81,8 @@ class RolloutGateTest {
     void where_rollouts_are_required_a_resume_excuses_a_canary_but_skips_no_hold() {
         shop.commit(new NamespaceSettingsWrite(
                 "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true), -1, ""));
-        shop.reactions =
-                who -> shop.exposed.size() == 1 ? SimulatedRollout.Reaction.HANGS : SimulatedRollout.Reaction.APPLIES;
+        shop.reactions = subscriber ->
+                shop.exposed.size() == 1 ? SimulatedRollout.Reaction.HANGS : SimulatedRollout.Reaction.APPLIES;
         assertThat(shop.start("1,all").runToOutcome().cause()).isEqualTo(Cause.NO_EVIDENCE);
 
         shop.act(UserAction.RESUME);

@@ -44,10 +44,10 @@ class RolloutPolicyTest {
     @ParameterizedTest
     @CsvSource({"CRASHES,same", "CRASHES,new", "CRASHES,none", "EXITS,same", "EXITS,new", "EXITS,none"})
     void crash_looping_canaries_roll_back(Reaction reaction, String nameAfterRestart) {
-        shop.reactions = who -> reaction;
+        shop.reactions = subscriber -> reaction;
         if (!nameAfterRestart.equals("none")) {
-            shop.restarter =
-                    who -> shop.add(who.application(), who.instance() + (nameAfterRestart.equals("new") ? "+" : ""));
+            shop.restarter = subscriber -> shop.add(
+                    subscriber.application(), subscriber.instance() + (nameAfterRestart.equals("new") ? "+" : ""));
         }
         shop.start("1,50%,all");
         assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
@@ -73,9 +73,9 @@ class RolloutPolicyTest {
     @EnumSource(names = {"HANGS", "NEEDS_RESTART", "REJECTS", "CRASHES"})
     void resuming_after_an_automatic_pause_does_not_pause_for_the_same_instance_again(Reaction reaction) {
         shop.start("1,50%,all", true, null).runUntil(rollout -> rollout.step() == 1);
-        String first = shop.canaries().get(0).who.instance();
-        shop.reactions = who -> who.instance().equals(first) ? reaction : Reaction.APPLIES;
-        shop.restarter = who -> shop.add(who.application(), first);
+        String first = shop.canaries().get(0).subscriber.instance();
+        shop.reactions = subscriber -> subscriber.instance().equals(first) ? reaction : Reaction.APPLIES;
+        shop.restarter = subscriber -> shop.add(subscriber.application(), first);
         assertThat(shop.runToOutcome().type()).isEqualTo(Transition.PAUSED);
         shop.act(UserAction.RESUME);
         assertOutcome(Transition.COMPLETED, null, 3);
@@ -97,7 +97,7 @@ class RolloutPolicyTest {
 
     /** argoproj/argo-rollouts#1466, #180 and #2758 */
     @Test
-    void without_instances_it_pauses_and_never_divides_by_zero() {
+    void rollout_without_instances_pauses_for_lack_of_evidence() {
         shop = new SimulatedRollout(0).start("25%,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 0);
         shop.act(UserAction.RESUME);
@@ -116,7 +116,7 @@ class RolloutPolicyTest {
             proposed.forEach(shop::commit);
             proposed = shop.propose();
         }
-        WritePlan inFlight = proposed.get(0).plan(shop.center(), Provenance.SERVER);
+        WritePlan inFlight = proposed.get(0).plan(shop.configTree(), Provenance.SERVER);
         if (intervention.equals("abort")) {
             shop.act(UserAction.ABORT);
         } else {
@@ -141,7 +141,7 @@ class RolloutPolicyTest {
     /** fluxcd/flagger#1186 */
     @Test
     void harm_can_freeze_the_rollout_instead_of_rolling_it_back() {
-        shop.reactions = who -> Reaction.REJECTS;
+        shop.reactions = subscriber -> Reaction.REJECTS;
         shop.start("2,all", true, null);
         assertOutcome(Transition.PAUSED, Cause.REJECTED, 1);
         int events = shop.rollout().eventCount();
@@ -154,7 +154,7 @@ class RolloutPolicyTest {
     void harm_during_a_manual_pause_still_rolls_back() {
         shop.start("2,all").runToHold(1);
         shop.act(UserAction.PAUSE);
-        shop.reactions = who -> Reaction.REJECTS;
+        shop.reactions = subscriber -> Reaction.REJECTS;
         shop.run(2 * TICK_MS);
         assertOutcome(Transition.ROLLED_BACK, Cause.REJECTED, 1);
     }
@@ -167,7 +167,7 @@ class RolloutPolicyTest {
         canary.stop(false);
         assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
         shop.run(GRACE_MS);
-        assertThat(shop.rollout().canaries().exposed()).containsExactly(canary.who.instance());
+        assertThat(shop.rollout().canaries().exposed()).containsExactly(canary.subscriber.instance());
     }
 
     @Test
@@ -184,7 +184,7 @@ class RolloutPolicyTest {
 
     @Test
     void a_canary_that_crashes_before_the_next_observation_is_not_counted_as_another_instance() {
-        shop.reactions = who -> Reaction.CRASHES;
+        shop.reactions = subscriber -> Reaction.CRASHES;
         shop.failAfterMs = 0;
         shop.start("1,all");
 
@@ -194,7 +194,7 @@ class RolloutPolicyTest {
 
     @Test
     void a_canary_that_never_responds_and_is_lost_late_is_not_replaced() {
-        shop.reactions = who -> Reaction.HANGS;
+        shop.reactions = subscriber -> Reaction.HANGS;
         shop.start("1,all").runUntil(rollout -> rollout.step() == 1);
         shop.run(GRACE_MS + 3 * TICK_MS);
 
@@ -219,8 +219,8 @@ class RolloutPolicyTest {
     void harm_to_one_small_application_does_not_pass_the_step(Reaction reaction) {
         shop = new SimulatedRollout(100);
         IntStream.range(0, 4).forEach(i -> shop.add("small", "small-" + i));
-        shop.reactions = who -> who.application().equals("small") ? reaction : Reaction.APPLIES;
-        shop.restarter = who -> shop.add("small", who.instance() + "+");
+        shop.reactions = subscriber -> subscriber.application().equals("small") ? reaction : Reaction.APPLIES;
+        shop.restarter = subscriber -> shop.add("small", subscriber.instance() + "+");
         shop.start("50%,all");
         assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
     }
@@ -238,17 +238,17 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void it_does_not_advance_while_a_server_is_too_old_but_still_rolls_back() {
+    void rollout_does_not_advance_while_a_server_is_too_old_but_still_rolls_back() {
         shop.start("1,all").runToHold(1);
         shop.supported = false;
         shop.run(10 * HOLD_MS);
         assertThat(shop.rollout().step()).isEqualTo(1);
-        shop.reactions = who -> Reaction.REJECTS;
+        shop.reactions = subscriber -> Reaction.REJECTS;
         assertOutcome(Transition.ROLLED_BACK, Cause.REJECTED, 1);
     }
 
     @Test
-    void clients_that_cannot_report_are_selected_last_and_are_no_evidence() {
+    void clients_that_cannot_report_are_selected_last_and_provide_no_evidence() {
         shop = new SimulatedRollout(1);
         IntStream.range(0, 5).forEach(i -> shop.add("nacos", "nacos-" + i, ConfigSubscriber.POLLING));
         shop.start("1,all").runToHold(1);
@@ -288,13 +288,13 @@ class RolloutPolicyTest {
         for (int i = 0; i < RolloutWrite.RETAINED + 5; i++) {
             shop.start("all").act(UserAction.ABORT);
         }
-        assertThat(new RolloutStore(shop.center().tree(), "shop").all()).hasSize(RolloutWrite.RETAINED);
+        assertThat(new RolloutStore(shop.configTree().tree(), "shop").all()).hasSize(RolloutWrite.RETAINED);
         assertThat(shop.rollout().number()).isEqualTo(RolloutWrite.RETAINED + 5);
     }
 
     private List<Instance> canariesOf(String application) {
         return shop.canaries().stream()
-                .filter(each -> each.who.application().equals(application))
+                .filter(each -> each.subscriber.application().equals(application))
                 .toList();
     }
 
@@ -310,7 +310,7 @@ class RolloutPolicyTest {
     @Test
     void an_application_with_one_instance_is_spared_if_a_larger_one_is_harmed() {
         shop.add("single", "single-1");
-        shop.reactions = who -> Reaction.CRASHES;
+        shop.reactions = subscriber -> Reaction.CRASHES;
         shop.failAfterMs = 2 * TICK_MS;
         shop.start("1,all");
         assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
@@ -331,7 +331,7 @@ class RolloutPolicyTest {
         shop.start("1,all").runToHold(1);
         shop.run(HOLD_MS - TICK_MS);
         shop.add("late", "late-1");
-        shop.reactions = who -> who.application().equals("late") ? Reaction.CRASHES : Reaction.APPLIES;
+        shop.reactions = subscriber -> subscriber.application().equals("late") ? Reaction.CRASHES : Reaction.APPLIES;
         shop.failAfterMs = HOLD_MS;
         assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
     }
@@ -340,7 +340,7 @@ class RolloutPolicyTest {
     void an_excluded_application_is_not_selected_and_its_crashes_are_ignored() {
         IntStream.range(0, 3).forEach(i -> shop.add("jobs", "job-" + i));
         shop.excluded = List.of("jobs");
-        shop.reactions = who -> who.application().equals("jobs") ? Reaction.CRASHES : Reaction.APPLIES;
+        shop.reactions = subscriber -> subscriber.application().equals("jobs") ? Reaction.CRASHES : Reaction.APPLIES;
         shop.start("50%,all").runToHold(1);
         assertThat(canariesOf("jobs")).isEmpty();
         assertOutcome(Transition.COMPLETED, null, 2);
@@ -356,7 +356,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void a_clean_exit_in_the_last_step_pauses_until_a_process_takes_its_place() {
+    void clean_exit_in_the_last_step_pauses_until_a_replacement_starts() {
         shop.start("all").runToHold(1);
         shop.fleet.get(0).stop(true);
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
@@ -386,15 +386,16 @@ class RolloutPolicyTest {
 
     @ParameterizedTest
     @CsvSource({"CRASHES,ROLLED_BACK", "EXITS,PAUSED"})
-    void a_parent_process_does_not_vouch_for_its_workers(Reaction reaction, RolloutState outcome) {
+    void healthy_parent_process_does_not_mask_failing_workers(Reaction reaction, RolloutState outcome) {
         List<Long> workers = new ArrayList<>();
-        Consumer<String> fork = name ->
-                workers.add(shop.add("app", name, HttpSubscribers.FEED).who.client());
-        List.copyOf(shop.fleet).forEach(parent -> fork.accept(parent.who.instance()));
-        shop.reactions = who -> workers.contains(who.client()) ? reaction : Reaction.APPLIES;
+        Consumer<String> fork = name -> workers.add(
+                shop.add("app", name, HttpSubscribers.FEED).subscriber.client());
+        List.copyOf(shop.fleet).forEach(parent -> fork.accept(parent.subscriber.instance()));
+        shop.reactions = subscriber -> workers.contains(subscriber.client()) ? reaction : Reaction.APPLIES;
         // The new instances fill the vacancies, so that only the count of each name reveals the exits.
-        shop.restarter = who -> fork.accept(
-                shop.add("app", "new-" + who.client(), HttpSubscribers.FEED).who.instance());
+        shop.restarter = subscriber -> fork.accept(shop.add("app", "new-" + subscriber.client(), HttpSubscribers.FEED)
+                .subscriber
+                .instance());
         shop.start("1,all").runToOutcome();
         assertThat(shop.rollout().state()).isEqualTo(outcome);
         assertThat(shop.rollout().step()).isEqualTo(1);
@@ -404,15 +405,16 @@ class RolloutPolicyTest {
     @CsvSource({"NEEDS_RESTART,''", "NEEDS_RESTART,-new", "UNCONFIRMED,''", "UNCONFIRMED,-new"})
     void a_canary_that_needs_a_restart_is_named_and_its_successor_continues_the_rollout(
             Reaction reaction, String suffix) {
-        shop.reactions = who -> reaction;
+        shop.reactions = subscriber -> reaction;
         shop.start("1,50%,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
         Instance canary = shop.canaries().get(0);
-        assertThat(shop.rollout().latest().summary()).startsWith("restart " + canary.who.instance());
+        assertThat(shop.rollout().latest().summary()).startsWith("restart " + canary.subscriber.instance());
 
         canary.stop(true);
         shop.run(10 * HOLD_MS);
-        assertThat(shop.add("app", canary.who.instance() + suffix).value()).isEqualTo(NEW);
+        assertThat(shop.add("app", canary.subscriber.instance() + suffix).value())
+                .isEqualTo(NEW);
         shop.runToHold(1);
 
         assertThat(shop.add("app", "another").value()).isEqualTo(OLD);
@@ -434,8 +436,8 @@ class RolloutPolicyTest {
         shop.start("all").runToHold(1);
         for (Instance old : List.copyOf(shop.fleet)) {
             old.stop(true);
-            load(old.who.instance());
-            shop.add("app", old.who.instance());
+            load(old.subscriber.instance());
+            shop.add("app", old.subscriber.instance());
             shop.run(TICK_MS);
         }
         assertOutcome(Transition.COMPLETED, null, 1);
@@ -461,7 +463,7 @@ class RolloutPolicyTest {
 
     @Test
     void overridden_values_do_not_pass_a_step() {
-        shop.reactions = who -> Reaction.OVERRIDES;
+        shop.reactions = subscriber -> Reaction.OVERRIDES;
         shop.start("1,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
         assertThat(shop.exposed).hasSize(1 + Roster.REPLACEMENTS_MAX);
@@ -469,8 +471,8 @@ class RolloutPolicyTest {
 
     @Test
     void leader_changes_do_not_renew_the_replacements() {
-        shop.reactions = who -> Reaction.EXITS;
-        shop.restarter = who -> shop.failLeader(instance -> false);
+        shop.reactions = subscriber -> Reaction.EXITS;
+        shop.restarter = subscriber -> shop.failLeader(instance -> false);
         shop.start("1,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
         assertThat(shop.exposed).hasSize(1 + Roster.REPLACEMENTS_MAX);

@@ -72,7 +72,8 @@ class RolloutScheduleTest {
                 holdFromMs = shop.nowMs;
             }
             if (!after.state().isActive()) {
-                assertThat(GrayReleaseStore.read(shop.center().tree(), "shop")).isEmpty();
+                assertThat(GrayReleaseStore.read(shop.configTree().tree(), "shop"))
+                        .isEmpty();
             }
             assertThat(shop.published().equals(NEW)).isEqualTo(after.state() == RolloutState.COMPLETED);
         }

@@ -34,7 +34,7 @@ final class SimulatedFleet {
     private static final List<Reaction> HARMS = List.of(
             Reaction.REJECTS, Reaction.CRASHES, Reaction.EXITS, Reaction.EXITS, Reaction.HANGS, Reaction.UNHEALTHY);
 
-    enum Weather {
+    enum Conditions {
         STABLE,
         SERVER_FAILURES,
         /** One rolling deployment of one application, which starts during the rollout. */
@@ -45,7 +45,7 @@ final class SimulatedFleet {
 
     /** @param violation the broken safety or liveness property, or null */
     record Result(
-            Weather weather,
+            Conditions conditions,
             boolean harmful,
             RolloutState outcome,
             boolean paused,
@@ -61,7 +61,7 @@ final class SimulatedFleet {
     private final List<Application> services = new ArrayList<>();
     private final Set<String> victims = new HashSet<>();
     private final Set<Long> parents = new HashSet<>();
-    private final Weather weather;
+    private final Conditions conditions;
     private final String plan;
     private final Reaction reaction;
     private long order;
@@ -119,7 +119,7 @@ final class SimulatedFleet {
                 Instance process = shop.add(name, instance, feed);
                 processes.add(process);
                 if (i == 0 && workers > 0) {
-                    parents.add(process.who.client());
+                    parents.add(process.subscriber.client());
                 }
             }
             sizeMax = Math.max(sizeMax, running.size());
@@ -167,8 +167,12 @@ final class SimulatedFleet {
 
     SimulatedFleet(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        weather = pick(
-                List.of(Weather.STABLE, Weather.SERVER_FAILURES, Weather.DEPLOYMENT, Weather.NOISY, Weather.NOISY));
+        conditions = pick(List.of(
+                Conditions.STABLE,
+                Conditions.SERVER_FAILURES,
+                Conditions.DEPLOYMENT,
+                Conditions.NOISY,
+                Conditions.NOISY));
         plan = pick(PLANS);
         shop.holdMs = between(5, 20) * TICK_MS;
         reaction = oneIn(3) ? Reaction.APPLIES : pick(HARMS);
@@ -189,12 +193,15 @@ final class SimulatedFleet {
                 services.stream().filter(each -> each.observable).toList();
         (oneIn(3) ? observable : List.of(pick(observable))).forEach(each -> victims.add(each.name));
 
-        shop.reactions = who ->
-                victims.contains(who.application()) && !parents.contains(who.client()) ? reaction : Reaction.APPLIES;
+        shop.reactions =
+                subscriber -> victims.contains(subscriber.application()) && !parents.contains(subscriber.client())
+                        ? reaction
+                        : Reaction.APPLIES;
         shop.failure = this::end;
-        shop.restarter = who -> applications.get(who.application()).restart(who);
+        shop.restarter =
+                subscriber -> applications.get(subscriber.application()).restart(subscriber);
         shop.onExposure = this::checkExposure;
-        scheduleWeather();
+        scheduleDisturbances();
     }
 
     private boolean oneIn(int odds) {
@@ -225,12 +232,13 @@ final class SimulatedFleet {
         }
     }
 
-    private void scheduleWeather() {
+    private void scheduleDisturbances() {
         long spanMs = plan.split(",").length * (shop.holdMs + 4 * TICK_MS);
-        if (weather == Weather.DEPLOYMENT) {
+        if (conditions == Conditions.DEPLOYMENT) {
             after(between(2 * TICK_MS, spanMs), pick(services)::deploy);
         }
-        int count = weather == Weather.NOISY || weather == Weather.SERVER_FAILURES ? 1 + random.nextInt(4) : 0;
+        int count =
+                conditions == Conditions.NOISY || conditions == Conditions.SERVER_FAILURES ? 1 + random.nextInt(4) : 0;
         for (int i = 0; i < count; i++) {
             Application application = pick(services);
             List<Runnable> disturbances = List.of(
@@ -240,7 +248,7 @@ final class SimulatedFleet {
                     () -> scaleIn(application),
                     this::runJobs,
                     () -> crash(application));
-            after(between(TICK_MS, spanMs), weather == Weather.NOISY ? pick(disturbances) : this::failServer);
+            after(between(TICK_MS, spanMs), conditions == Conditions.NOISY ? pick(disturbances) : this::failServer);
         }
     }
 
@@ -291,11 +299,11 @@ final class SimulatedFleet {
         }
     }
 
-    private void checkExposure(ConfigSubscriber who) {
-        Application application = applications.get(who.application());
+    private void checkExposure(ConfigSubscriber subscriber) {
+        Application application = applications.get(subscriber.application());
         int number = shop.rollout().step();
         RolloutStep step = shop.rollout().spec().plan().steps().get(number - 1);
-        if (!step.equals(RolloutStep.ALL) && application.exposed.add(who.instance())) {
+        if (!step.equals(RolloutStep.ALL) && application.exposed.add(subscriber.instance())) {
             int exposed = application.exposedInStep.merge(number, 1, Integer::sum);
             // The server may still list instances that have crashed.
             int bound = step.target(Math.max(application.sizeMax, application.started)) + REPLACEMENTS;
@@ -319,7 +327,8 @@ final class SimulatedFleet {
             boolean noisy = reaction == Reaction.APPLIES && !events.isEmpty();
             activeMs = running || noisy || eventCount != shop.rollout().eventCount() ? shop.nowMs : activeMs;
         }
-        return new Result(weather, reaction != Reaction.APPLIES, shop.rollout().state(), paused, violation());
+        return new Result(
+                conditions, reaction != Reaction.APPLIES, shop.rollout().state(), paused, violation());
     }
 
     private @Nullable String violation() {
@@ -331,7 +340,7 @@ final class SimulatedFleet {
             return "safety: a harmful value " + (completed ? "was published" : "passed its first step");
         } else if (rollout.state() == RolloutState.RUNNING) {
             return "liveness: the rollout neither ends nor pauses";
-        } else if (reaction == Reaction.APPLIES && weather != Weather.NOISY && !completed) {
+        } else if (reaction == Reaction.APPLIES && conditions != Conditions.NOISY && !completed) {
             return "liveness: a harmless value did not complete";
         }
         return null;
@@ -341,7 +350,7 @@ final class SimulatedFleet {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("%s, steps %s, hold %d ms, %s after %d ms in %s"
-                .formatted(weather, plan, shop.holdMs, reaction, shop.failAfterMs, victims));
+                .formatted(conditions, plan, shop.holdMs, reaction, shop.failAfterMs, victims));
         services.forEach(each -> text.append(
                 "%n  %s: up to %d instances, %d workers, observable %b, keeps names %b, supervised %b, startup %d ms"
                         .formatted(

@@ -76,7 +76,7 @@ final class SimulatedRollout {
 
     /** One process. */
     final class Instance {
-        final ConfigSubscriber who;
+        final ConfigSubscriber subscriber;
         boolean connected = true;
         /** False once it has died, although the server may not have noticed. */
         boolean alive = true;
@@ -92,16 +92,16 @@ final class SimulatedRollout {
         private @Nullable List<Object> acknowledged;
 
         private Instance(String application, String name, int feed, Map<String, String> labels) {
-            who = new ConfigSubscriber(++clients, feed, "shop", "", application, name, "127.0.0.1", labels);
-            deliveries.joined(who, 0);
-            overlay = new GrayOverlay(grayReleases, who);
+            subscriber = new ConfigSubscriber(++clients, feed, "shop", "", application, name, "127.0.0.1", labels);
+            deliveries.joined(subscriber, 0);
+            overlay = new GrayOverlay(grayReleases, subscriber);
             startedWithNew = value().equals(NEW);
         }
 
         void stop(boolean clean) {
             alive = false;
             if (connected) {
-                deliveries.unregister(who, clean);
+                deliveries.unregister(subscriber, clean);
             }
             connected = false;
             fleet.remove(this);
@@ -122,22 +122,22 @@ final class SimulatedRollout {
             if (connected) {
                 boolean isNew = value().equals(NEW) && !published().equals(NEW);
                 if (isNew && newSinceMs < 0) {
-                    exposed.add(who.instance());
-                    onExposure.accept(who);
+                    exposed.add(subscriber.instance());
+                    onExposure.accept(subscriber);
                 }
                 newSinceMs = !isNew ? -1 : newSinceMs < 0 ? nowMs : newSinceMs;
             }
             if (loader) {
                 return;
             }
-            Reaction reaction = newSinceMs < 0 ? Reaction.APPLIES : reactions.apply(who);
+            Reaction reaction = newSinceMs < 0 ? Reaction.APPLIES : reactions.apply(subscriber);
             boolean ofRestart = reaction == Reaction.NEEDS_RESTART || reaction == Reaction.UNCONFIRMED;
             if (ofRestart ? startedWithNew : reaction != Reaction.OVERRIDES && nowMs - newSinceMs < failAfterMs) {
                 reaction = Reaction.APPLIES;
             }
             if (reaction == Reaction.CRASHES || reaction == Reaction.EXITS) {
                 failure.accept(this, reaction == Reaction.EXITS);
-                restarter.accept(who);
+                restarter.accept(subscriber);
             } else if (connected && reaction != Reaction.HANGS) {
                 acknowledge(reaction);
             }
@@ -160,7 +160,7 @@ final class SimulatedRollout {
             int version = RejectedValue.grayVersion(rollout == null ? 0 : rollout.gray());
             version = reaction == Reaction.UNCONFIRMED ? DeliveryRemark.mask(version) : version;
             deliveries.acknowledge(
-                    who,
+                    subscriber,
                     tree.zxid(),
                     0,
                     reason == null ? List.of() : List.of(new RejectedValue(KEY.key(), version, reason)));
@@ -172,15 +172,15 @@ final class SimulatedRollout {
     /** The names of the instances that have received the new value from the rollout. */
     final Set<String> exposed = new HashSet<>();
 
-    Function<ConfigSubscriber, Reaction> reactions = who -> Reaction.APPLIES;
+    Function<ConfigSubscriber, Reaction> reactions = subscriber -> Reaction.APPLIES;
 
     /** Called after an instance has failed because of the value. */
-    Consumer<ConfigSubscriber> restarter = who -> {};
+    Consumer<ConfigSubscriber> restarter = subscriber -> {};
 
     /** Ends an instance that the value has harmed, cleanly or not. */
     BiConsumer<Instance, Boolean> failure = Instance::stop;
 
-    Consumer<ConfigSubscriber> onExposure = who -> {};
+    Consumer<ConfigSubscriber> onExposure = subscriber -> {};
 
     /** How long an instance has the value before it is harmed. */
     long failAfterMs = 3_000;
@@ -242,13 +242,13 @@ final class SimulatedRollout {
         DataTree.Applied applied = preparer.prepare(tree, tree.zxid() + 1, 0, 0, START_MS + nowMs, submission)
                 .applied();
         tree = applied.tree();
-        published = new String(center().get(KEY).value(), StandardCharsets.UTF_8);
+        published = new String(configTree().get(KEY).value(), StandardCharsets.UTF_8);
         RolloutStore store = new RolloutStore(tree, "shop");
         rollout = store.get(store.newest());
         return applied.result().error() == ErrorCode.OK;
     }
 
-    ConfigTree center() {
+    ConfigTree configTree() {
         return new ConfigTree(tree);
     }
 
@@ -319,7 +319,7 @@ final class SimulatedRollout {
         for (Instance instance : fleet) {
             if (instance.connected && disconnects.test(instance)) {
                 instance.connected = false;
-                deliveries.unregister(instance.who, false);
+                deliveries.unregister(instance.subscriber, false);
             }
         }
         faultMs = nowMs + 1;
@@ -338,7 +338,7 @@ final class SimulatedRollout {
         if (!instance.connected && instance.alive) {
             instance.connected = true;
             instance.acknowledged = null;
-            deliveries.joined(instance.who, 0);
+            deliveries.joined(instance.subscriber, 0);
         }
     }
 
