@@ -83,7 +83,7 @@ class WritePrioritiesTest {
     }
 
     @Test
-    void a_flood_of_one_kind_leaves_room_for_more_important_kinds() {
+    void flood_of_one_write_class_leaves_capacity_for_higher_priority_classes() {
         assertThat(flood(i -> create("/latch-", CreateMode.EPHEMERAL_SEQUENTIAL, 10)))
                 .isPositive();
         assertThat(flood(i -> create("/container" + i, CreateMode.CONTAINER, 0)))

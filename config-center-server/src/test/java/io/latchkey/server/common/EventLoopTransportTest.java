@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class EventLoopTransportTest {
-    /** As io_uring, where a process may lock less memory than the loops need. */
+    /** Fails like io_uring when the process may not lock enough memory for its event loops. */
     private record WithoutLoops(Transport real) implements Transport {
         @Override
         public String name() {
@@ -46,7 +46,7 @@ class EventLoopTransportTest {
     }
 
     @Test
-    void loops_that_can_not_be_made_are_replaced() throws Exception {
+    void transport_that_cannot_create_event_loops_falls_back_to_another() throws Exception {
         Vertx vertx = AcceptedConnections.vertx(new VertxOptions(), List.of(new WithoutLoops(Transport.NIO)));
         try {
             assertThat(((VertxInternal) vertx).transport().isAvailable()).isTrue();

@@ -14,15 +14,15 @@ class FileDescriptorBudgetTest {
         return descriptors;
     }
 
-    private void fill(FileDescriptorBudget descriptors, boolean first) {
-        while (descriptors.hasCapacity(first)) {
+    private void fill(FileDescriptorBudget descriptors, boolean priority) {
+        while (descriptors.hasCapacity(priority)) {
             descriptors.opened();
             connections++;
         }
     }
 
     @Test
-    void clients_leave_some_to_the_journal_and_half_of_these_to_those_who_ask_what_is_wrong() {
+    void clients_leave_a_reserve_of_which_priority_connections_may_use_half() {
         FileDescriptorBudget descriptors = of(1_024);
         fill(descriptors, false);
         assertThat(connections).isEqualTo(1_024 - 64 - 100);
@@ -37,7 +37,7 @@ class FileDescriptorBudgetTest {
     }
 
     @Test
-    void what_else_is_open_counts_when_it_was_measured() {
+    void other_open_files_reduce_capacity_after_a_successful_measurement() {
         FileDescriptorBudget descriptors = of(1_024);
         descriptors.opened();
         connections++;
@@ -53,7 +53,7 @@ class FileDescriptorBudgetTest {
     }
 
     @Test
-    void nothing_is_refused_where_the_system_tells_no_limit() {
+    void unknown_descriptor_limit_rejects_no_connections() {
         assertThat(of(0).hasCapacity(false)).isTrue();
     }
 }

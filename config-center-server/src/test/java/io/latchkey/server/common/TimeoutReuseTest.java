@@ -30,12 +30,12 @@ class TimeoutReuseTest {
     private static final byte TIMEOUT = 11;
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
-    /** In the place of io_uring. */
+    /** A fake io_uring. */
     private static final class Ring implements IoHandler, IoRegistration {
-        /** Of each wait, as the ring was told of it. */
+        /** The deadline that the ring received for each wait. */
         private final List<Long> deadlines = new ArrayList<>();
 
-        private int asked;
+        private int submitted;
         private @Nullable IoUringIoHandle timeouts;
 
         @Override
@@ -52,10 +52,10 @@ class TimeoutReuseTest {
 
         @Override
         public long submit(IoOps operation) {
-            return ++asked;
+            return ++submitted;
         }
 
-        void end() {
+        void fireTimeout() {
             assertThat(timeouts).isNotNull().satisfies(t -> t.handle(this, new IoUringIoEvent(0, 0, TIMEOUT, 0L)));
         }
 
@@ -85,7 +85,7 @@ class TimeoutReuseTest {
         }
     }
 
-    /** A loop whose next timer is due then. */
+    /** An event loop whose next timer is due at this deadline. */
     private record Loop(long deadlineNanos) implements IoHandlerContext {
         @Override
         public boolean canBlock() {
@@ -114,43 +114,43 @@ class TimeoutReuseTest {
     private final IoHandler loop =
             AcceptedConnections.PersistentTimeouts.of(any -> ring).newHandler(new OnThisThread());
 
-    /** How often Linux has been asked for a timeout after waits that are to end then. */
-    private int askedAfter(long... deadlines) {
+    /** Runs waits with these deadlines, and returns the total number of operations submitted to the ring. */
+    private int submittedAfter(long... deadlines) {
         for (long deadline : deadlines) {
             loop.run(new Loop(deadline));
         }
-        return ring.asked;
+        return ring.submitted;
     }
 
     @Test
-    void a_timeout_serves_all_waits_until_its_time_has_come() {
+    void armed_timeout_is_reused_for_later_deadlines_until_it_fires() {
         loop.initialize();
         long later = System.nanoTime() + HOUR;
-        assertThat(askedAfter(NONE)).isZero();
-        assertThat(askedAfter(later, later, later + 1)).isEqualTo(1);
-        assertThat(askedAfter(later - 1, later - 1, later)).isEqualTo(2);
-        ring.end(); // the earlier one
-        assertThat(askedAfter(later)).isEqualTo(2);
-        ring.end();
-        assertThat(askedAfter(later + 1)).isEqualTo(3);
+        assertThat(submittedAfter(NONE)).isZero();
+        assertThat(submittedAfter(later, later, later + 1)).isEqualTo(1);
+        assertThat(submittedAfter(later - 1, later - 1, later)).isEqualTo(2);
+        ring.fireTimeout(); // the earlier one
+        assertThat(submittedAfter(later)).isEqualTo(2);
+        ring.fireTimeout();
+        assertThat(submittedAfter(later + 1)).isEqualTo(3);
         loop.prepareToDestroy();
-        assertThat(ring.asked).as("the last one is taken back").isEqualTo(4);
+        assertThat(ring.submitted).as("the last one is taken back").isEqualTo(4);
         assertThat(ring.deadlines).containsOnly((long) NONE);
     }
 
     @Test
-    void too_many_are_left_to_netty() {
+    void timeouts_above_the_armed_limit_are_delegated_to_netty() {
         loop.initialize();
         long first = System.nanoTime() + HOUR;
         for (int i = 0; i < AcceptedConnections.PersistentTimeouts.ARMED_MAX; i++) {
-            assertThat(askedAfter(first - i)).isEqualTo(i + 1);
+            assertThat(submittedAfter(first - i)).isEqualTo(i + 1);
         }
-        assertThat(askedAfter(first - HOUR / 2)).isEqualTo(AcceptedConnections.PersistentTimeouts.ARMED_MAX);
+        assertThat(submittedAfter(first - HOUR / 2)).isEqualTo(AcceptedConnections.PersistentTimeouts.ARMED_MAX);
         assertThat(ring.deadlines).endsWith((long) NONE, first - HOUR / 2);
     }
 
     @Test
-    void timers_run_in_time_and_do_not_hold_up_the_end() throws Exception {
+    void timers_fire_in_deadline_order_and_do_not_delay_shutdown() throws Exception {
         assumeTrue(IoUring.isAvailable(), () -> "no io_uring: " + IoUring.unavailabilityCause());
         MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
                 1, AcceptedConnections.PersistentTimeouts.of(IoUringIoHandler.newFactory()));

@@ -10,7 +10,7 @@ class ClockSkewTest {
     private final ClusterStatus.ClockSkew clocks = new ClusterStatus.ClockSkew();
 
     @Test
-    void one_that_is_days_off_is_named_until_it_is_put_right() {
+    void clock_skew_alert_names_the_server_until_the_skew_is_corrected() {
         try (LogCapture log = new LogCapture(ClusterStatus.ClockSkew.class)) {
             clocks.compare(2, TimeUnit.HOURS.toMillis(75));
             clocks.compare(3, -TimeUnit.SECONDS.toMillis(11));
@@ -31,7 +31,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void a_status_that_was_under_way_for_a_while_is_no_difference() {
+    void skew_at_the_threshold_raises_no_alert() {
         clocks.compare(2, -ClusterStatus.ClockSkew.SKEW_MS_MAX);
         assertThat(clocks.alerts()).isEmpty();
     }

@@ -11,85 +11,85 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What one server knows of the clients of another; without a network. */
+/** Gossip about connected clients between two servers, without a network. */
 class PresenceGossipTest {
     private static final int LINK = 1;
 
     private final Map<Long, PresenceEntry> connected = new HashMap<>();
-    private final RemotePresenceTable known = new RemotePresenceTable();
+    private final RemotePresenceTable remoteClients = new RemotePresenceTable();
     private long nanos = 1;
-    private final PresenceGossip here = new PresenceGossip(
+    private final PresenceGossip sender = new PresenceGossip(
             PeerGossip.NONE,
             PresenceType.SESSIONS,
             new RemotePresenceTable(),
             () -> Map.copyOf(connected),
             () -> nanos);
-    private final PresenceGossip there =
-            new PresenceGossip(PeerGossip.NONE, PresenceType.SESSIONS, known, Map::of, () -> nanos);
+    private final PresenceGossip receiver =
+            new PresenceGossip(PeerGossip.NONE, PresenceType.SESSIONS, remoteClients, Map::of, () -> nanos);
 
-    private List<byte[]> tell(int link) {
+    private List<byte[]> gossip(int link) {
         nanos += TimeUnit.SECONDS.toNanos(1);
-        List<byte[]> pieces = here.pendingMessages(2, link);
-        pieces.forEach(piece -> there.onMessage(1, piece));
-        return pieces;
+        List<byte[]> messages = sender.pendingMessages(2, link);
+        messages.forEach(message -> receiver.onMessage(1, message));
+        return messages;
     }
 
     @Test
-    void a_client_is_known_until_it_goes_and_nothing_is_told_twice() {
+    void client_changes_are_gossiped_once_until_it_disconnects() {
         connected.put(7L, new PresenceEntry("/10.0.0.1:5000", "ann"));
-        tell(LINK);
-        assertThat(known.find(7)).isEqualTo(new LocatedPresence(1, new PresenceEntry("/10.0.0.1:5000", "ann")));
-        assertThat(tell(LINK)).isEmpty();
+        gossip(LINK);
+        assertThat(remoteClients.find(7)).isEqualTo(new LocatedPresence(1, new PresenceEntry("/10.0.0.1:5000", "ann")));
+        assertThat(gossip(LINK)).isEmpty();
         connected.put(7L, new PresenceEntry("/10.0.0.1:5001", "ann"));
-        tell(LINK);
-        assertThat(known.find(7)).isEqualTo(new LocatedPresence(1, new PresenceEntry("/10.0.0.1:5001", "ann")));
+        gossip(LINK);
+        assertThat(remoteClients.find(7)).isEqualTo(new LocatedPresence(1, new PresenceEntry("/10.0.0.1:5001", "ann")));
         connected.clear();
-        tell(LINK);
-        assertThat(known.find(7)).isNull();
+        gossip(LINK);
+        assertThat(remoteClients.find(7)).isNull();
     }
 
     @Test
-    void thousands_come_in_pieces_and_again_on_another_link() {
+    void many_clients_are_sent_in_bounded_messages_and_resent_on_a_new_link() {
         for (long id = 1; id <= 1_000; id++) {
             connected.put(id, new PresenceEntry("/10.0.0.1:" + id, ""));
         }
-        assertThat(tell(LINK))
-                .allMatch(piece -> piece.length <= PeerStatus.BYTES_MAX)
+        assertThat(gossip(LINK))
+                .allMatch(message -> message.length <= PeerStatus.BYTES_MAX)
                 .hasSizeGreaterThan(5);
-        assertThat(known.find(1_000)).isNotNull();
-        there.onPeerLost(1);
-        assertThat(known.find(1_000)).isNull();
-        tell(LINK + 1);
-        assertThat(known.find(1)).isNotNull();
+        assertThat(remoteClients.find(1_000)).isNotNull();
+        receiver.onPeerLost(1);
+        assertThat(remoteClients.find(1_000)).isNull();
+        gossip(LINK + 1);
+        assertThat(remoteClients.find(1)).isNotNull();
     }
 
     @Test
-    void whoever_has_missed_very_many_is_told_of_everybody() {
+    void peer_that_missed_too_many_changes_gets_a_full_resync() {
         connected.put(1L, new PresenceEntry("/10.0.0.1:1", ""));
-        tell(LINK);
+        gossip(LINK);
         connected.clear();
         for (long id = 2; id <= 12_000; id++) {
             connected.put(id, new PresenceEntry("/10.0.0.1:" + id, ""));
         }
-        tell(LINK);
-        assertThat(known.find(1)).isNull();
-        assertThat(known.find(2)).isNotNull();
-        assertThat(known.find(12_000)).isNotNull();
+        gossip(LINK);
+        assertThat(remoteClients.find(1)).isNull();
+        assertThat(remoteClients.find(2)).isNotNull();
+        assertThat(remoteClients.find(12_000)).isNotNull();
         connected.remove(2L);
-        assertThat(tell(LINK)).as("then only of changes again").hasSize(1);
-        assertThat(known.find(2)).isNull();
+        assertThat(gossip(LINK)).as("then only of changes again").hasSize(1);
+        assertThat(remoteClients.find(2)).isNull();
     }
 
     @Test
-    void a_piece_that_is_cut_off_tells_what_is_whole_in_it() {
+    void truncated_message_adds_no_partial_entry() {
         connected.put(7L, new PresenceEntry("/10.0.0.1:5000", "ann"));
         nanos += TimeUnit.SECONDS.toNanos(1);
-        byte[] piece = here.pendingMessages(2, LINK).get(1);
-        for (int length = 0; length < piece.length; length++) {
-            there.onMessage(1, Arrays.copyOf(piece, length));
+        byte[] message = sender.pendingMessages(2, LINK).get(1);
+        for (int length = 0; length < message.length; length++) {
+            receiver.onMessage(1, Arrays.copyOf(message, length));
         }
-        assertThat(known.find(7)).isNull();
-        there.onMessage(1, piece);
-        assertThat(known.find(7)).isNotNull();
+        assertThat(remoteClients.find(7)).isNull();
+        receiver.onMessage(1, message);
+        assertThat(remoteClients.find(7)).isNotNull();
     }
 }

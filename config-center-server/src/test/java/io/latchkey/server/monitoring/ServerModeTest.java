@@ -26,14 +26,14 @@ class ServerModeTest {
     }
 
     @Test
-    void a_leader_counts_those_who_are_connected_and_of_them_those_who_are_up_to_date() {
+    void leader_counts_connected_learners_and_synced_ones_by_type() {
         ServerMode leader = of(
                 1,
                 Role.LEADING,
                 new LearnerStatus(2, true, true, 5),
                 new LearnerStatus(3, false, false, 0),
                 new LearnerStatus(4, true, true, 5),
-                new LearnerStatus(5, true, true, 5)); // is to be added
+                new LearnerStatus(5, true, true, 5)); // not yet a member
         assertThat(leader.mode()).isEqualTo("leader");
         assertThat(leader.voters()).isEqualTo(3);
         assertThat(leader.learners()).isEqualTo(3);
@@ -43,7 +43,7 @@ class ServerModeTest {
     }
 
     @Test
-    void an_observer_says_so() {
+    void non_voting_member_reports_observer_mode() {
         assertThat(of(4, Role.FOLLOWING).mode()).isEqualTo("observer");
         assertThat(of(4, Role.FOLLOWING).peerState()).isEqualTo("observing - broadcast");
         assertThat(of(2, Role.FOLLOWING).mode()).isEqualTo("follower");

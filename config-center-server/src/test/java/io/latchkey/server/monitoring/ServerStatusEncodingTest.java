@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerStatusEncodingTest {
     @Test
-    void news_survives_the_wire_and_is_short() {
+    void status_round_trips_within_the_size_limit() {
         ServerStatus status = new ServerStatus(
                 Role.FOLLOWING,
                 true,
@@ -39,19 +39,19 @@ class ServerStatusEncodingTest {
     }
 
     @Test
-    void a_leader_tells_who_is_behind_and_for_how_long() {
-        Map<Integer, ReplicationLag> behind = new TreeMap<>();
+    void leader_status_with_replication_lags_round_trips_within_the_size_limit() {
+        Map<Integer, ReplicationLag> lags = new TreeMap<>();
         for (int id = 1; id <= 50; id++) {
-            behind.put(id, new ReplicationLag(Long.MAX_VALUE, Long.MAX_VALUE));
+            lags.put(id, new ReplicationLag(Long.MAX_VALUE, Long.MAX_VALUE));
         }
-        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, behind, 0, Map.of());
+        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, lags, 0, Map.of());
         byte[] bytes = status.encode();
         assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
         assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
     }
 
     @Test
-    void a_follower_hears_from_its_leader_how_far_it_is_behind() {
+    void follower_takes_its_replication_lag_from_the_leaders_status() {
         ServerState state = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 7, 2);
         EngineStatus own = new EngineStatus(state, 0, 0, 0, 0, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE);
         ClusterStatus cluster = new ClusterStatus(() -> own);
@@ -67,7 +67,7 @@ class ServerStatusEncodingTest {
     }
 
     @Test
-    void a_newer_release_may_tell_more() {
+    void unknown_fields_from_a_newer_release_are_ignored() {
         String text = "{\"role\":\"LEADING\",\"serving\":true,\"epoch\":1,\"weather\":\"fine\"}";
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of()));
@@ -75,7 +75,7 @@ class ServerStatusEncodingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "[]", "{}", "{\"role\":\"KING\"}", "{\"role\":\"LEADING\",\"epoch\":\"x\"}"})
-    void what_is_no_news_is_passed_over(String text) {
+    void malformed_status_decodes_to_null(String text) {
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isNull();
     }
 }
