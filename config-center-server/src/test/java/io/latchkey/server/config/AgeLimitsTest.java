@@ -20,7 +20,7 @@ class AgeLimitsTest {
     private final Leader leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(100));
 
     @BeforeEach
-    void values() {
+    void createKeys() {
         leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         leader.create("/config/app/a");
         for (int i = 2; i <= 4; i++) {
@@ -29,11 +29,11 @@ class AgeLimitsTest {
         leader.create("/config/app/once");
     }
 
-    private void settle(int releaseDays, int revisionDays) {
-        settle("\"releaseDays\": " + releaseDays + ", \"revisionDays\": " + revisionDays);
+    private void setRetention(int releaseDays, int revisionDays) {
+        setRetention("\"releaseDays\": " + releaseDays + ", \"revisionDays\": " + revisionDays);
     }
 
-    private void settle(String fields) {
+    private void setRetention(String fields) {
         String settings = "{\"v\": 1, " + fields + "}";
         submit(List.of(
                 new Request.Create(NamespaceSettings.ROOT, null, Acl.OPEN, CreateMode.PERSISTENT),
@@ -55,8 +55,8 @@ class AgeLimitsTest {
     }
 
     @Test
-    void what_is_too_old_goes_though_nothing_new_comes() {
-        settle(2, 1);
+    void expired_revisions_and_releases_are_pruned_without_new_writes() {
+        setRetention(2, 1);
         long now = leader.timeMs();
         assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), now + DAY / 2, ALL))
                 .isEmpty();
@@ -77,9 +77,9 @@ class AgeLimitsTest {
     }
 
     @Test
-    void what_is_too_much_goes_when_the_settings_allow_less_also_of_deleted_keys() {
+    void lowering_the_revision_limit_prunes_existing_history() {
         leader.delete("/config/app/once");
-        settle("\"revisions\": 2");
+        setRetention("\"revisions\": 2");
         submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs(), ALL));
         assertThat(versions("a")).containsExactly(4, 3);
         assertThat(versions("once")).containsExactly(2, 1);
@@ -88,10 +88,10 @@ class AgeLimitsTest {
     }
 
     @Test
-    void a_part_leaves_no_gap_and_where_no_age_is_set_all_stays() {
+    void nothing_expires_without_an_age_limit_and_partial_pruning_is_oldest_first() {
         assertThat(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs() + 100 * DAY, ALL))
                 .isEmpty();
-        settle(0, 1);
+        setRetention(0, 1);
         submit(HistoryPruner.ExpiredHistoryFinder.due(leader.tree(), leader.timeMs() + 2 * DAY, 2));
         assertThat(versions("a")).containsExactly(4, 3);
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A plan is carried out as it was made or not at all, whatever happens between the planning and the doing. */
+/** A write plan commits exactly as planned or not at all, whatever happens between planning and commit. */
 class ConfigWriteTest {
     private static final ConfigKey KEY = new ConfigKey("app", "dir/key");
     private static final byte[] VALUE = {'v'};
@@ -24,138 +24,139 @@ class ConfigWriteTest {
     private Leader leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT));
 
     @BeforeEach
-    void fresh() {
+    void createNamespace() {
         leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT));
-        folder("/config/app");
+        createDirectory("/config/app");
     }
 
-    private void folder(String path) {
+    private void createDirectory(String path) {
         leader.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
-    private ConfigTree center() {
+    private ConfigTree configTree() {
         return new ConfigTree(leader.tree());
     }
 
-    private boolean done(WritePlan plan) {
+    private boolean commits(WritePlan plan) {
         Result result = leader.submit(Submission.ofServer(new Request.Multi(plan.requests())));
         return result instanceof Result.Multi multi && multi.ops().stream().noneMatch(Result.Failed.class::isInstance);
     }
 
-    /** Plans, lets something happen, then tries to do it. */
-    private boolean overtaken(ConfigWrite write, Consumer<Leader> between) {
-        WritePlan plan = write.plan(center(), Provenance.SERVER);
+    /** Plans the write, runs a concurrent change, and returns whether the plan still commits. */
+    private boolean commitsAfter(ConfigWrite write, Consumer<Leader> between) {
+        WritePlan plan = write.plan(configTree(), Provenance.SERVER);
         between.accept(leader);
-        return done(plan);
+        return commits(plan);
     }
 
-    private void key() {
-        folder("/config/app/dir");
+    private void createKey() {
+        createDirectory("/config/app/dir");
         leader.create(KEY.path());
     }
 
     @Test
-    void plans_that_nothing_overtakes_are_done() {
-        assertThat(done(new KeyWrite(KEY, VALUE, WriteCondition.ABSENT).plan(center(), Provenance.SERVER)))
+    void plans_commit_without_concurrent_changes() {
+        assertThat(commits(new KeyWrite(KEY, VALUE, WriteCondition.ABSENT).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, OTHER, WriteCondition.version(1)).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(KEY, OTHER, WriteCondition.version(1)).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(done(new ConfigWrite.Rollback(KEY, 2, WriteCondition.version(3)).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new ConfigWrite.Rollback(KEY, 2, WriteCondition.version(3))
+                        .plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(done(new KeyWrite(KEY, null, WriteCondition.version(4)).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(KEY, null, WriteCondition.version(4)).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(center().version(KEY)).isEqualTo(5);
-        assertThat(done(new ConfigWrite.DeleteNamespace("app").plan(center(), Provenance.SERVER)))
+        assertThat(configTree().version(KEY)).isEqualTo(5);
+        assertThat(commits(new ConfigWrite.DeleteNamespace("app").plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(center().namespaces()).isEmpty();
+        assertThat(configTree().namespaces()).isEmpty();
     }
 
     @Test
-    void a_write_on_a_version_fails_once_there_is_another() {
-        key();
+    void versioned_write_fails_after_a_concurrent_update() {
+        createKey();
         ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.version(1));
-        assertThat(overtaken(put, l -> l.setData(KEY.path(), "y"))).isFalse();
+        assertThat(commitsAfter(put, l -> l.setData(KEY.path(), "y"))).isFalse();
     }
 
     @Test
-    void a_key_made_again_in_the_same_znode_version_is_another() {
-        key();
+    void conditional_write_fails_if_the_key_was_concurrently_deleted_or_recreated() {
+        createKey();
         ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.version(1));
-        assertThat(overtaken(put, l -> {
+        assertThat(commitsAfter(put, l -> {
                     l.delete(KEY.path());
                     l.create(KEY.path());
                 }))
                 .isFalse();
-        assertThat(overtaken(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT), l -> l.delete(KEY.path())))
+        assertThat(commitsAfter(new KeyWrite(KEY, VALUE, WriteCondition.PRESENT), l -> l.delete(KEY.path())))
                 .isFalse();
     }
 
     @Test
-    void a_delete_takes_only_what_it_was_planned_on() {
-        key();
-        assertThat(overtaken(new KeyWrite(KEY, null, WriteCondition.version(1)), l -> l.setData(KEY.path(), "y")))
+    void delete_fails_after_a_concurrent_update_or_new_child() {
+        createKey();
+        assertThat(commitsAfter(new KeyWrite(KEY, null, WriteCondition.version(1)), l -> l.setData(KEY.path(), "y")))
                 .isFalse();
-        assertThat(overtaken(new KeyWrite(KEY, null, WriteCondition.NONE), l -> l.create(KEY.path() + "/below")))
+        assertThat(commitsAfter(new KeyWrite(KEY, null, WriteCondition.NONE), l -> l.create(KEY.path() + "/below")))
                 .isFalse();
     }
 
     @Test
-    void a_key_that_must_be_new_is_not_made_twice() {
+    void create_if_absent_fails_after_a_concurrent_create() {
         ConfigWrite put = new KeyWrite(KEY, VALUE, WriteCondition.ABSENT);
-        assertThat(overtaken(put, l -> key())).isFalse();
+        assertThat(commitsAfter(put, l -> createKey())).isFalse();
         leader.delete(KEY.path());
-        assertThat(overtaken(put, l -> l.create(KEY.path()))).isFalse();
+        assertThat(commitsAfter(put, l -> l.create(KEY.path()))).isFalse();
     }
 
     @Test
-    void a_folder_that_got_a_value_is_no_new_key() {
-        folder("/config/app/dir");
+    void create_if_absent_fails_if_the_directory_concurrently_got_a_value() {
+        createDirectory("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
         ConfigWrite put = new KeyWrite(dir, VALUE, WriteCondition.ABSENT);
-        assertThat(overtaken(put, l -> l.setData(dir.path(), "x"))).isFalse();
-        // and once it has a history
+        assertThat(commitsAfter(put, l -> l.setData(dir.path(), "x"))).isFalse();
+        // The same once the key has a history.
         leader.submit(new Request.SetData(dir.path(), null, -1));
-        assertThat(overtaken(put, l -> l.setData(dir.path(), "x"))).isFalse();
+        assertThat(commitsAfter(put, l -> l.setData(dir.path(), "x"))).isFalse();
         leader.submit(new Request.SetData(dir.path(), null, -1));
-        // deleted and made again as a key, at the znode version that the folder had
-        assertThat(overtaken(put, l -> {
+        // Deleted and re-created as a key, with the same znode version as the directory.
+        assertThat(commitsAfter(put, l -> {
                     l.delete(dir.path());
                     l.create(dir.path());
                 }))
                 .isFalse();
-        assertThat(done(new KeyWrite(dir, VALUE, WriteCondition.PRESENT).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(dir, VALUE, WriteCondition.PRESENT).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
     }
 
     @Test
-    void proving_that_a_folder_has_no_history_leaves_none_behind() {
-        folder("/config/app/dir");
+    void first_value_of_a_directory_creates_exactly_one_revision() {
+        createDirectory("/config/app/dir");
         ConfigKey dir = new ConfigKey("app", "dir");
-        assertThat(done(new KeyWrite(dir, VALUE, WriteCondition.ABSENT).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(dir, VALUE, WriteCondition.ABSENT).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
-        assertThat(center().history(dir)).hasSize(1);
-        assertThat(center().version(dir)).isEqualTo(1);
+        assertThat(configTree().history(dir)).hasSize(1);
+        assertThat(configTree().version(dir)).isEqualTo(1);
     }
 
     @Test
-    void a_namespace_that_got_a_key_stays() {
-        folder("/config/app/empty");
-        assertThat(overtaken(new ConfigWrite.DeleteNamespace("app"), l -> l.create("/config/app/empty/key")))
+    void namespace_delete_fails_after_a_concurrent_key_creation() {
+        createDirectory("/config/app/empty");
+        assertThat(commitsAfter(new ConfigWrite.DeleteNamespace("app"), l -> l.create("/config/app/empty/key")))
                 .isFalse();
-        assertThatThrownBy(() -> new ConfigWrite.DeleteNamespace("app").plan(center(), Provenance.SERVER))
+        assertThatThrownBy(() -> new ConfigWrite.DeleteNamespace("app").plan(configTree(), Provenance.SERVER))
                 .isInstanceOfSatisfying(
                         ConfigWriteException.class,
                         e -> assertThat(e.reason()).isEqualTo(ConfigFailureReason.NAMESPACE_NOT_EMPTY));
     }
 
     @Test
-    void new_keys_inherit_who_may_what() {
+    void new_key_inherits_the_namespace_acl() {
         List<Acl> acl = List.of(new Acl(Acl.READ, Id.ANYONE));
         leader.submit(Submission.ofServer(new Request.Create("/config/closed", null, acl, CreateMode.PERSISTENT)));
         ConfigKey key = new ConfigKey("closed", "a/b");
-        assertThat(done(new KeyWrite(key, VALUE, WriteCondition.NONE).plan(center(), Provenance.SERVER)))
+        assertThat(commits(new KeyWrite(key, VALUE, WriteCondition.NONE).plan(configTree(), Provenance.SERVER)))
                 .isTrue();
         assertThat(leader.tree().node(key.path()).acl()).isEqualTo(acl);
     }

@@ -31,7 +31,7 @@ class DraftWriteTest {
     }
 
     @Test
-    void there_is_room_for_so_many_drafts_and_no_more() {
+    void drafts_are_limited_in_count_and_total_size() {
         leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         save("first", 1);
         List<Request> most = new ArrayList<>();
@@ -47,7 +47,7 @@ class DraftWriteTest {
     }
 
     @Test
-    void an_approval_that_an_earlier_release_has_stored_counts_until_the_draft_changes() {
+    void approval_stored_by_an_earlier_release_is_valid_until_the_draft_changes() {
         leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         save("key", 1);
         byte[] stored =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyScanTest {
     @Test
-    void who_goes_on_where_the_time_was_up_finds_all() {
+    void scan_resumed_after_each_timeout_finds_all_keys() {
         Leader leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT));
         List<String> paths = new ArrayList<>();
         for (String namespace : List.of("a", "b", "c")) {

@@ -19,18 +19,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PointInTimeViewTest {
     private static final List<String> NAMES = List.of("a", "a/b", "c", "d", "d/e", "f");
 
-    private static Map<String, String> now(ConfigTree center) {
+    private static Map<String, String> currentValues(ConfigTree configTree) {
         Map<String, String> values = new TreeMap<>();
-        for (String name : KeyIndex.all(center, "app")) {
-            ConfigKeyEntry entry = center.get(new ConfigKey("app", name));
+        for (String name : KeyIndex.all(configTree, "app")) {
+            ConfigKeyEntry entry = configTree.get(new ConfigKey("app", name));
             assertThat(entry).isNotNull();
             values.put(name, new String(entry.value(), StandardCharsets.UTF_8));
         }
         return values;
     }
 
-    private static Map<String, String> then(ConfigTree center, PointInTime moment) {
-        PointInTimeView past = PointInTimeView.of(center, "app", moment);
+    private static Map<String, String> valuesAt(ConfigTree configTree, PointInTime moment) {
+        PointInTimeView past = PointInTimeView.of(configTree, "app", moment);
         Map<String, String> values = new TreeMap<>();
         for (String name : past.keys()) {
             ConfigKeyEntry entry = past.get(new ConfigKey("app", name));
@@ -51,55 +51,57 @@ class PointInTimeViewTest {
                 });
     }
 
-    /** Whatever clients did, also before there were revisions, a moment is as it was, or it is said to be unknown. */
+    /** After any sequence of writes, a past state is either exact or reported as no longer retained. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void it_tells_what_was_or_that_it_does_not_know(long seed) {
+    void past_state_is_exact_or_fails_with_history_gone(long seed) {
         Random random = new Random(seed);
-        boolean all = seed % 2 == 0;
-        HistoryLimits limits = all ? HistoryLimits.DEFAULT : new HistoryLimits(4, 500, 2);
+        boolean retainsAll = seed % 2 == 0;
+        HistoryLimits limits = retainsAll ? HistoryLimits.DEFAULT : new HistoryLimits(4, 500, 2);
         Leader leader = new Leader(new RevisionRule(limits), new ReleaseRule(10));
         leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         Map<Long, Map<String, String>> recorded = new TreeMap<>();
         Map<Long, Long> times = new TreeMap<>();
         for (int i = 0; i < 120; i++) {
             change(leader, random);
-            recorded.put(leader.tree().zxid(), now(new ConfigTree(leader.tree())));
+            recorded.put(leader.tree().zxid(), currentValues(new ConfigTree(leader.tree())));
             times.put(leader.tree().zxid(), leader.timeMs());
         }
-        ConfigTree center = new ConfigTree(leader.tree());
+        ConfigTree configTree = new ConfigTree(leader.tree());
         int known = 0;
         for (Map.Entry<Long, Map<String, String>> one : recorded.entrySet()) {
             for (PointInTime moment :
                     List.of(new PointInTime.AtZxid(one.getKey()), new PointInTime.AtTime(times.get(one.getKey())))) {
                 try {
-                    assertThat(then(center, moment)).as("%s", moment).isEqualTo(one.getValue());
+                    assertThat(valuesAt(configTree, moment)).as("%s", moment).isEqualTo(one.getValue());
                     known++;
-                } catch (ConfigWriteException refusal) {
-                    assertThat(refusal.reason()).isEqualTo(ConfigFailureReason.HISTORY_GONE);
-                    assertThat(all).as("all is kept: %s", refusal.detail()).isFalse();
+                } catch (ConfigWriteException failure) {
+                    assertThat(failure.reason()).isEqualTo(ConfigFailureReason.HISTORY_GONE);
+                    assertThat(retainsAll)
+                            .as("all is kept: %s", failure.detail())
+                            .isFalse();
                 }
             }
         }
-        assertThat(known).isGreaterThan(all ? 239 : 2);
+        assertThat(known).isGreaterThan(retainsAll ? 239 : 2);
     }
 
     @Test
-    void values_from_before_there_were_revisions_are_not_forgotten_by_the_first() {
+    void first_revision_preserves_a_value_that_predates_history() {
         Leader leader = new Leader(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(10));
-        // as an import leaves it: where the rules have not looked
+        // Like an import, which bypasses the write rules.
         Leader imported = new Leader();
         imported.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         imported.create("/config/app/a");
-        long then = imported.tree().zxid();
+        long importZxid = imported.tree().zxid();
         leader.goOnWith(imported);
         leader.setData("/config/app/a", "y");
         leader.setData("/config/app/a", "z");
-        ConfigTree center = new ConfigTree(leader.tree());
-        assertThat(then(center, new PointInTime.AtZxid(then))).isEqualTo(Map.of("a", "x"));
-        assertThat(then(center, new PointInTime.AtRelease(1))).isEqualTo(Map.of("a", "y"));
-        assertThat(center.history(new ConfigKey("app", "a"))).hasSize(3);
-        assertThatThrownBy(() -> then(center, new PointInTime.AtZxid(then - 1)))
+        ConfigTree configTree = new ConfigTree(leader.tree());
+        assertThat(valuesAt(configTree, new PointInTime.AtZxid(importZxid))).isEqualTo(Map.of("a", "x"));
+        assertThat(valuesAt(configTree, new PointInTime.AtRelease(1))).isEqualTo(Map.of("a", "y"));
+        assertThat(configTree.history(new ConfigKey("app", "a"))).hasSize(3);
+        assertThatThrownBy(() -> valuesAt(configTree, new PointInTime.AtZxid(importZxid - 1)))
                 .isInstanceOf(ConfigWriteException.class)
                 .hasMessageContaining("version 0 of key 'a'");
     }

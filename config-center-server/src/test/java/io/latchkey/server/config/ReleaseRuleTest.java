@@ -21,10 +21,10 @@ class ReleaseRuleTest {
 
     @BeforeEach
     void namespace() {
-        folder("/config/app");
+        createDirectory("/config/app");
     }
 
-    private void folder(String path) {
+    private void createDirectory(String path) {
         leader.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
@@ -36,8 +36,8 @@ class ReleaseRuleTest {
         return ReleaseStore.of(leader.tree(), namespace);
     }
 
-    /** Each as its number and kind, and the changed keys with their versions. */
-    private List<String> told(String namespace) {
+    /** Describes each release by its number, its kind and its changed keys with their versions. */
+    private List<String> summaries(String namespace) {
         List<String> lines = new ArrayList<>();
         for (Release release : releases(namespace).before(Integer.MAX_VALUE, 100, any -> true)) {
             StringBuilder line = new StringBuilder(release.number() + " " + release.kind());
@@ -55,7 +55,7 @@ class ReleaseRuleTest {
     }
 
     @Test
-    void whatever_one_transaction_changes_is_one_release() {
+    void all_changes_of_a_transaction_form_one_release() {
         leader.open(7).create("/config/app/a");
         leader.multi(
                 put("b", "1"),
@@ -63,7 +63,7 @@ class ReleaseRuleTest {
                 new Request.SetData("/config/app/a", Leader.bytes("3"), -1),
                 new Request.Delete("/config/app/b", -1),
                 new Request.Check("/config/app", -1));
-        assertThat(told("app")).containsExactly("2 CHANGE -b@0-2 a@1-3", "1 CHANGE a@0-1");
+        assertThat(summaries("app")).containsExactly("2 CHANGE -b@0-2 a@1-3", "1 CHANGE a@0-1");
         Release first = releases("app").get(1);
         assertThat(first.author()).isEqualTo("session 0x7");
         assertThat(releases("app").get(2).zxid()).isEqualTo(leader.tree().zxid());
@@ -71,18 +71,18 @@ class ReleaseRuleTest {
     }
 
     @Test
-    void what_changes_no_value_is_none() {
+    void write_that_changes_no_value_creates_no_release() {
         leader.create("/config/app/a");
         leader.setData("/config/app/a", "x");
-        folder("/config/app/folder");
+        createDirectory("/config/app/folder");
         leader.create("/elsewhere");
         leader.multi(put("a", "it exists"), put("c", "so this is not made either"));
-        assertThat(told("app")).containsExactly("1 CHANGE a@0-1");
+        assertThat(summaries("app")).containsExactly("1 CHANGE a@0-1");
     }
 
     @Test
-    void each_namespace_counts_its_own() {
-        folder("/config/shop");
+    void releases_are_numbered_per_namespace() {
+        createDirectory("/config/shop");
         leader.create("/config/app/a");
         leader.submit(new Submission(
                 0,
@@ -92,35 +92,35 @@ class ReleaseRuleTest {
                 new Request.Multi(List.of(
                         new Request.SetData("/config/app/a", Leader.bytes("2"), -1),
                         new Request.Create("/config/shop/s", Leader.bytes("1"), Acl.OPEN, CreateMode.PERSISTENT)))));
-        assertThat(told("app")).containsExactly("2 CHANGE a@1-2", "1 CHANGE a@0-1");
-        assertThat(told("shop")).containsExactly("1 CHANGE s@0-1");
+        assertThat(summaries("app")).containsExactly("2 CHANGE a@1-2", "1 CHANGE a@0-1");
+        assertThat(summaries("shop")).containsExactly("1 CHANGE s@0-1");
         assertThat(releases("shop").get(1).comment()).isEqualTo("both");
         assertThat(releases("shop").get(1).author()).isEqualTo("ann");
     }
 
     @Test
-    void the_end_of_a_session_is_one_release_of_all_its_keys() {
+    void session_expiry_deletes_its_ephemeral_keys_in_one_release() {
         leader.open(0x1f);
         leader.create("/config/app/a", CreateMode.EPHEMERAL);
         leader.create("/config/app/b", CreateMode.EPHEMERAL);
         leader.submit(Submission.ofServer(new Request.ExpireSession(0x1f)));
-        assertThat(told("app")).first().isEqualTo("3 CHANGE -a@1-2 -b@1-2");
+        assertThat(summaries("app")).first().isEqualTo("3 CHANGE -a@1-2 -b@1-2");
         assertThat(releases("app").get(3).author()).isEqualTo("session 0x1f");
     }
 
     @Test
-    void the_oldest_go() {
+    void oldest_releases_are_evicted_at_the_limit() {
         leader.create("/config/app/a");
         for (int i = 2; i <= 9; i++) {
             leader.setData("/config/app/a", "v" + i);
         }
-        assertThat(told("app")).containsExactly("9 CHANGE a@8-9", "8 CHANGE a@7-8", "7 CHANGE a@6-7");
+        assertThat(summaries("app")).containsExactly("9 CHANGE a@8-9", "8 CHANGE a@7-8", "7 CHANGE a@6-7");
         assertThat(releases("app").get(6)).isNull();
         assertThat(releases("app").oldest()).isEqualTo(7);
     }
 
     @Test
-    void a_release_of_many_long_names_still_fits_into_a_node() {
+    void release_with_many_long_key_names_is_truncated_to_fit_a_znode() {
         String name = "\"".repeat(3_000);
         List<Request> ops = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -133,7 +133,7 @@ class ReleaseRuleTest {
     }
 
     @Test
-    void who_may_not_read_all_of_the_values_may_not_read_their_release() {
+    void release_is_readable_only_with_read_access_to_all_its_values() {
         List<Acl> ann = List.of(new Acl(Acl.ALL, new Id("digest", "ann:hash")));
         Request secret = new Request.Create("/config/app/s", new byte[1], ann, CreateMode.PERSISTENT);
         leader.submit(secret);
@@ -145,20 +145,20 @@ class ReleaseRuleTest {
     }
 
     @Test
-    void who_goes_back_must_know_the_present() {
+    void rollback_requires_the_expected_latest_release() {
         leader.create("/config/app/a");
         ReleaseMetadata stale = ReleaseMetadata.rollback(1, 0);
-        ReleaseMetadata right = ReleaseMetadata.rollback(1, 1);
+        ReleaseMetadata current = ReleaseMetadata.rollback(1, 1);
         Request change = new Request.SetData("/config/app/a", Leader.bytes("y"), -1);
         assertThat(leader.submit(new Submission(0, 0, stale.attachTo(Caller.SERVER), null, change))
                         .error())
                 .isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(leader.submit(new Submission(0, 0, right.attachTo(Caller.SERVER), null, change))
+        assertThat(leader.submit(new Submission(0, 0, current.attachTo(Caller.SERVER), null, change))
                         .error())
                 .isEqualTo(ErrorCode.OK);
-        assertThat(told("app")).first().isEqualTo("2 ROLLBACK a@1-2");
-        Caller liar = new Caller(stale.attachTo(Caller.SERVER).ids(), false);
-        assertThat(leader.submit(new Submission(0, 0, liar, null, put("b", "c")))
+        assertThat(summaries("app")).first().isEqualTo("2 ROLLBACK a@1-2");
+        Caller untrusted = new Caller(stale.attachTo(Caller.SERVER).ids(), false);
+        assertThat(leader.submit(new Submission(0, 0, untrusted, null, put("b", "c")))
                         .error())
                 .isEqualTo(ErrorCode.OK);
     }

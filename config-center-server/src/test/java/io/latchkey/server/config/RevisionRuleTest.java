@@ -32,21 +32,21 @@ class RevisionRuleTest {
 
     @BeforeEach
     void namespace() {
-        folder(leader, "/config/app");
+        createDirectory(leader, "/config/app");
     }
 
-    private static void folder(Leader leader, String path) {
+    private static void createDirectory(Leader leader, String path) {
         leader.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
-    private ConfigTree center() {
+    private ConfigTree configTree() {
         return new ConfigTree(leader.tree());
     }
 
     private List<String> history(ConfigKey key) {
         List<String> lines = new ArrayList<>();
-        for (Revision r : center().history(key)) {
-            KeyChange stored = center().revision(key, r.version());
+        for (Revision r : configTree().history(key)) {
+            KeyChange stored = configTree().revision(key, r.version());
             assertThat(stored).isNotNull();
             assertThat(stored.revision()).isEqualTo(r);
             lines.add(r.version() + " " + r.kind()
@@ -59,7 +59,7 @@ class RevisionRuleTest {
     void a_publish_by_a_plain_client_leaves_a_revision_with_its_session() {
         leader.open(7).create("/config/app/pool");
         assertThat(history(POOL)).containsExactly("1 PUT x");
-        Revision newest = center().newest(POOL);
+        Revision newest = configTree().newest(POOL);
         assertThat(newest)
                 .isEqualTo(new Revision(
                         1,
@@ -73,7 +73,7 @@ class RevisionRuleTest {
     }
 
     @Test
-    void the_same_value_again_makes_no_version() {
+    void writing_the_same_value_creates_no_version() {
         leader.create("/config/app/pool");
         leader.setData("/config/app/pool", "two");
         for (int i = 0; i < 200; i++) {
@@ -85,24 +85,24 @@ class RevisionRuleTest {
     }
 
     @Test
-    void the_author_is_who_says_so_else_who_has_proved_a_name() {
+    void author_comes_from_the_note_or_else_from_the_authenticated_caller() {
         Caller bob = new Caller(List.of(new Id("ip", "127.0.0.1"), new Id("digest", "bob:hash")), false);
         leader.open(7).as(bob).create("/config/app/pool");
-        assertThat(center().newest(POOL).author()).isEqualTo("bob");
+        assertThat(configTree().newest(POOL).author()).isEqualTo("bob");
         leader.submit(new Submission(
                 0,
                 0,
                 Caller.SERVER,
                 new Note("Ann \ud800", "why"),
                 new Request.SetData("/config/app/pool", new byte[0], -1)));
-        assertThat(center().newest(POOL).author()).isEqualTo("Ann \ufffd");
-        assertThat(center().newest(POOL).comment()).isEqualTo("why");
+        assertThat(configTree().newest(POOL).author()).isEqualTo("Ann \ufffd");
+        assertThat(configTree().newest(POOL).comment()).isEqualTo("why");
         leader.submit(Submission.ofServer(new Request.Delete("/config/app/pool", -1)));
-        assertThat(center().newest(POOL).author()).isEqualTo("server");
+        assertThat(configTree().newest(POOL).author()).isEqualTo("server");
     }
 
     @Test
-    void long_names_and_comments_are_cut_between_characters() {
+    void long_authors_and_comments_are_truncated_at_character_boundaries() {
         Note note = new Note("n" + "\ud83d\ude00".repeat(200), "c".repeat(5_000));
         leader.submit(new Submission(
                 0,
@@ -110,26 +110,26 @@ class RevisionRuleTest {
                 Caller.SERVER,
                 note,
                 new Request.Create("/config/app/pool", new byte[0], Acl.OPEN, CreateMode.PERSISTENT)));
-        Revision newest = center().newest(POOL);
+        Revision newest = configTree().newest(POOL);
         assertThat(newest.author()).isEqualTo("n" + "\ud83d\ude00".repeat(99));
         assertThat(newest.comment()).hasSize(ChangeAttribution.COMMENT_MAX);
     }
 
     @Test
-    void versions_go_on_when_a_key_is_deleted_and_made_again() {
+    void versions_continue_when_a_key_is_deleted_and_recreated() {
         leader.create("/config/app/pool");
         leader.setData("/config/app/pool", "two");
         leader.delete("/config/app/pool");
-        assertThat(center().get(POOL)).isNull();
+        assertThat(configTree().get(POOL)).isNull();
         leader.create("/config/app/pool");
         assertThat(history(POOL)).containsExactly("4 PUT x", "3 DELETE", "2 PUT two", "1 PUT x");
-        assertThat(center().get(POOL).newest().version()).isEqualTo(4);
+        assertThat(configTree().get(POOL).newest().version()).isEqualTo(4);
         assertThat(leader.stat(POOL.historyPath()).version()).isEqualTo(3);
     }
 
     @Test
-    void a_folder_is_no_key_until_it_gets_a_value_and_after_it_lost_it() {
-        folder(leader, "/config/app/db");
+    void directory_has_revisions_only_for_gaining_and_losing_a_value() {
+        createDirectory(leader, "/config/app/db");
         ConfigKey db = new ConfigKey("app", "db");
         assertThat(history(db)).isEmpty();
         leader.create("/config/app/db/url");
@@ -141,11 +141,11 @@ class RevisionRuleTest {
     }
 
     @Test
-    void an_empty_value_is_a_value() {
+    void empty_value_creates_a_revision() {
         leader.setData("/config/app", "the namespace itself is no key");
         leader.submit(new Request.Create("/config/app/pool", new byte[0], Acl.OPEN, CreateMode.PERSISTENT));
         assertThat(history(POOL)).containsExactly("1 PUT ");
-        assertThat(center().get(POOL).value()).isEmpty();
+        assertThat(configTree().get(POOL).value()).isEmpty();
     }
 
     @Test
@@ -167,14 +167,14 @@ class RevisionRuleTest {
         leader.open(0x1f).create("/config/app/pool", CreateMode.EPHEMERAL);
         leader.submit(Submission.ofServer(new Request.ExpireSession(0x1f)));
         assertThat(history(POOL)).containsExactly("2 DELETE", "1 PUT x");
-        assertThat(center().newest(POOL).author()).isEqualTo("session 0x1f");
+        assertThat(configTree().newest(POOL).author()).isEqualTo("session 0x1f");
     }
 
     @Test
-    void what_lies_elsewhere_leaves_none() {
+    void writes_outside_config_and_acl_changes_create_no_revision() {
         leader.create("/other");
         leader.create("/other/key");
-        folder(leader, "/configuration");
+        createDirectory(leader, "/configuration");
         leader.create("/configuration/key");
         assertThat(leader.tree().node(ConfigKey.HISTORY).childCount()).isZero();
         leader.submit(new Request.SetAcl("/config/app", Acl.OPEN, -1));
@@ -182,7 +182,7 @@ class RevisionRuleTest {
     }
 
     @Test
-    void a_rollback_says_what_it_restored() {
+    void rollback_revision_records_the_restored_version() {
         leader.create("/config/app/pool");
         leader.setData("/config/app/pool", "y");
         leader.submit(new Submission(
@@ -191,12 +191,12 @@ class RevisionRuleTest {
                 Caller.SERVER,
                 new Note("ann", "", 1),
                 new Request.SetData("/config/app/pool", new byte[] {'x'}, -1)));
-        assertThat(center().newest(POOL).kind()).isEqualTo(ChangeType.ROLLBACK);
-        assertThat(center().newest(POOL).restores()).isEqualTo(1);
+        assertThat(configTree().newest(POOL).kind()).isEqualTo(ChangeType.ROLLBACK);
+        assertThat(configTree().newest(POOL).restores()).isEqualTo(1);
     }
 
     @Test
-    void who_may_not_read_the_value_may_not_read_its_revisions() {
+    void revisions_inherit_the_read_acl_of_the_value() {
         Acl annOnly = new Acl(Acl.ALL, new Id("digest", "ann:hash"));
         Acl writers = new Acl(Acl.WRITE, Id.ANYONE);
         leader.submit(new Request.Create(
@@ -207,23 +207,23 @@ class RevisionRuleTest {
     }
 
     @Test
-    void the_newest_revisions_are_kept_the_oldest_go() {
+    void oldest_revisions_are_evicted_at_the_count_limit() {
         Leader bounded = new Leader(new RevisionRule(new HistoryLimits(3, 1_000_000, 10)));
-        folder(bounded, "/config/app");
+        createDirectory(bounded, "/config/app");
         bounded.create("/config/app/pool");
         for (int i = 2; i <= 20; i++) {
             bounded.setData("/config/app/pool", "v" + i);
         }
-        ConfigTree center = new ConfigTree(bounded.tree());
-        assertThat(center.history(POOL)).extracting(Revision::version).containsExactly(20, 19, 18);
-        assertThat(center.revision(POOL, 17)).isNull();
+        ConfigTree configTree = new ConfigTree(bounded.tree());
+        assertThat(configTree.history(POOL)).extracting(Revision::version).containsExactly(20, 19, 18);
+        assertThat(configTree.revision(POOL, 17)).isNull();
         assertThat(bounded.tree().node(POOL.historyPath()).childNames()).containsExactlyInAnyOrder("18", "19", "20");
     }
 
     @Test
-    void revisions_of_one_key_have_a_bound_in_bytes_too() {
+    void oldest_revisions_are_evicted_at_the_byte_limit() {
         Leader bounded = new Leader(new RevisionRule(new HistoryLimits(100, 5_000, 10)));
-        folder(bounded, "/config/app");
+        createDirectory(bounded, "/config/app");
         bounded.create("/config/app/pool");
         for (int i = 0; i < 20; i++) {
             bounded.setData("/config/app/pool", (i % 2 == 0 ? "v" : "w").repeat(1_500));
@@ -238,26 +238,26 @@ class RevisionRuleTest {
     }
 
     @Test
-    void of_too_many_deleted_keys_the_first_is_forgotten() {
+    void history_of_the_oldest_deleted_key_is_evicted_at_the_limit() {
         Leader bounded = new Leader(new RevisionRule(new HistoryLimits(100, 5_000, 2)));
-        folder(bounded, "/config/app");
+        createDirectory(bounded, "/config/app");
         for (String name : List.of("a", "b", "a", "c")) {
             bounded.create("/config/app/" + name);
             bounded.setData("/config/app/" + name, "2");
             bounded.delete("/config/app/" + name);
         }
-        ConfigTree center = new ConfigTree(bounded.tree());
-        // the first entry of a was dropped, since a had come back; then b was the first
-        assertThat(center.version(new ConfigKey("app", "a"))).isEqualTo(6);
-        assertThat(center.version(new ConfigKey("app", "b"))).isZero();
-        assertThat(center.version(new ConfigKey("app", "c"))).isEqualTo(3);
+        ConfigTree configTree = new ConfigTree(bounded.tree());
+        // The first entry for a was dropped because a was re-created, which made b the oldest.
+        assertThat(configTree.version(new ConfigKey("app", "a"))).isEqualTo(6);
+        assertThat(configTree.version(new ConfigKey("app", "b"))).isZero();
+        assertThat(configTree.version(new ConfigKey("app", "c"))).isEqualTo(3);
         assertThat(bounded.tree().node("/latchkey/history/app").childNames()).containsExactlyInAnyOrder("a", "c");
         assertThat(bounded.tree().node("/latchkey/deleted/app").childCount()).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "a/b", "a:b", "a:/b", "a/:b", "~", "~~", "~:", "~/a", "~#", "中/文", "...", "a~b:c/d"})
-    void every_key_has_a_place_of_its_own_in_the_history(String key) {
+    void history_name_encoding_round_trips_without_slashes(String key) {
         String name = HistoryKeyEncoder.of(key);
         assertThat(name).doesNotContain("/");
         assertThat(HistoryKeyEncoder.keyOf(name)).isEqualTo(key);
@@ -265,22 +265,22 @@ class RevisionRuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {":", "~"})
-    void the_longest_keys_fit_too(String piece) {
-        int room = 4_096 - "/config/n/".length();
-        String key = piece.repeat(room / piece.length() - 1) + "k";
+    void longest_keys_have_a_history(String piece) {
+        int maxLength = 4_096 - "/config/n/".length();
+        String key = piece.repeat(maxLength / piece.length() - 1) + "k";
         leader.submit(new Request.Create("/config/n", null, Acl.OPEN, CreateMode.PERSISTENT));
         leader.create("/config/n/" + key);
-        assertThat(center().history(new ConfigKey("n", key))).hasSize(1);
+        assertThat(configTree().history(new ConfigKey("n", key))).hasSize(1);
         assertThat(HistoryKeyEncoder.keyOf(HistoryKeyEncoder.of(key))).isNull();
     }
 
-    /** Whatever clients do, the newest value is the newest revision's, and versions have no gap. */
+    /** After any sequence of writes, the current value is that of the newest revision, and versions have no gaps. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void the_history_tells_the_truth_after_any_course_of_events(long seed) {
+    void history_matches_the_current_value_after_random_writes(long seed) {
         Random random = new Random(seed);
         Leader busy = new Leader(new RevisionRule(new HistoryLimits(4, 300, 3)));
-        folder(busy, "/config/app");
+        createDirectory(busy, "/config/app");
         List<String> names = List.of("a", "a/b", "c", "d", "d/e", "f", "g", "h");
         for (int i = 0; i < 400; i++) {
             String path = "/config/app/" + names.get(random.nextInt(names.size()));
@@ -296,19 +296,19 @@ class RevisionRuleTest {
     }
 
     private static void check(DataTree tree, ConfigKey key) {
-        ConfigTree center = new ConfigTree(tree);
+        ConfigTree configTree = new ConfigTree(tree);
         ZNode node = tree.node(key.path());
         boolean exists = node != null && node.data() != null;
-        List<Revision> history = center.history(key);
-        Revision newest = center.newest(key);
+        List<Revision> history = configTree.history(key);
+        Revision newest = configTree.newest(key);
         assertThat(newest != null && newest.hasValue()).isEqualTo(exists);
         if (newest == null) {
             return;
         }
         assertThat(history).isNotEmpty().hasSizeLessThanOrEqualTo(4).first().isEqualTo(newest);
-        assertThat(newest.version()).isEqualTo(center.version(key));
+        assertThat(newest.version()).isEqualTo(configTree.version(key));
         if (exists) {
-            assertThat(center.revision(key, newest.version()).value()).isEqualTo(node.data());
+            assertThat(configTree.revision(key, newest.version()).value()).isEqualTo(node.data());
         }
         for (int i = 1; i < history.size(); i++) {
             assertThat(history.get(i).version()).isEqualTo(newest.version() - i);

@@ -29,7 +29,7 @@ class SchemaBoundsTest {
     }
 
     @Test
-    void a_backtracking_pattern_gets_a_verdict() {
+    void pattern_with_catastrophic_backtracking_still_completes() {
         assertThat(error(pattern(HOST), "db.example.com", AMPLE)).isNull();
         assertThat(error(pattern(HOST), BAD_HOST, AMPLE)).contains("does not match pattern");
     }

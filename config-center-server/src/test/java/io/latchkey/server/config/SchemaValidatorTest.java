@@ -23,46 +23,46 @@ class SchemaValidatorTest {
         return new SchemaValidator().fault(SCHEMA, format, text.getBytes(UTF_8));
     }
 
-    private static void wrong(ValueFormat format, String text, String path, String why) {
+    private static void assertInvalid(ValueFormat format, String text, String path, String message) {
         SyntaxFault fault = fault(format, text);
         assertThat(fault).as(text).isNotNull();
         assertThat(fault.path()).isEqualTo(path);
-        assertThat(fault.message()).contains(why);
+        assertThat(fault.message()).contains(message);
     }
 
     @Test
-    void one_schema_fits_all_formats() {
+    void same_schema_validates_json_yaml_and_toml() {
         assertThat(fault(ValueFormat.JSON, "{\"pool\": {\"max\": 3}, \"hosts\": [\"a.b\"]}"))
                 .isNull();
         assertThat(fault(ValueFormat.YAML, "pool: {max: 3}\nhosts: [a.b]")).isNull();
         assertThat(fault(ValueFormat.TOML, "hosts = ['a.b']\n[pool]\nmax = 3")).isNull();
-        wrong(ValueFormat.JSON, "{\"pool\": {\"max\": 0}}", "pool/max", "less than 1");
-        wrong(ValueFormat.YAML, "pool: {max: many}", "pool/max", "Expected integer");
-        wrong(ValueFormat.YAML, "pool: {max: 3}\n---\npool: {max: 0}", "pool/max", "less than 1");
-        wrong(ValueFormat.TOML, "hosts = ['A']\n[pool]\nmax = 3", "hosts/0", "pattern");
-        wrong(ValueFormat.JSON, "{}", "", "pool");
-        wrong(ValueFormat.JSON, "{\"pool\": {}, \"pol\": 1}", "pol", "additional");
-        wrong(ValueFormat.JSON, "null", "", "Expected object");
+        assertInvalid(ValueFormat.JSON, "{\"pool\": {\"max\": 0}}", "pool/max", "less than 1");
+        assertInvalid(ValueFormat.YAML, "pool: {max: many}", "pool/max", "Expected integer");
+        assertInvalid(ValueFormat.YAML, "pool: {max: 3}\n---\npool: {max: 0}", "pool/max", "less than 1");
+        assertInvalid(ValueFormat.TOML, "hosts = ['A']\n[pool]\nmax = 3", "hosts/0", "pattern");
+        assertInvalid(ValueFormat.JSON, "{}", "", "pool");
+        assertInvalid(ValueFormat.JSON, "{\"pool\": {}, \"pol\": 1}", "pol", "additional");
+        assertInvalid(ValueFormat.JSON, "null", "", "Expected object");
     }
 
     @Test
-    void a_document_has_what_it_merges() {
+    void yaml_merge_keys_are_resolved_before_validation() {
         String merged = "pool:\n  <<: {max: 3}\n  <<: [{min: 2}, {max: 0}]";
         assertThat(fault(ValueFormat.YAML, merged)).isNull();
-        wrong(ValueFormat.YAML, "pool:\n  <<: {max: 0}", "pool/max", "less than 1");
+        assertInvalid(ValueFormat.YAML, "pool:\n  <<: {max: 0}", "pool/max", "less than 1");
     }
 
     @Test
-    void aliases_that_stand_for_very_many_values_are_refused() {
+    void excessive_yaml_alias_expansion_is_rejected() {
         StringBuilder laughs = new StringBuilder("a0: &a0 [1, 1]\n");
         for (int i = 1; i < 24; i++) {
             laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
-        wrong(ValueFormat.YAML, laughs.toString(), "", "more than 200000 values");
+        assertInvalid(ValueFormat.YAML, laughs.toString(), "", "more than 200000 values");
     }
 
     @Test
-    void schemas_that_could_not_be_used_are_found_before() {
+    void linter_rejects_unknown_types_invalid_patterns_and_external_references() {
         assertThat(JsonSchemaLinter.validationError(SCHEMA)).isNull();
         assertThat(JsonSchemaLinter.validationError(
                         new JsonObject("{\"properties\": {\"type\": {\"const\": {\"type\": \"x\"}}}}")))
@@ -76,7 +76,7 @@ class SchemaValidatorTest {
     }
 
     @Test
-    void references_may_lead_to_parts_by_their_id() {
+    void references_by_id_are_accepted_and_dynamic_references_rejected() {
         assertThat(JsonSchemaLinter.validationError(new JsonObject("""
                 {"$id": "https://shop.example/app", "$ref": "pool",
                  "$defs": {"pool": {"$id": "https://shop.example/pool", "type": "object"}}}"""))).isNull();
@@ -84,20 +84,20 @@ class SchemaValidatorTest {
                 .contains("$dynamicRef");
     }
 
-    private static boolean fits(String schema, ValueFormat format, String text) {
+    private static boolean isValid(String schema, ValueFormat format, String text) {
         return new SchemaValidator().fault(new JsonObject(schema), format, text.getBytes(UTF_8)) == null;
     }
 
     @Test
-    void draft_4_has_limits_of_its_own() {
+    void draft_4_boolean_exclusive_maximum_is_supported() {
         String below = "{\"$schema\": \"http://json-schema.org/draft-04/schema#\","
                 + " \"items\": {\"maximum\": 3, \"exclusiveMaximum\": %s}}";
-        assertThat(fits(below.formatted("true"), ValueFormat.JSON, "[2]")).isTrue();
-        assertThat(fits(below.formatted("true"), ValueFormat.JSON, "[3]")).isFalse();
-        assertThat(fits(below.formatted("false"), ValueFormat.JSON, "[3]")).isTrue();
+        assertThat(isValid(below.formatted("true"), ValueFormat.JSON, "[2]")).isTrue();
+        assertThat(isValid(below.formatted("true"), ValueFormat.JSON, "[3]")).isFalse();
+        assertThat(isValid(below.formatted("false"), ValueFormat.JSON, "[3]")).isTrue();
     }
 
-    /** What Spring makes of them counts, and people hear that others read something else. */
+    /** Spring's interpretation applies, and users are warned if other parsers read a different value. */
     @ParameterizedTest
     @CsvSource({
         "NO, boolean, false",
@@ -123,24 +123,26 @@ class SchemaValidatorTest {
         "true, boolean,",
         "10.0.0.1, string,",
     })
-    void yaml_is_what_its_readers_make_of_it(String value, String type, @Nullable String elsewhere) {
+    void yaml_scalars_are_typed_as_in_spring_and_ambiguous_ones_are_reported(
+            String value, String type, @Nullable String springValue) {
         String schema = "{\"properties\": {\"it\": {\"type\": \"" + type + "\"}}}";
         String text = "# what it is\nit: " + value;
-        assertThat(fits(schema, ValueFormat.YAML, text)).isTrue();
+        assertThat(isValid(schema, ValueFormat.YAML, text)).isTrue();
         SyntaxFault difference =
                 Yaml11AmbiguityCheck.differences(text).stream().findFirst().orElse(null);
-        if (elsewhere == null) {
+        if (springValue == null) {
             assertThat(difference).isNull();
         } else {
             assertThat(difference).isNotNull();
             assertThat(difference.location()).isEqualTo("line 2, column 5");
-            assertThat(difference.message()).contains("'" + value + "' without quotes is " + elsewhere + " for Spring");
+            assertThat(difference.message())
+                    .contains("'" + value + "' without quotes is " + springValue + " for Spring");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"server:\n  port:\u00a08080", "server:\n  port\uff1a8080"})
-    void a_key_without_a_real_colon_and_space_is_told(String text) {
+    void key_with_a_full_width_colon_or_no_break_space_is_reported(String text) {
         SyntaxFault fault = Yaml11AmbiguityCheck.differences(text).get(0);
         assertThat(fault.line()).isEqualTo(2);
         assertThat(fault.message()).contains("is one text", "write port: 8080");
