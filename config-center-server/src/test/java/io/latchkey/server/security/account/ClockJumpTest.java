@@ -12,43 +12,43 @@ class ClockJumpTest {
 
     private long wallMs = 1_000 * DAY_MS;
     private long elapsedMs;
-    private final ActiveAlerts attention = new ActiveAlerts();
+    private final ActiveAlerts alerts = new ActiveAlerts();
     private final CredentialReaper.JumpFilteringClock time = new CredentialReaper.JumpFilteringClock(
-            () -> wallMs, () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs), attention);
+            () -> wallMs, () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs), alerts);
 
-    private void pass(long ms) {
+    private void advance(long ms) {
         wallMs += ms;
         elapsedMs += ms;
     }
 
     @Test
-    void a_jump_counts_a_day_later_if_nobody_takes_it_back() {
+    void clock_jump_raises_an_alert_and_takes_effect_after_a_day() {
         for (long jumpMs : new long[] {DAY_MS, -DAY_MS}) {
             long beforeMs = time.nowMs();
             wallMs += jumpMs;
             assertThat(time.nowMs()).isEqualTo(beforeMs);
-            assertThat(attention.active()).singleElement().asString().contains("jumped by " + jumpMs / 1_000 + " s");
-            pass(HOUR_MS);
+            assertThat(alerts.active()).singleElement().asString().contains("jumped by " + jumpMs / 1_000 + " s");
+            advance(HOUR_MS);
             assertThat(time.nowMs()).isEqualTo(beforeMs + HOUR_MS);
-            pass(DAY_MS);
+            advance(DAY_MS);
             assertThat(time.nowMs()).isEqualTo(wallMs);
-            assertThat(attention.active()).isEmpty();
+            assertThat(alerts.active()).isEmpty();
         }
     }
 
     @Test
-    void a_clock_that_is_put_right_has_never_counted() {
+    void clock_jump_reverted_within_a_day_has_no_effect() {
         wallMs += DAY_MS;
         time.nowMs();
-        pass(DAY_MS - HOUR_MS);
+        advance(DAY_MS - HOUR_MS);
         wallMs -= DAY_MS;
         assertThat(time.nowMs()).isEqualTo(wallMs);
-        pass(2 * HOUR_MS);
+        advance(2 * HOUR_MS);
         assertThat(time.nowMs()).isEqualTo(wallMs);
     }
 
     @Test
-    void small_steps_are_followed() {
+    void small_clock_steps_apply_immediately() {
         wallMs += 30_000;
         assertThat(time.nowMs()).isEqualTo(wallMs);
     }

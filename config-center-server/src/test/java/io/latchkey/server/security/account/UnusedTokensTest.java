@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which tokens somebody should look at. */
+/** Finds the access tokens that an administrator should review. */
 class UnusedTokensTest {
     private static final long DAY = 20_000;
 
@@ -42,24 +42,25 @@ class UnusedTokensTest {
         }
     }
 
-    private void make(String id, String maker) {
-        long madeMs = TimeUnit.DAYS.toMillis(DAY - 300);
-        change(change -> change.put(new Token(id, "app", "", "hash", List.of("viewer"), maker, "", madeMs, 0, false)));
+    private void createToken(String id, String creator) {
+        long createdMs = TimeUnit.DAYS.toMillis(DAY - 300);
+        change(change ->
+                change.put(new Token(id, "app", "", "hash", List.of("viewer"), creator, "", createdMs, 0, false)));
     }
 
     private UnusedTokenFinder.TokenUsage state(String id, long day) {
-        AccessPolicy rights = AccessStore.read(leader.tree());
-        return new UnusedTokenFinder(leader.tree(), rights, TimeUnit.DAYS.toMillis(day))
-                .of(Objects.requireNonNull(rights.token(id)));
+        AccessPolicy policy = AccessStore.read(leader.tree());
+        return new UnusedTokenFinder(leader.tree(), policy, TimeUnit.DAYS.toMillis(day))
+                .of(Objects.requireNonNull(policy.token(id)));
     }
 
-    /** Tokens are older than the notes on their use when servers are upgraded. */
+    /** After an upgrade, tokens are older than their usage records. */
     @Test
     @Tag("access-58")
-    void nobody_takes_a_token_for_unused_before_that_can_be_known() {
+    void unused_days_are_counted_only_since_usage_recording_began() {
         change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
-        make("used", "ann");
-        make("idle", "ann");
+        createToken("used", "ann");
+        createToken("idle", "ann");
         assertThat(state("idle", DAY).unusedDays()).isZero();
         change(change -> change.recordTokenUsage(Map.of("used", DAY, "revoked", DAY)));
         change(change -> change.recordTokenUsage(Map.of("used", DAY + 50)));
@@ -74,15 +75,15 @@ class UnusedTokensTest {
 
     @Test
     @Tag("access-58")
-    void a_maker_is_gone_who_can_not_sign_in_or_was_not_let_in_for_long() {
+    void creator_is_gone_if_removed_deprovisioned_or_inactive_for_over_90_days() {
         change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
         ProviderAccount account = new ProviderAccount("https://login.example", "7");
         change(change ->
                 change.provisionOidcUser(new OidcUser(account, List.of("eda"), DAY), "eda", List.of("viewer")));
-        make("of-ann", "ann");
-        make("of-eda", "eda");
-        make("by-key", Identity.ADMIN_KEY.toString());
-        make("of-somebody", "removed");
+        createToken("of-ann", "ann");
+        createToken("of-eda", "eda");
+        createToken("by-key", Identity.ADMIN_KEY.toString());
+        createToken("of-somebody", "removed");
         assertThat(state("of-ann", DAY + 91).makerGone()).isFalse();
         assertThat(state("by-key", DAY + 91).makerGone()).isFalse();
         assertThat(state("of-somebody", DAY).makerGone()).isTrue();

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a server does with passwords that are wrong, or seem to be. */
+/** Passwords that are wrong, or that look wrong to a lagging server. */
 class FailedSignInTest {
     private static final String PASSWORD = "correct horse";
     private static final int ROUNDS = 1_000;
-    private static final AccessPolicy NOBODY = new AccessPolicy(Map.of(), Map.of(), Map.of());
+    private static final AccessPolicy NO_USERS = new AccessPolicy(Map.of(), Map.of(), Map.of());
 
     private final Vertx vertx = Vertx.vertx();
     private final PasswordChecker checker = new PasswordChecker(vertx, ROUNDS);
-    private final AccessPolicy rights = with(PASSWORD);
+    private final AccessPolicy policy = with(PASSWORD);
 
     @AfterEach
     void stop() {
@@ -46,33 +46,33 @@ class FailedSignInTest {
         return result.toCompletionStage().toCompletableFuture().join().outcome();
     }
 
-    private Outcome sees(AccessPolicy here, AccessPolicy everywhere) {
-        return outcome(checker.check(from("10.0.0.1"), PASSWORD, here, () -> Future.succeededFuture(everywhere)));
+    private Outcome checkWith(AccessPolicy local, AccessPolicy synced) {
+        return outcome(checker.check(from("10.0.0.1"), PASSWORD, local, () -> Future.succeededFuture(synced)));
     }
 
     @Test
     @Tag("access-12")
-    void a_server_that_lags_behind_asks_before_it_refuses_a_new_user_or_password() {
-        assertThat(sees(NOBODY, rights)).isEqualTo(Outcome.RIGHT);
-        assertThat(sees(with("old horse"), with(PASSWORD))).isEqualTo(Outcome.RIGHT);
+    void lagging_server_syncs_before_rejecting_a_new_user_or_password() {
+        assertThat(checkWith(NO_USERS, policy)).isEqualTo(Outcome.RIGHT);
+        assertThat(checkWith(with("old horse"), with(PASSWORD))).isEqualTo(Outcome.RIGHT);
         assertThat(checker.audit().drainDue().count()).as("refused").isZero();
-        assertThat(sees(NOBODY, with("another horse"))).isEqualTo(Outcome.WRONG);
+        assertThat(checkWith(NO_USERS, with("another horse"))).isEqualTo(Outcome.WRONG);
         assertThat(checker.audit().drainDue().count()).isEqualTo(1);
     }
 
     @Test
     @Tag("access-11")
-    void who_guesses_by_sasl_waits_for_passwords_too() {
+    void failed_sasl_attempts_also_throttle_password_sign_ins_from_that_address() {
         for (int i = 0; i < 5; i++) {
             assertThat(outcome(checker.verifyThrottled(
                             from("10.0.0.1"),
-                            rights,
-                            () -> Future.succeededFuture(rights),
+                            policy,
+                            () -> Future.succeededFuture(policy),
                             then -> Future.succeededFuture(false))))
                     .isEqualTo(Outcome.WRONG);
         }
-        assertThat(sees(rights, rights)).isEqualTo(Outcome.TOO_MANY);
-        assertThat(outcome(checker.check(from("10.0.0.2"), PASSWORD, rights, () -> Future.succeededFuture(rights))))
+        assertThat(checkWith(policy, policy)).isEqualTo(Outcome.TOO_MANY);
+        assertThat(outcome(checker.check(from("10.0.0.2"), PASSWORD, policy, () -> Future.succeededFuture(policy))))
                 .isEqualTo(Outcome.RIGHT);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Thousands of clients connect again at the same moment, and each sends its password. */
+/** Thousands of clients reconnect at the same time, and each sends its password. */
 class PasswordCheckerTest {
     private static final int CLIENTS = 5_000;
     private static final int WAITING_MAX = 200;
@@ -37,14 +37,14 @@ class PasswordCheckerTest {
     }
 
     private Future<Outcome> check(User user, int client) {
-        AccessPolicy rights = new AccessPolicy(Map.of(user.name(), user), Map.of(), Map.of());
-        return checker.check(user.name(), rights, PASSWORD, "10.0.0." + client % 250, "client port", 0);
+        AccessPolicy policy = new AccessPolicy(Map.of(user.name(), user), Map.of(), Map.of());
+        return checker.check(user.name(), policy, PASSWORD, "10.0.0." + client % 250, "client port", 0);
     }
 
-    /** What is complete at once was decided on the caller's thread, which is an event loop, and without a hash. */
+    /** A future that is complete immediately was decided on the caller's event loop, without hashing. */
     @Test
     @Tag("access-36")
-    void who_was_let_in_before_is_let_in_at_once_and_no_more_wait_than_can_be_served() {
+    void cached_password_is_accepted_without_hashing_and_the_hash_queue_is_bounded() {
         assertThat(check(billing, 0).toCompletionStage().toCompletableFuture().join())
                 .isEqualTo(Outcome.RIGHT);
         occupyThreads();
@@ -61,24 +61,24 @@ class PasswordCheckerTest {
         assertThat(unknown.stream().map(Future::result)).containsOnly(Outcome.RIGHT, Outcome.BUSY);
     }
 
-    /** Otherwise the time that an answer takes would tell which users there are. */
+    /** Otherwise the response time would reveal which users exist. */
     @Test
     @Tag("access-10")
-    void whoever_is_refused_was_checked_against_a_hash() {
+    void unknown_disabled_and_wrong_password_sign_ins_all_compute_a_hash() {
         occupyThreads();
         User disabled = new User("disabled", billing.password(), null, List.of("service"), true);
-        AccessPolicy rights = new AccessPolicy(Map.of("disabled", disabled, "billing", billing), Map.of(), Map.of());
-        List<Future<Outcome>> refused = List.of(
-                checker.check("unknown", rights, PASSWORD, "10.0.0.1", "http", 0),
-                checker.check("disabled", rights, PASSWORD, "10.0.0.2", "http", 0),
-                checker.check("billing", rights, "wrong horse", "10.0.0.3", "http", 0));
-        assertThat(refused).as("they wait for a thread that hashes").noneMatch(Future::isComplete);
+        AccessPolicy policy = new AccessPolicy(Map.of("disabled", disabled, "billing", billing), Map.of(), Map.of());
+        List<Future<Outcome>> rejected = List.of(
+                checker.check("unknown", policy, PASSWORD, "10.0.0.1", "http", 0),
+                checker.check("disabled", policy, PASSWORD, "10.0.0.2", "http", 0),
+                checker.check("billing", policy, "wrong horse", "10.0.0.3", "http", 0));
+        assertThat(rejected).as("they wait for a thread that hashes").noneMatch(Future::isComplete);
         free.countDown();
-        refused.forEach(done -> done.toCompletionStage().toCompletableFuture().join());
-        assertThat(refused).extracting(Future::result).containsOnly(Outcome.WRONG);
+        rejected.forEach(done -> done.toCompletionStage().toCompletableFuture().join());
+        assertThat(rejected).extracting(Future::result).containsOnly(Outcome.WRONG);
     }
 
-    /** Executors of one name share their threads. */
+    /** Executors with the same name share their threads. */
     private void occupyThreads() {
         WorkerExecutor same = vertx.createSharedWorkerExecutor("passwords", 2);
         for (int i = 0; i < 2; i++) {

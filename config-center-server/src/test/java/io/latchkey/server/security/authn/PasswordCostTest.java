@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Passwords were made with other settings than the present one. What a check costs must not tell whose it is. */
+/**
+ * Passwords may be hashed with other iteration counts than the current one. The cost of a check must not reveal the
+ * user.
+ */
 class PasswordCostTest {
     private static final String PASSWORD = "correct horse";
     private static final int SETTING = 2_000;
@@ -31,14 +34,14 @@ class PasswordCostTest {
         vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    private static User user(String name, int madeWith, boolean disabled) {
-        String stored = PasswordHash.create(PASSWORD, madeWith, new SecureRandom());
+    private static User user(String name, int iterations, boolean disabled) {
+        String stored = PasswordHash.create(PASSWORD, iterations, new SecureRandom());
         return new User(name, stored, null, List.of("viewer"), disabled);
     }
 
-    private int cost(AccessPolicy rights, String name, String password, Outcome expected) {
+    private int cost(AccessPolicy policy, String name, String password, Outcome expected) {
         int before = rounds.get();
-        assertThat(checker.check(name, rights, password, "10.0.0.1", "http", 0)
+        assertThat(checker.check(name, policy, password, "10.0.0.1", "http", 0)
                         .toCompletionStage()
                         .toCompletableFuture()
                         .join())
@@ -47,23 +50,23 @@ class PasswordCostTest {
     }
 
     @Test
-    void a_check_costs_the_same_whoever_it_is_for() {
-        for (int dearest : List.of(1_000, 5_000)) {
-            AccessPolicy rights = new AccessPolicy(
+    void password_check_costs_the_same_for_every_user() {
+        for (int highest : List.of(1_000, 5_000)) {
+            AccessPolicy policy = new AccessPolicy(
                     Map.of(
                             "old", user("old", 1_000, false),
-                            "dear", user("dear", dearest, false),
+                            "dear", user("dear", highest, false),
                             "off", user("off", 1_000, true),
                             "program", new User("program", null, null, List.of("service"), false)),
                     Map.of(),
                     Map.of());
-            int expected = Math.max(SETTING, dearest) + 1;
+            int expected = Math.max(SETTING, highest) + 1;
             for (String name : List.of("old", "dear", "off", "program", "nobody")) {
-                assertThat(cost(rights, name, "wrong horse", Outcome.WRONG))
+                assertThat(cost(policy, name, "wrong horse", Outcome.WRONG))
                         .as(name)
                         .isEqualTo(expected);
             }
-            assertThat(cost(rights, "old", PASSWORD, Outcome.RIGHT)).isEqualTo(expected);
+            assertThat(cost(policy, "old", PASSWORD, Outcome.RIGHT)).isEqualTo(expected);
         }
     }
 }

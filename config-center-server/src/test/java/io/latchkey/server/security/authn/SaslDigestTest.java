@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The server's side against Java's own client, and against one that writes UTF-8 and does not say so, like kazoo's. */
+/**
+ * The SASL server against the JDK's client, and against a client that uses UTF-8 without declaring it, as kazoo does.
+ */
 class SaslDigestTest {
     private final SaslDigest server = new SaslDigest("a-nonce");
 
@@ -75,7 +77,7 @@ class SaslDigestTest {
         "\u5c0f\u660e, pa\u00dfw\u00f6rter",
         "ann, 5 \u20ac f\u00fcr alle"
     })
-    void a_right_password_is_right_in_any_letters(String user, String password) throws Exception {
+    void non_ascii_credentials_authenticate_with_jdk_and_kazoo_clients(String user, String password) throws Exception {
         String secret = SaslDigest.secret(user, password);
         SaslClient client = java(user, password);
         VerifiedResponse signed = server.check(client.evaluateChallenge(server.challenge()), name -> secret);
@@ -90,10 +92,10 @@ class SaslDigestTest {
                 .isNull();
     }
 
-    /** As earlier releases have stored it: of UTF-8 alone. */
+    /** Earlier releases stored only the UTF-8 form of the secret. */
     @ParameterizedTest
     @CsvSource({"ann, correct horse", "j\u00f6rg, pa\u00dfw\u00f6rter"})
-    void a_secret_of_an_earlier_release_is_as_good_as_it_was(String user, String password) throws Exception {
+    void secret_stored_by_an_earlier_release_still_authenticates(String user, String password) throws Exception {
         String old = SaslDigest.secret(user, password).split(" ")[0];
         assertThat(old).hasSize(24);
         assertThat(server.check(kazoo(user, password), name -> old)).isNotNull();

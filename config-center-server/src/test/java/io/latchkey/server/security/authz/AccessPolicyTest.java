@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One place decides; this is what it decides. */
+/** The decisions of the access policy, which is the single place for authorization. */
 class AccessPolicyTest {
     private static AccessPolicy of(String... rules) {
         Role role =
@@ -19,9 +19,9 @@ class AccessPolicyTest {
                 Map.of("ann", new User("ann", "hash", null, List.of("some"), false)), Map.of("some", role), Map.of());
     }
 
-    private static AccessDecision decide(AccessPolicy rights, String verb, String target) {
-        Action wanted = Action.parse(verb);
-        return rights.decide(Identity.user("ann"), wanted, Resource.parse(wanted, target));
+    private static AccessDecision decide(AccessPolicy policy, String verb, String target) {
+        Action action = Action.parse(verb);
+        return policy.decide(Identity.user("ann"), action, Resource.parse(action, target));
     }
 
     @ParameterizedTest
@@ -60,12 +60,13 @@ class AccessPolicyTest {
         "read path:/, read, path:/latchkey/later, false",
         "read server, read, path:/latchkey/later, true",
     })
-    void a_rule_covers_whole_levels_of_its_kind_and_verb(String rule, String verb, String target, boolean allowed) {
+    void rule_matches_by_action_resource_type_and_whole_path_segments(
+            String rule, String verb, String target, boolean allowed) {
         assertThat(decide(of(rule), verb, target).allowed()).isEqualTo(allowed);
     }
 
     @Test
-    void a_decision_names_the_rule_or_what_is_missing() {
+    void decision_reason_states_the_matching_rule_or_the_missing_permission() {
         assertThat(decide(of("read orders/"), "read", "orders/x").reason())
                 .isEqualTo("role some allows: read config:orders");
         assertThat(decide(of("read orders/"), "write", "orders/x").reason())
@@ -73,39 +74,40 @@ class AccessPolicyTest {
     }
 
     @Test
-    void who_may_read_below_sees_that_there_is_something() {
-        AccessPolicy rights = of("read orders/db/url");
+    void read_permission_on_a_key_makes_its_ancestors_visible() {
+        AccessPolicy policy = of("read orders/db/url");
         Identity ann = Identity.user("ann");
-        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.namespace("orders")))
+        assertThat(policy.allowsAnyUnder(ann, Action.READ, Resource.namespace("orders")))
                 .isTrue();
-        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "db")))
+        assertThat(policy.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "db")))
                 .isTrue();
-        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "pool")))
+        assertThat(policy.allowsAnyUnder(ann, Action.READ, Resource.key("orders", "pool")))
                 .isFalse();
-        assertThat(rights.allowsAnyUnder(ann, Action.READ, Resource.namespace("billing")))
+        assertThat(policy.allowsAnyUnder(ann, Action.READ, Resource.namespace("billing")))
                 .isFalse();
     }
 
     @Test
-    void who_is_disabled_unknown_or_nobody_may_nothing() {
-        AccessPolicy rights = new AccessPolicy(
+    void disabled_unknown_and_anonymous_identities_are_denied_everything() {
+        AccessPolicy policy = new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of(Role.ADMIN), true)), Map.of(), Map.of());
-        for (Identity who : List.of(
+        for (Identity identity : List.of(
                 Identity.user("ann"), Identity.user("ben"), Identity.token("x"), Identity.NOBODY, Identity.ANYBODY)) {
             for (Action verb : Action.values()) {
-                assertThat(rights.decide(who, verb, Resource.ENSEMBLE).allowed())
-                        .as(who + " " + verb)
+                assertThat(policy.decide(identity, verb, Resource.ENSEMBLE).allowed())
+                        .as(identity + " " + verb)
                         .isFalse();
-                assertThat(rights.allowsAnyUnder(who, verb, Resource.lock(""))).isFalse();
+                assertThat(policy.allowsAnyUnder(identity, verb, Resource.lock("")))
+                        .isFalse();
             }
         }
     }
 
     @Test
     @Tag("access-72")
-    void only_people_sign_by_a_name_that_has_a_password_or_a_provider() {
+    void passwordless_service_accounts_tokens_and_the_admin_key_are_not_human() {
         OidcUser person = new OidcUser(new ProviderAccount("corp", "1"), List.of(), 0);
-        AccessPolicy rights = new AccessPolicy(
+        AccessPolicy policy = new AccessPolicy(
                 Map.of(
                         "ann", new User("ann", "hash", null, List.of(), false),
                         "ben", new User("ben", null, null, List.of(), false).withPerson(person),
@@ -114,20 +116,20 @@ class AccessPolicyTest {
                 Map.of());
         assertThat(List.of("ann", "ben", "who has left", "left", "robot", "token 1a", "administrator's key", "anybody")
                         .stream()
-                        .filter(rights::isHuman))
+                        .filter(policy::isHuman))
                 .containsExactly("ann", "ben", "left");
     }
 
     @Test
-    void administrators_may_everything() {
-        AccessPolicy rights = new AccessPolicy(
+    void admin_role_allows_every_action() {
+        AccessPolicy policy = new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of(Role.ADMIN), false)), Map.of(), Map.of());
         for (Action verb : List.of(Action.READ, Action.WRITE, Action.ADMINISTER)) {
-            assertThat(decide(rights, verb.externalName(), "orders/x").allowed())
+            assertThat(decide(policy, verb.externalName(), "orders/x").allowed())
                     .isTrue();
         }
-        assertThat(decide(rights, "lock", "orders/x").allowed()).isTrue();
-        assertThat(decide(rights, "administer", "server").allowed()).isTrue();
+        assertThat(decide(policy, "lock", "orders/x").allowed()).isTrue();
+        assertThat(decide(policy, "administer", "server").allowed()).isTrue();
     }
 
     @ParameterizedTest
@@ -135,8 +137,8 @@ class AccessPolicyTest {
         "reed orders/, must be read",
         "read konfig:orders, must be config",
     })
-    void a_rule_that_is_none_is_told(String rule, String why) {
-        assertThatThrownBy(() -> Permission.parse(rule)).hasMessageContaining(why);
+    void invalid_rule_is_rejected_with_the_reason(String rule, String message) {
+        assertThatThrownBy(() -> Permission.parse(rule)).hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -154,9 +156,9 @@ class AccessPolicyTest {
         "nothing:orders, read, orders/pool.max, false",
     })
     @Tag("access-68")
-    void a_built_in_role_can_be_for_one_namespace(String role, String verb, String target, boolean allowed) {
-        AccessPolicy rights = new AccessPolicy(
+    void built_in_role_can_be_scoped_to_one_namespace(String role, String verb, String target, boolean allowed) {
+        AccessPolicy policy = new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of(role), false)), Map.of(), Map.of());
-        assertThat(decide(rights, verb, target).allowed()).isEqualTo(allowed);
+        assertThat(decide(policy, verb, target).allowed()).isEqualTo(allowed);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code lock election:} allows by the client port, and what not. */
+/** What the {@code lock election:} permission allows and denies on the client port. */
 class ElectionWritePolicyTest {
     private static final long ANN = 1;
     private static final long BEN = 2;
@@ -22,16 +22,16 @@ class ElectionWritePolicyTest {
     private final Leader leader = new Leader(new ClientPortAuthorizer());
 
     @BeforeEach
-    void two_candidates_who_may_join_elections_of_the_shop() {
+    void joinTwoCandidates() {
         leader.open(ANN).open(BEN);
-        rights("lock election:shop/");
+        grant("lock election:shop/");
         leader.in(ANN);
         assertThat(acquire("/elections/shop/a")).isTrue();
         leader.in(BEN);
         assertThat(acquire("/elections/shop/a")).isTrue();
     }
 
-    private void rights(String rule) {
+    private void grant(String rule) {
         change(change -> change.put(new User("root", "hash", null, List.of(Role.ADMIN), false)));
         change(change -> change.put(new Role(Role.ANONYMOUS, List.of())));
         change(change -> change.put(new Role("candidate", List.of(Permission.parse(rule)))));
@@ -41,29 +41,29 @@ class ElectionWritePolicyTest {
 
     private void change(AccessChange.Plan plan) {
         leader.in(0).as(Caller.SERVER);
-        assertThat(isDone(new Request.Multi(AccessChange.plan(leader.tree(), plan))))
+        assertThat(succeeds(new Request.Multi(AccessChange.plan(leader.tree(), plan))))
                 .isTrue();
     }
 
     private boolean acquire(String queue) {
-        return isDone(
+        return succeeds(
                 new Request.Acquire(List.of(new Request.NewEntry(queue, 3, ENTRY, null)), Acl.OPEN, false, false));
     }
 
-    private boolean isDone(Request request) {
+    private boolean succeeds(Request request) {
         return !(leader.submit(request) instanceof Result.Failed);
     }
 
     private boolean creates(String path, CreateMode mode) {
-        return isDone(new Request.Create(path, null, Acl.OPEN, mode));
+        return succeeds(new Request.Create(path, null, Acl.OPEN, mode));
     }
 
     private boolean deletes(String path) {
-        return isDone(new Request.Delete(path, Request.ANY_VERSION));
+        return succeeds(new Request.Delete(path, Request.ANY_VERSION));
     }
 
     private boolean writes(String path) {
-        return isDone(new Request.SetData(path, new byte[] {1}, Request.ANY_VERSION));
+        return succeeds(new Request.SetData(path, new byte[] {1}, Request.ANY_VERSION));
     }
 
     private static String entry(int number) {
@@ -71,18 +71,18 @@ class ElectionWritePolicyTest {
     }
 
     @Test
-    void a_candidate_removes_its_own_entry_and_no_other() {
+    void candidate_can_delete_only_its_own_entry() {
         leader.in(BEN);
         assertThat(deletes(entry(0))).as("Ann's").isFalse();
         assertThat(writes(entry(0))).isFalse();
-        assertThat(isDone(new Request.SetAcl(entry(0), Acl.OPEN, Request.ANY_VERSION)))
+        assertThat(succeeds(new Request.SetAcl(entry(0), Acl.OPEN, Request.ANY_VERSION)))
                 .isFalse();
         assertThat(deletes("/elections/shop/a")).isFalse();
         assertThat(deletes(entry(1))).as("his own").isTrue();
     }
 
     @Test
-    void only_who_leads_proclaims() {
+    void only_the_leader_can_write_the_election_znode() {
         leader.in(BEN);
         assertThat(writes("/elections/shop/a")).isFalse();
         leader.in(ANN);
@@ -94,7 +94,7 @@ class ElectionWritePolicyTest {
     }
 
     @Test
-    void nobody_gets_before_others_by_a_name_of_his_own() {
+    void candidate_cannot_jump_the_queue_with_a_chosen_sequence_number() {
         assertThat(creates("/elections/shop/a/0-lock--000000001", CreateMode.EPHEMERAL))
                 .isFalse();
         assertThat(creates("/elections/shop/a/0-lock-0000000000", CreateMode.EPHEMERAL))
@@ -109,12 +109,12 @@ class ElectionWritePolicyTest {
     }
 
     @Test
-    void other_elections_locks_and_paths_are_closed() {
+    void other_elections_locks_and_paths_are_denied() {
         assertThat(acquire("/elections/shops")).isFalse();
         assertThat(acquire("/elections")).isFalse();
         assertThat(acquire("/locks/shop/a")).isFalse();
         assertThat(creates("/app", CreateMode.PERSISTENT)).isFalse();
-        rights("lock election:shop/a*");
+        grant("lock election:shop/a*");
         leader.in(BEN);
         assertThat(creates("/elections/shop/a-lock-", CreateMode.EPHEMERAL_SEQUENTIAL))
                 .as("an entry of election shop")
@@ -123,18 +123,18 @@ class ElectionWritePolicyTest {
     }
 
     @Test
-    void rules_of_earlier_releases_mean_what_they_did() {
-        rights("lock path:/elections");
+    void path_rules_of_earlier_releases_keep_their_meaning() {
+        grant("lock path:/elections");
         leader.in(BEN);
         assertThat(acquire("/elections/shop/a")).as("never allowed anything").isFalse();
-        rights("write path:/elections");
+        grant("write path:/elections");
         leader.in(BEN);
         assertThat(deletes(entry(0))).as("allows all").isTrue();
     }
 
-    /** They stop at a rule that they don't know, so they must not find it among the others. */
+    /** Older servers fail on an unknown rule, so new rules must be stored separately. */
     @Test
-    void servers_of_earlier_releases_see_only_rules_that_they_know() {
+    void election_rules_are_hidden_from_older_servers_and_unknown_rules_are_ignored() {
         Role role = new Role("x", List.of(Permission.parse("lock election:shop"), Permission.parse("read orders/")));
         change(change -> change.put(role));
         assertThat(leader.tree().node(AccessStore.ROLES + "/x").data())

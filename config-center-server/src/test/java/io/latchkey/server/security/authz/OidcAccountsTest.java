@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** People of the company's provider beside the users who were made here. */
+/** OIDC users alongside local users. */
 class OidcAccountsTest {
     @Test
-    void a_certificate_names_no_person_of_the_provider() {
-        User program = new User("billing", null, null, List.of("service"), false);
+    void certificate_name_never_matches_an_oidc_user() {
+        User serviceAccount = new User("billing", null, null, List.of("service"), false);
         User person = new User("ann", null, null, List.of(Role.ADMIN), false)
                 .withPerson(new OidcUser(new ProviderAccount("https://login.example", "7"), List.of("ann"), 0));
-        AccessPolicy rights = new AccessPolicy(Map.of("ann", person, "billing", program), Map.of(), Map.of());
-        assertThat(rights.firstLocalUser(List.of("ann"))).isNull();
-        assertThat(rights.firstLocalUser(List.of("ann", "billing"))).isEqualTo(program);
+        AccessPolicy policy = new AccessPolicy(Map.of("ann", person, "billing", serviceAccount), Map.of(), Map.of());
+        assertThat(policy.firstLocalUser(List.of("ann"))).isNull();
+        assertThat(policy.firstLocalUser(List.of("ann", "billing"))).isEqualTo(serviceAccount);
     }
 
     @ParameterizedTest
@@ -27,14 +27,14 @@ class OidcAccountsTest {
         "http://[::1]:8080, ann@1",
         "urn:provider, ann@provider",
     })
-    void a_name_that_is_taken_gets_the_providers_behind_it(String issuer, String expected) {
+    void taken_username_gets_the_provider_as_a_suffix(String issuer, String expected) {
         assertThat(OidcAccounts.availableName("ann", issuer, Set.of("ann")::contains))
                 .isEqualTo(expected)
                 .matches(User::isValidName);
     }
 
     @Test
-    void a_long_name_stays_one() {
+    void suffixed_long_usernames_stay_valid_and_unique() {
         String longest = "a".repeat(100);
         String issuer = "https://" + "b.".repeat(40) + "example";
         String first = OidcAccounts.availableName(longest, issuer, Set.of(longest)::contains);

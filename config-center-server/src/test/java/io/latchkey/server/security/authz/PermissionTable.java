@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What each request takes, as {@code docs/run/security.md} says it. */
+/** The permission that each request requires, parsed from {@code docs/run/security.md}. */
 public final class PermissionTable {
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
     private PermissionTable() {}
 
     /**
-     * One line of the table.
+     * One row of the table.
      *
-     * @param rule the rule that is enough, for namespace {@code orders}, key {@code pool.max} and lock {@code orders/17};
-     *     empty if it takes none
-     * @param signedIn whether it takes a sign-in
-     * @param byHttp method and address of each request, without {@code /api/v1}
-     * @param byClientPort names of requests
+     * @param rule a sufficient rule for namespace {@code orders}, key {@code pool.max} and lock {@code orders/17}, or
+     *     empty if no permission is required
+     * @param signedIn whether authentication is required
+     * @param byHttp the method and path of each HTTP request, without {@code /api/v1}
+     * @param byClientPort the names of the client port operations
      */
     public record Line(String rule, boolean signedIn, List<String> byHttp, List<String> byClientPort) {}
 

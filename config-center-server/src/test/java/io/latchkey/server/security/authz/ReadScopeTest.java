@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is worked out once for many reads and writes is what the rules say of each. */
+/** Precomputed read and write scopes must agree with evaluating the rules for each request. */
 class ReadScopeTest {
     private static final int CASES = 10_000;
     private static final int READS = 5;
@@ -25,7 +25,7 @@ class ReadScopeTest {
             "orders",
             "orders2",
             "db");
-    /** Reads are looked at more closely, so they are allowed more often. */
+    /** Read rules are more frequent, because reads are checked in more detail. */
     private static final List<String> VERBS = List.of("read ", "read ", "read ", "write ", "write ", "lock ");
 
     private static final List<String> SCOPES = List.of(
@@ -46,26 +46,26 @@ class ReadScopeTest {
 
     @Test
     @Tag("access-29")
-    void it_says_the_same_as_the_rules() {
+    void read_scope_agrees_with_rule_evaluation() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Permission> own = some();
-            List<Permission> everybodys = some();
-            AccessPolicy rights = rights(own, everybodys);
-            ReadScope scope = rights.clientReadScope(ANN);
-            ReadScope byHttp = rights.httpReadScope(ANN);
+            List<Permission> own = randomRules();
+            List<Permission> anonymous = randomRules();
+            AccessPolicy policy = policy(own, anonymous);
+            ReadScope scope = policy.clientReadScope(ANN);
+            ReadScope httpScope = policy.httpReadScope(ANN);
             for (int read = 0; read < READS; read++) {
                 String path = path();
-                Visibility expected = expected(rights, path);
+                Visibility expected = expected(policy, path);
                 if (expected != Visibility.NOTHING
-                        || !ReadScope.isCommonAncestor(path)) { // above all there is always a way
+                        || !ReadScope.isCommonAncestor(path)) { // common ancestors are always traversable
                     assertThat(scope.of(path))
-                            .as("%s, %s: %s", own, everybodys, path)
+                            .as("%s, %s: %s", own, anonymous, path)
                             .isEqualTo(expected);
                 }
-                assertThat(rights.decide(ANN, Action.READ, Resource.path(path)).allowed())
+                assertThat(policy.decide(ANN, Action.READ, Resource.path(path)).allowed())
                         .as("what explain says of %s: %s", own, path)
-                        .isEqualTo(byHttp.of(path) == Visibility.ALL);
+                        .isEqualTo(httpScope.of(path) == Visibility.ALL);
                 allowed += expected == Visibility.ALL ? 1 : 0;
             }
         }
@@ -73,21 +73,21 @@ class ReadScopeTest {
     }
 
     @Test
-    void of_writes_it_says_the_same_as_the_rules_too() {
+    void write_scope_agrees_with_rule_evaluation() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Permission> own = some();
-            List<Permission> everybodys = some();
-            AccessPolicy rights = rights(own, everybodys);
-            ActionScope scope = rights.clientWriteScope(ANN);
+            List<Permission> own = randomRules();
+            List<Permission> anonymous = randomRules();
+            AccessPolicy policy = policy(own, anonymous);
+            ActionScope scope = policy.clientWriteScope(ANN);
             for (int write = 0; write < READS; write++) {
                 String path = path();
                 Resource target = Resource.path(path);
                 Action verb = Action.requiredToWrite(target);
-                boolean expected = rights.allowsClient(ANN, verb, target);
-                boolean reaches = rights.allowsClientAnyUnder(ANN, verb, target);
+                boolean expected = policy.allowsClient(ANN, verb, target);
+                boolean reaches = policy.allowsClientAnyUnder(ANN, verb, target);
                 assertThat(scope.of(path))
-                        .as("%s, %s: %s", own, everybodys, path)
+                        .as("%s, %s: %s", own, anonymous, path)
                         .isEqualTo(expected ? Visibility.ALL : reaches ? Visibility.WAY : Visibility.NOTHING);
                 allowed += expected ? 1 : 0;
             }
@@ -95,23 +95,23 @@ class ReadScopeTest {
         assertThat(allowed).as("both happen often").isBetween(CASES / 20, CASES - CASES / 10);
     }
 
-    private static AccessPolicy rights(List<Permission> own, List<Permission> everybodys) {
+    private static AccessPolicy policy(List<Permission> own, List<Permission> anonymous) {
         return new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of("own"), false)),
-                Map.of("own", new Role("own", own), Role.ANONYMOUS, new Role(Role.ANONYMOUS, everybodys)),
+                Map.of("own", new Role("own", own), Role.ANONYMOUS, new Role(Role.ANONYMOUS, anonymous)),
                 Map.of());
     }
 
-    private static Visibility expected(AccessPolicy rights, String path) {
-        if (rights.allowsClient(ANN, Action.READ, Resource.path(path))) {
+    private static Visibility expected(AccessPolicy policy, String path) {
+        if (policy.allowsClient(ANN, Action.READ, Resource.path(path))) {
             return Visibility.ALL;
         }
-        return rights.allowsClientAnyUnder(ANN, Action.READ, Resource.path(path)) && !Resource.isTerminalPath(path)
+        return policy.allowsClientAnyUnder(ANN, Action.READ, Resource.path(path)) && !Resource.isTerminalPath(path)
                 ? Visibility.WAY
                 : Visibility.NOTHING;
     }
 
-    private List<Permission> some() {
+    private List<Permission> randomRules() {
         List<Permission> rules = new ArrayList<>();
         for (int i = random.nextInt(4); i > 0; i--) {
             rules.add(Permission.parse(

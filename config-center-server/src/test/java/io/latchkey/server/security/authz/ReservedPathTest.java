@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whoever keeps something below {@code /latchkey} says who may read it. */
+/** Every feature that stores data under {@code /latchkey} must declare who may read it. */
 class ReservedPathTest {
     private static final Pattern PATH = Pattern.compile("\"(/latchkey/[a-z-]+)");
 
     @Test
     @Tag("access-71")
-    void each_path_that_the_servers_use_is_claimed_once() throws IOException {
+    void every_reserved_path_in_the_sources_is_declared_exactly_once() throws IOException {
         Set<String> used = new TreeSet<>();
         for (String module : List.of("config-center-server", "zab-engine")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {

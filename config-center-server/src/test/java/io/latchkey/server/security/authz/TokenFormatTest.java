@@ -11,22 +11,22 @@ class TokenFormatTest {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     @Test
-    void a_slip_of_the_pen_shows() {
-        TokenFormat made = TokenFormat.generate(RANDOM);
-        assertThat(TokenFormat.parse(made.text())).isEqualTo(made);
-        assertThat(made.text()).startsWith("lk_" + made.id() + "_");
-        char last = made.text().charAt(20);
-        String slipped = made.text().substring(0, 20)
+    void token_round_trips_and_a_typo_fails_parsing() {
+        TokenFormat token = TokenFormat.generate(RANDOM);
+        assertThat(TokenFormat.parse(token.text())).isEqualTo(token);
+        assertThat(token.text()).startsWith("lk_" + token.id() + "_");
+        char last = token.text().charAt(20);
+        String mistyped = token.text().substring(0, 20)
                 + (last == 'a' ? 'b' : 'a')
-                + made.text().substring(21);
-        assertThat(TokenFormat.parse(slipped)).isNull();
-        assertThat(TokenFormat.parse(made.text() + " ")).isNull();
-        assertThat(made.toString()).doesNotContain(made.text());
+                + token.text().substring(21);
+        assertThat(TokenFormat.parse(mistyped)).isNull();
+        assertThat(TokenFormat.parse(token.text() + " ")).isNull();
+        assertThat(token.toString()).doesNotContain(token.text());
     }
 
     @Test
     @Tag("access-47")
-    void a_password_fits_its_hash_alone() {
+    void salted_password_hash_matches_only_its_password() {
         String stored = PasswordHash.create("correct horse", 1_000, RANDOM);
         assertThat(PasswordHash.matches("correct horse", stored, 1_000, PasswordHash::hash))
                 .isTrue();
@@ -37,7 +37,7 @@ class TokenFormatTest {
 
     @Test
     @Tag("access-11")
-    void who_guesses_waits_and_nobody_else() {
+    void sign_in_throttle_delays_only_the_guessing_user_and_address() {
         PasswordChecker.SignInThrottle throttle = new PasswordChecker.SignInThrottle();
         for (int i = 0; i < 5; i++) {
             assertThat(throttle.waitMs("ann", "10.0.0.9", i)).isZero();

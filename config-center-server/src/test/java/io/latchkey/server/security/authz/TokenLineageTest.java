@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tokens that were made with other tokens, and how many there may be. */
+/** Tokens that were created with other tokens, and the limits on the number of tokens. */
 @Tag("e2e")
 class TokenLineageTest {
     private static final long NOW_MS = 1_000_000;
@@ -31,7 +31,7 @@ class TokenLineageTest {
             new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of()));
 
     @BeforeEach
-    void makeUsers() {
+    void createUsers() {
         change(change -> change.put(new User("ann", "hash", null, List.of(Role.ADMIN), false)));
         change(change -> change.put(new User("ben", "hash", null, List.of("viewer"), false)));
     }
@@ -42,14 +42,14 @@ class TokenLineageTest {
         assertThat(result.toString()).doesNotContain("Failed");
     }
 
-    /** @param madeBy a user, or {@code token ID} */
-    private static Token token(String id, String user, String madeBy, long expiresMs) {
-        String source = madeBy.startsWith("token ") ? madeBy.substring(6) : "";
+    /** @param createdBy a user, or {@code token ID} */
+    private static Token token(String id, String user, String createdBy, long expiresMs) {
+        String source = createdBy.startsWith("token ") ? createdBy.substring(6) : "";
         List<String> roles = user.isEmpty() ? List.of("viewer") : List.of();
-        return new Token(id, "app", user, "hash", roles, madeBy, source, NOW_MS, expiresMs, false);
+        return new Token(id, "app", user, "hash", roles, createdBy, source, NOW_MS, expiresMs, false);
     }
 
-    private void make(Token... tokens) {
+    private void create(Token... tokens) {
         change(change -> List.of(tokens).forEach(change::put));
     }
 
@@ -65,7 +65,7 @@ class TokenLineageTest {
         change(change -> change.put(new Role("team", List.of(Permission.parse("read orders/")))));
         Role parsed = AccessStore.read(leader.tree()).role("team");
 
-        make(token("a", "", "ben", 0));
+        create(token("a", "", "ben", 0));
         assertThat(AccessStore.read(leader.tree()).role("team")).isNotNull().isSameAs(parsed);
 
         Role changed = new Role("team", List.of(Permission.parse("read billing/")));
@@ -74,10 +74,10 @@ class TokenLineageTest {
     }
 
     @Test
-    void a_token_ends_with_all_that_came_of_it_when_its_time_is_over() {
-        make(token("a", "", "ben", NOW_MS + 5), token("other", "", "ben", 0));
-        make(token("b", "", "token a", 0)); // as earlier releases allowed
-        make(token("c", "", "token b", NOW_MS + 500));
+    void token_expiry_also_ends_its_descendants() {
+        create(token("a", "", "ben", NOW_MS + 5), token("other", "", "ben", 0));
+        create(token("b", "", "token a", 0)); // as earlier releases allowed
+        create(token("c", "", "token b", NOW_MS + 500));
         change(change -> change.endExpired(NOW_MS + 4, NEVER));
         assertThat(valid()).containsExactly("a", "b", "c", "other");
         change(change -> change.endExpired(NOW_MS + 6, NEVER));
@@ -88,9 +88,9 @@ class TokenLineageTest {
     }
 
     @Test
-    void what_an_earlier_server_has_left_over_ends_soon() {
-        make(token("a", "", "ben", 0), token("login", "ben", "ben", 0));
-        make(token("b", "", "token a", 0));
+    void tokens_orphaned_by_an_older_server_are_ended_by_the_next_cleanup() {
+        create(token("a", "", "ben", 0), token("login", "ben", "ben", 0));
+        create(token("b", "", "token a", 0));
         leader.in(0).as(Caller.SERVER);
         leader.delete(AccessStore.TOKENS + "/a");
         leader.delete(AccessStore.USERS + "/ben");
@@ -100,28 +100,28 @@ class TokenLineageTest {
     }
 
     @Test
-    void nobody_makes_tokens_without_end_and_others_still_can() {
+    void token_limit_applies_per_user_and_includes_derived_tokens() {
         Token[] all = IntStream.range(0, AccessChange.TOKENS_MAX - 1)
                 .mapToObj(i -> token("t" + i, "", i == 0 ? "ben" : "token t0", 0))
                 .toArray(Token[]::new);
-        make(all[0]);
-        make(List.of(all).subList(1, all.length).toArray(Token[]::new));
-        make(token("last", "", "ben", 0));
-        for (String maker : List.of("ben", "token last")) {
-            assertThatThrownBy(() -> make(token("more", "", maker, 0)))
+        create(all[0]);
+        create(List.of(all).subList(1, all.length).toArray(Token[]::new));
+        create(token("last", "", "ben", 0));
+        for (String creator : List.of("ben", "token last")) {
+            assertThatThrownBy(() -> create(token("more", "", creator, 0)))
                     .isInstanceOf(AccessChangeException.class)
                     .hasMessageContaining("ben has reached the limit of 1000 valid tokens")
                     .hasMessageContaining("revoke unused ones");
         }
-        make(token("of-ann", "", "ann", 0));
+        create(token("of-ann", "", "ann", 0));
         change(change -> change.removeToken("t0"));
         assertThat(valid()).containsExactly("last", "of-ann");
     }
 
     @Test
-    void one_login_too_many_ends_the_oldest() {
+    void exceeding_the_personal_token_limit_ends_the_oldest_token() {
         for (int i = 0; i <= AccessChange.PERSONAL_TOKENS_MAX; i++) {
-            make(new Token("p" + i, "login", "ben", "hash", List.of(), "ben", "", NOW_MS + i, 0, false));
+            create(new Token("p" + i, "login", "ben", "hash", List.of(), "ben", "", NOW_MS + i, 0, false));
         }
         assertThat(valid())
                 .hasSize(AccessChange.PERSONAL_TOKENS_MAX)
@@ -131,11 +131,11 @@ class TokenLineageTest {
 
     @Test
     @Tag("access-57")
-    void who_signs_in_with_the_provider_again_keeps_his_tokens() {
+    void personal_tokens_of_an_oidc_user_expire_a_week_after_the_last_sign_in() {
         ProviderAccount account = new ProviderAccount("https://login.example", "7");
         CredentialReaper.Limits week = new CredentialReaper.Limits(0, 7);
         change(change -> change.provisionOidcUser(new OidcUser(account, List.of("eda"), 1), "eda", List.of("viewer")));
-        make(token("mine", "eda", "eda", 0), token("of-ben", "ben", "ben", 0), token("app", "", "eda", 0));
+        create(token("mine", "eda", "eda", 0), token("of-ben", "ben", "ben", 0), token("app", "", "eda", 0));
         change(change -> change.provisionOidcUser(new OidcUser(account, List.of("eda"), 8), "eda", List.of("viewer")));
         change(change -> change.endExpired(TimeUnit.DAYS.toMillis(15), week));
         assertThat(valid()).contains("mine");

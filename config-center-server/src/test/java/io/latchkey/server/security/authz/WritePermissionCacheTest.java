@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the leader remembers of who may write where. */
+/** The leader's cache of write permissions. */
 class WritePermissionCacheTest {
     private final ClientPortAuthorizer.WriteScopeCache writes = new ClientPortAuthorizer.WriteScopeCache();
 
-    private static AccessPolicy rights(String rule) {
+    private static AccessPolicy policy(String rule) {
         return new AccessPolicy(
                 Map.of("ann", new User("ann", "hash", null, List.of("own"), false)),
                 Map.of(
@@ -23,32 +23,32 @@ class WritePermissionCacheTest {
                 Map.of());
     }
 
-    private static Caller signedIn(Identity who) {
-        return ClientPortAuthorizer.withIdentity(Leader.NOBODY, who);
+    private static Caller signedIn(Identity identity) {
+        return ClientPortAuthorizer.withIdentity(Leader.NOBODY, identity);
     }
 
     @Test
-    void a_changed_rule_counts_at_once_and_each_has_his_own() {
+    void cache_is_per_identity_and_invalidated_by_a_policy_change() {
         Caller ann = signedIn(Identity.user("ann"));
-        AccessPolicy before = rights("write path:/a");
+        AccessPolicy before = policy("write path:/a");
         assertThat(writes.of(before, ann).of("/a/b")).isEqualTo(Visibility.ALL);
         assertThat(writes.of(before, Leader.NOBODY).of("/a/b")).isEqualTo(Visibility.NOTHING);
         assertThat(writes.of(before, signedIn(Identity.token("ann"))).of("/a/b"))
                 .as("a token of the same name")
                 .isEqualTo(Visibility.NOTHING);
         assertThat(writes.of(before, ann)).isSameAs(writes.of(before, signedIn(Identity.user("ann"))));
-        AccessPolicy after = rights("write path:/b");
+        AccessPolicy after = policy("write path:/b");
         assertThat(writes.of(after, ann).of("/a/b")).isEqualTo(Visibility.NOTHING);
         assertThat(writes.of(after, ann).of("/b")).isEqualTo(Visibility.ALL);
     }
 
     @Test
-    void it_remembers_only_so_many() {
-        AccessPolicy rights = rights("write path:/a");
+    void cache_size_is_bounded() {
+        AccessPolicy policy = policy("write path:/a");
         for (int i = 0; i <= ClientPortAuthorizer.WriteScopeCache.CACHE_SIZE_MAX; i++) {
-            writes.of(rights, signedIn(Identity.user("user-" + i)));
+            writes.of(policy, signedIn(Identity.user("user-" + i)));
             assertThat(writes.remembered()).isLessThanOrEqualTo(ClientPortAuthorizer.WriteScopeCache.CACHE_SIZE_MAX);
         }
-        assertThat(writes.of(rights, signedIn(Identity.user("ann"))).of("/a")).isEqualTo(Visibility.ALL);
+        assertThat(writes.of(policy, signedIn(Identity.user("ann"))).of("/a")).isEqualTo(Visibility.ALL);
     }
 }

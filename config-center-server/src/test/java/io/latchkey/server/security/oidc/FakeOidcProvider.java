@@ -33,23 +33,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** An OpenID Connect provider on loopback, which takes on the habits of those that companies have. */
+/** An OpenID Connect provider on loopback that can imitate the quirks of real identity providers. */
 public final class FakeOidcProvider implements AutoCloseable {
     public static final String CLIENT = "https://config.example/";
     public static final String SECRET = "a+b%2Fc:d~sixteen";
 
     private final HttpServer server;
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final RSAKey key;
-    private final Map<String, String> lastAsked = new ConcurrentHashMap<>();
-    /** What it tells of itself. */
+    private final Map<String, String> lastAuthorizationRequest = new ConcurrentHashMap<>();
+    /** The discovery document. */
     final JsonObject description = new JsonObject();
-    /** What the tokens say, beside what all say. */
+    /** The claims of the ID token, in addition to the standard ones. */
     public final Map<String, Object> identity =
             new TreeMap<>(Map.of("preferred_username", "ann", "groups", List.of("dev")));
 
     final Map<String, Object> access = new TreeMap<>();
-    /** Empty: nobody may ask. */
+    /** The UserInfo response. If it is empty, the endpoint returns 401. */
     JsonObject userInfo = new JsonObject();
 
     List<String> manyGroups = List.of();
@@ -65,20 +65,20 @@ public final class FakeOidcProvider implements AutoCloseable {
                 .put("token_endpoint", address() + "/token")
                 .put("userinfo_endpoint", address() + "/userinfo")
                 .put("jwks_uri", address() + "/keys");
-        server.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, 200, description));
+        server.createContext("/.well-known/openid-configuration", exchange -> respond(exchange, 200, description));
         server.createContext(
-                "/common/v2.0/.well-known/openid-configuration", exchange -> answer(exchange, 200, description));
+                "/common/v2.0/.well-known/openid-configuration", exchange -> respond(exchange, 200, description));
         server.createContext("/keys", this::keys);
         server.createContext("/token", this::token);
-        server.createContext("/userinfo", exchange -> answer(exchange, userInfo.isEmpty() ? 401 : 200, userInfo));
+        server.createContext("/userinfo", exchange -> respond(exchange, userInfo.isEmpty() ? 401 : 200, userInfo));
         server.createContext("/v1.0/me/getMemberObjects", this::groups);
         server.start();
     }
 
     /**
-     * The settings with which people sign in by it.
+     * Returns the server settings for signing in with this provider.
      *
-     * @param roles of its groups, as {@code dev=editor}
+     * @param roles the group-to-role mapping, such as {@code dev=editor}
      */
     public Map<Setting<?>, String> settings(String roles) {
         return Map.of(
@@ -95,18 +95,18 @@ public final class FakeOidcProvider implements AutoCloseable {
     }
 
     private void keys(HttpExchange exchange) {
-        Callable<Void> answer = () -> {
-            answer(exchange, 200, new JsonObject(new JWKSet(key.toPublicJWK()).toString()));
+        Callable<Void> delayedResponse = () -> {
+            respond(exchange, 200, new JsonObject(new JWKSet(key.toPublicJWK()).toString()));
             return null;
         };
-        var unused = later.schedule(answer, keysDelayMs, TimeUnit.MILLISECONDS);
+        var unused = scheduler.schedule(delayedResponse, keysDelayMs, TimeUnit.MILLISECONDS);
     }
 
     public String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private static void answer(HttpExchange exchange, int status, JsonObject json) throws IOException {
+    private static void respond(HttpExchange exchange, int status, JsonObject json) throws IOException {
         byte[] bytes = json.encode().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
@@ -122,8 +122,8 @@ public final class FakeOidcProvider implements AutoCloseable {
         return form;
     }
 
-    /** Knows the client by the way that it wants, with both parts encoded as in a form. */
-    private boolean knows(HttpExchange exchange, Map<String, String> form) {
+    /** Authenticates the client with the configured method. Both credentials are form-encoded. */
+    private boolean authenticatesClient(HttpExchange exchange, Map<String, String> form) {
         String header = exchange.getRequestHeaders().getFirst("Authorization");
         if (header == null || clientInForm) {
             return clientInForm && SECRET.equals(form.get("client_secret")) && CLIENT.equals(form.get("client_id"));
@@ -136,22 +136,22 @@ public final class FakeOidcProvider implements AutoCloseable {
 
     private void token(HttpExchange exchange) throws IOException {
         Map<String, String> form = form(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-        if (knows(exchange, form)) {
-            answer(
+        if (authenticatesClient(exchange, form)) {
+            respond(
                     exchange,
                     200,
                     new JsonObject()
-                            .put("id_token", signed(identity, lastAsked.get("nonce")))
+                            .put("id_token", signed(identity, lastAuthorizationRequest.get("nonce")))
                             .put("access_token", access.isEmpty() ? "for the provider alone" : signed(access, null)));
         } else {
-            answer(
+            respond(
                     exchange,
                     401,
                     new JsonObject().put("error", "invalid_client").put("error_description", "Bad\nsecret"));
         }
     }
 
-    private String signed(Map<String, Object> says, String nonce) throws IOException {
+    private String signed(Map<String, Object> extraClaims, String nonce) throws IOException {
         JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
                 .issuer(description.getString("issuer"))
                 .audience(nonce == null ? "account" : CLIENT)
@@ -159,7 +159,7 @@ public final class FakeOidcProvider implements AutoCloseable {
                 .issueTime(new Date())
                 .expirationTime(Date.from(Instant.now().plusSeconds(600)))
                 .claim("nonce", nonce);
-        says.forEach(claims::claim);
+        extraClaims.forEach(claims::claim);
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(), claims.build());
         try {
@@ -173,19 +173,19 @@ public final class FakeOidcProvider implements AutoCloseable {
     private void groups(HttpExchange exchange) throws IOException {
         boolean known = exchange.getRequestMethod().equals("POST")
                 && exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer for the provider alone");
-        answer(exchange, known ? 200 : 403, new JsonObject().put("value", new JsonArray(manyGroups)));
+        respond(exchange, known ? 200 : 403, new JsonObject().put("value", new JsonArray(manyGroups)));
     }
 
-    /** Lets somebody in who was sent to this address, and gives what was asked for. */
+    /** Simulates a browser that follows this authorization URL, and returns the URL's query parameters. */
     public Map<String, String> visit(String address) {
-        lastAsked.clear();
-        lastAsked.putAll(form(address.substring(address.indexOf('?') + 1)));
-        return lastAsked;
+        lastAuthorizationRequest.clear();
+        lastAuthorizationRequest.putAll(form(address.substring(address.indexOf('?') + 1)));
+        return lastAuthorizationRequest;
     }
 
     @Override
     public void close() {
         server.stop(0);
-        later.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * People sign in with a provider, whichever servers their browser reaches on the way; the test is the browser. Server 3
- * can't reach the provider. Clients of all three have to sign in.
+ * OIDC sign-in works whichever servers the browser reaches; the test acts as the browser. Server 3 cannot reach the
+ * provider. All three servers require client authentication.
  */
 class OidcClusterTest extends ThreeServerTestBase {
-    private FakeOidcProvider there;
+    private FakeOidcProvider idp;
 
     @Override
     protected Map<Setting<?>, String> settings(int id, Path folder) throws Exception {
-        there = there == null ? new FakeOidcProvider() : there;
-        Map<Setting<?>, String> settings = new HashMap<>(there.settings("dev=editor, support=viewer"));
+        idp = idp == null ? new FakeOidcProvider() : idp;
+        Map<Setting<?>, String> settings = new HashMap<>(idp.settings("dev=editor, support=viewer"));
         settings.put(Settings.CLIENT_SIGN_IN_REQUIRED, "true");
         if (id == 3) {
             settings.put(Settings.HTTP_OIDC_ISSUER, "http://127.0.0.1:" + Ports.free());
@@ -39,7 +39,7 @@ class OidcClusterTest extends ThreeServerTestBase {
 
     @AfterAll
     void close() {
-        there.close();
+        idp.close();
     }
 
     private static String cookies(HttpResponse<String> response) {
@@ -48,15 +48,15 @@ class OidcClusterTest extends ThreeServerTestBase {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Goes to the provider from one server, and comes back to another. */
-    private HttpResponse<String> signIn(int begin, int end, Map<String, Object> claims) {
-        HttpResponse<String> begun = send(begin, "GET", ACCESS + "provider", "");
-        String state = there.visit(begun.headers().firstValue("Location").orElseThrow())
+    /** Starts the sign-in on one server and sends the callback to another. */
+    private HttpResponse<String> signIn(int startServer, int callbackServer, Map<String, Object> claims) {
+        HttpResponse<String> redirect = send(startServer, "GET", ACCESS + "provider", "");
+        String state = idp.visit(redirect.headers().firstValue("Location").orElseThrow())
                 .get("state");
-        there.identity.clear();
-        there.identity.put("preferred_username", "ben");
-        there.identity.putAll(claims);
-        return send(end, "GET", ACCESS + "callback?code=1&state=" + state, "", "Cookie", cookies(begun));
+        idp.identity.clear();
+        idp.identity.put("preferred_username", "ben");
+        idp.identity.putAll(claims);
+        return send(callbackServer, "GET", ACCESS + "callback?code=1&state=" + state, "", "Cookie", cookies(redirect));
     }
 
     private JsonObject me(int id, String cookies) {
@@ -66,7 +66,7 @@ class OidcClusterTest extends ThreeServerTestBase {
     @Test
     @Tag("access-15")
     @Tag("access-18")
-    void a_sign_in_ends_at_another_server_and_its_roles_follow_the_groups_at_all() throws Exception {
+    void sign_in_completes_on_another_server_and_roles_follow_groups_everywhere() throws Exception {
         HttpResponse<String> first = signIn(1, 2, Map.of("groups", List.of("dev")));
         assertThat(first.statusCode()).as(first.body()).isEqualTo(200);
         assertThat(me(3, cookies(first)).getJsonArray("roles")).containsExactly("editor");
@@ -80,21 +80,21 @@ class OidcClusterTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-16")
-    void a_token_that_one_server_has_not_asked_for_is_refused_by_the_other() {
-        for (Map<String, Object> lie : List.<Map<String, Object>>of(
+    void id_token_with_a_wrong_issuer_audience_nonce_or_expiry_is_rejected() {
+        for (Map<String, Object> invalidClaims : List.<Map<String, Object>>of(
                 Map.of("iss", "https://another.example"),
                 Map.of("aud", "another"),
                 Map.of("nonce", "of another sign-in"),
                 Map.of("exp", Date.from(Instant.now().minusSeconds(3_600))))) {
-            HttpResponse<String> refused = signIn(1, 2, lie);
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(refused.body()).as("%s", lie).contains("failed validation");
+            HttpResponse<String> rejected = signIn(1, 2, invalidClaims);
+            assertThat(rejected.statusCode()).isEqualTo(401);
+            assertThat(rejected.body()).as("%s", invalidClaims).contains("failed validation");
         }
     }
 
     @Test
     @Tag("access-14")
-    void where_the_provider_can_not_be_reached_passwords_and_tokens_of_other_servers_count() {
+    void passwords_and_tokens_work_while_the_provider_is_unreachable() {
         assertThat(send(3, "GET", ACCESS + "provider", "").body()).contains("passwords and access tokens still work");
         String token = "Bearer " + token("app", "read orders/").getString("token");
         assertThat(get(3, KEYS + "first", token).statusCode()).isEqualTo(200);
@@ -103,7 +103,7 @@ class OidcClusterTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-34")
-    void a_wrong_digest_is_final_at_each_server_that_wants_a_sign_in() throws Exception {
+    void wrong_digest_password_is_rejected_by_every_server_that_requires_sign_in() throws Exception {
         for (int id : ALL) {
             expectRefusal(id, "digest", "ann:wrong horse");
         }

@@ -6,13 +6,13 @@ import java.security.SecureRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a browser keeps between leaving for the provider and coming back. */
+/** The state that a browser stores between the redirect to the provider and the callback. */
 class OidcLoginStateTest {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     @Test
     @Tag("access-15")
-    void it_counts_in_time_and_for_those_who_share_the_secret() {
+    void sealed_state_opens_only_before_expiry_and_with_the_same_secret() {
         OidcProvider.SignInState state = OidcProvider.SignInState.create(RANDOM, 1_000);
         String sealed = state.seal("of all servers", RANDOM);
         assertThat(OidcProvider.SignInState.open(sealed, "of all servers", 999)).isEqualTo(state);

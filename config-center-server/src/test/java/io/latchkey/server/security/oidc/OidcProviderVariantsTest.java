@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Providers as companies have them, each with habits of its own. */
+/** The quirks of real identity providers. */
 @Tag("e2e")
 class OidcProviderVariantsTest {
     private static final long NOW_MS = 1_000_000;
@@ -25,20 +25,20 @@ class OidcProviderVariantsTest {
 
     private static final String NAME = "ann@company.example";
 
-    private FakeOidcProvider there;
+    private FakeOidcProvider idp;
 
     @BeforeEach
     void open() throws Exception {
-        there = new FakeOidcProvider();
+        idp = new FakeOidcProvider();
     }
 
     @AfterEach
     void close() {
-        there.close();
+        idp.close();
     }
 
     private OidcProvider provider(String groupsClaim, @Nullable String scopes) {
-        return provider(there.address(), groupsClaim, scopes, Set.of());
+        return provider(idp.address(), groupsClaim, scopes, Set.of());
     }
 
     private static OidcProvider provider(
@@ -58,71 +58,72 @@ class OidcProviderVariantsTest {
     }
 
     private OidcProvider.AuthenticatedUser signIn(OidcProvider provider) throws OidcSignInException {
-        OidcProvider.AuthorizationRedirect begun = provider.begin(NOW_MS);
-        return provider.complete(begun.cookie(), there.visit(begun.address()).get("state"), "code", NOW_MS);
+        OidcProvider.AuthorizationRedirect redirect = provider.begin(NOW_MS);
+        return provider.complete(
+                redirect.cookie(), idp.visit(redirect.address()).get("state"), "code", NOW_MS);
     }
 
-    private String asked(@Nullable String scopes) throws OidcSignInException {
-        return there.visit(provider("groups", scopes).begin(NOW_MS).address()).get("scope");
-    }
-
-    @Test
-    void only_scopes_that_the_provider_has_are_asked_for() throws Exception {
-        assertThat(asked(null)).isEqualTo("openid profile email groups");
-        there.description.put("scopes_supported", new JsonArray(List.of("openid", "email", "profile", "roles")));
-        assertThat(asked(null)).isEqualTo("openid profile email");
-        assertThat(asked("openid User.Read")).isEqualTo("openid User.Read");
+    private String requestedScopes(@Nullable String scopes) throws OidcSignInException {
+        return idp.visit(provider("groups", scopes).begin(NOW_MS).address()).get("scope");
     }
 
     @Test
-    void an_address_that_has_a_query_gets_no_second_one() throws Exception {
-        there.description.put("authorization_endpoint", there.address() + "/authorize?p=sign-in");
+    void default_scopes_are_limited_to_those_the_provider_supports() throws Exception {
+        assertThat(requestedScopes(null)).isEqualTo("openid profile email groups");
+        idp.description.put("scopes_supported", new JsonArray(List.of("openid", "email", "profile", "roles")));
+        assertThat(requestedScopes(null)).isEqualTo("openid profile email");
+        assertThat(requestedScopes("openid User.Read")).isEqualTo("openid User.Read");
+    }
+
+    @Test
+    void authorization_endpoint_with_a_query_gets_parameters_appended() throws Exception {
+        idp.description.put("authorization_endpoint", idp.address() + "/authorize?p=sign-in");
         assertThat(provider("groups", null).begin(NOW_MS).address())
-                .startsWith(there.address() + "/authorize?p=sign-in&client_id=");
+                .startsWith(idp.address() + "/authorize?p=sign-in&client_id=");
     }
 
     @Test
-    void the_servers_prove_who_they_are_as_the_provider_wants_it() throws Exception {
+    void client_authentication_works_with_basic_and_form_credentials() throws Exception {
         assertThat(signIn("groups").roles()).containsExactly("editor");
-        there.clientInForm = true;
+        idp.clientInForm = true;
         assertThat(signIn("groups").roles()).containsExactly("editor");
     }
 
     @Test
-    void keys_may_take_a_while() throws Exception {
-        there.keysDelayMs = 700;
+    void sign_in_tolerates_a_slow_jwks_endpoint() throws Exception {
+        idp.keysDelayMs = 700;
         assertThat(signIn("groups").name()).isEqualTo("ann");
     }
 
-    /** Roles stand in the access token alone, unless somebody changes that; groups have paths. */
+    /** By default, Keycloak puts roles only in the access token. Its groups are paths. */
     @Test
-    void keycloak() throws Exception {
-        there.identity.remove("groups");
-        there.userInfo = new JsonObject().put("sub", "1").put("preferred_username", "ann");
-        there.access.put("realm_access", Map.of("roles", List.of("offline_access", "dev")));
-        there.access.put("resource_access", Map.of(FakeOidcProvider.CLIENT, Map.of("roles", List.of("dev"))));
+    void keycloak_roles_and_group_paths_are_mapped() throws Exception {
+        idp.identity.remove("groups");
+        idp.userInfo = new JsonObject().put("sub", "1").put("preferred_username", "ann");
+        idp.access.put("realm_access", Map.of("roles", List.of("offline_access", "dev")));
+        idp.access.put("resource_access", Map.of(FakeOidcProvider.CLIENT, Map.of("roles", List.of("dev"))));
         assertThat(signIn("realm_access.roles").roles()).containsExactly("editor");
         assertThat(signIn("resource_access." + FakeOidcProvider.CLIENT + ".roles")
                         .roles())
                 .containsExactly("editor");
-        there.identity.put("groups", List.of("/company/ops"));
+        idp.identity.put("groups", List.of("/company/ops"));
         assertThat(signIn("groups").roles()).containsExactly("admin");
-        there.identity.put("groups", List.of("/playground/company/ops", "/playground/dev"));
+        idp.identity.put("groups", List.of("/playground/company/ops", "/playground/dev"));
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("not in any group that is mapped to a role");
     }
 
-    /** The token names the place of the groups when there are more than 200. */
+    /** With more than 200 groups, the token contains a link to the groups instead. */
     @Test
-    void entra() throws Exception {
-        there.identity.put("preferred_username", "ann@company.example");
-        there.identity.remove("groups");
-        there.identity.put("_claim_names", Map.of("groups", "src1"));
-        there.identity.put(
-                "_claim_sources", Map.of("src1", Map.of("endpoint", there.address() + "/v1.0/me/getMemberObjects")));
-        there.manyGroups = List.of("0b1c", "dev");
+    void entra_group_overage_is_resolved_from_the_graph_endpoint() throws Exception {
+        idp.identity.put("preferred_username", "ann@company.example");
+        idp.identity.remove("groups");
+        idp.identity.put("_claim_names", Map.of("groups", "src1"));
+        idp.identity.put(
+                "_claim_sources", Map.of("src1", Map.of("endpoint", idp.address() + "/v1.0/me/getMemberObjects")));
+        idp.manyGroups = List.of("0b1c", "dev");
         assertThat(signIn("groups"))
-                .isEqualTo(new OidcProvider.AuthenticatedUser(
-                        there.address(), "1", NAME, List.of(NAME), List.of("editor")));
+                .isEqualTo(
+                        new OidcProvider.AuthenticatedUser(idp.address(), "1", NAME, List.of(NAME), List.of("editor")));
         OidcIdentityResolver.Claims old = new OidcIdentityResolver.Claims(List.of(Map.of(
                 "_claim_names",
                 Map.of("groups", "src1"),
@@ -132,37 +133,37 @@ class OidcProviderVariantsTest {
                 .isEqualTo("https://graph.microsoft.com/v1.0/me/getMemberObjects");
     }
 
-    /** One address for people of all companies: each of them is a provider of its own, and has to be named here. */
+    /** One endpoint serves all tenants. Each tenant is a separate issuer and must be allowlisted. */
     @Test
-    void entra_for_several_companies() throws Exception {
+    void multi_tenant_entra_accepts_only_configured_tenants() throws Exception {
         String ours = "11111111-2222-3333-4444-555555555555";
-        String common = there.address() + "/common/v2.0";
-        there.description.put("issuer", there.address() + "/{tenantid}/v2.0");
+        String common = idp.address() + "/common/v2.0";
+        idp.description.put("issuer", idp.address() + "/{tenantid}/v2.0");
         assertThatThrownBy(() -> signIn(provider(common, "groups", null, Set.of())))
                 .hasMessageContaining("users of any organization")
                 .hasMessageContaining("http.oidcTenants");
         OidcProvider provider = provider(common, "groups", null, Set.of(ours));
-        there.identity.put("iss", there.address() + "/" + ours + "/v2.0");
-        assertThat(signIn(provider).issuer()).isEqualTo(there.address() + "/" + ours + "/v2.0");
+        idp.identity.put("iss", idp.address() + "/" + ours + "/v2.0");
+        assertThat(signIn(provider).issuer()).isEqualTo(idp.address() + "/" + ours + "/v2.0");
         for (String other : List.of("/99999999-2222-3333-4444-555555555555/v2.0", "/{tenantid}/v2.0", "")) {
-            there.identity.put("iss", there.address() + other);
+            idp.identity.put("iss", idp.address() + other);
             assertThatThrownBy(() -> signIn(provider)).hasMessageContaining("failed validation");
         }
     }
 
     @Test
-    void a_provider_that_is_reached_by_another_name_lets_the_same_people_in() throws Exception {
-        there.description.put("issuer", "https://login.example/realms/company");
-        there.identity.put("iss", "https://login.example/realms/company");
-        assertThat(signIn("groups").issuer()).isEqualTo(there.address());
-        there.identity.put("iss", there.address());
+    void issuer_that_differs_from_the_configured_url_keeps_the_same_accounts() throws Exception {
+        idp.description.put("issuer", "https://login.example/realms/company");
+        idp.identity.put("iss", "https://login.example/realms/company");
+        assertThat(signIn("groups").issuer()).isEqualTo(idp.address());
+        idp.identity.put("iss", idp.address());
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("failed validation");
-        there.description.put("issuer", there.address() + "/");
-        there.identity.put("iss", there.address() + "/");
-        assertThat(signIn("groups").issuer()).isEqualTo(there.address());
+        idp.description.put("issuer", idp.address() + "/");
+        idp.identity.put("iss", idp.address() + "/");
+        assertThat(signIn("groups").issuer()).isEqualTo(idp.address());
     }
 
-    /** Its addresses by a company's domain, of its first version and of its directories for customers. */
+    /** Entra ID URLs with a tenant's domain name, for the v1 endpoint and for B2C directories. */
     @ParameterizedTest
     @CsvSource({
         "https://login.microsoftonline.com/company.example/v2.0, https://login.microsoftonline.com/1f-a/v2.0, true",
@@ -173,69 +174,70 @@ class OidcProviderVariantsTest {
         "https://login.microsoftonline.com.example/x, https://sts.windows.net/1f-a/, false",
         "http://login.microsoftonline.com/x, https://sts.windows.net/1f-a/, false",
     })
-    void microsoft_has_several_addresses_for_one_company(String address, String said, boolean right) throws Exception {
-        String all = said.replace("1f-a", "{tenantid}");
-        assertThat(TrustedIssuers.of(said, address, Set.of()).names()).containsExactly(said);
-        if (right) {
-            assertThat(TrustedIssuers.of(all, address, Set.of("1f-a")).names()).containsExactly(said);
+    void tenant_placeholder_is_expanded_only_for_microsoft_urls(String address, String issuer, boolean accepted)
+            throws Exception {
+        String all = issuer.replace("1f-a", "{tenantid}");
+        assertThat(TrustedIssuers.of(issuer, address, Set.of()).names()).containsExactly(issuer);
+        if (accepted) {
+            assertThat(TrustedIssuers.of(all, address, Set.of("1f-a")).names()).containsExactly(issuer);
         } else {
             assertThatThrownBy(() -> TrustedIssuers.of(all, address, Set.of("1f-a")))
                     .hasMessageEndingWith("to " + all);
         }
     }
 
-    /** The token is short, and the rest is told to who asks. */
+    /** Okta's ID token is minimal, and the other claims come from the UserInfo endpoint. */
     @Test
-    void okta() throws Exception {
-        there.identity.clear();
-        there.userInfo = new JsonObject()
+    void okta_claims_are_read_from_user_info_with_a_matching_subject() throws Exception {
+        idp.identity.clear();
+        idp.userInfo = new JsonObject()
                 .put("sub", "1")
                 .put("preferred_username", "ann@company.example")
                 .put("groups", new JsonArray(List.of("Everyone", "dev")));
         assertThat(signIn("groups").name()).isEqualTo("ann@company.example");
-        there.userInfo.put("sub", "somebody else");
+        idp.userInfo.put("sub", "somebody else");
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("did not return the claim");
     }
 
-    /** It has other names for claims, and writes a single group as a text. */
+    /** AD FS uses other claim names, and encodes a single group as a string. */
     @Test
-    void ad_fs() throws Exception {
-        there.identity.clear();
-        there.identity.put("upn", "ann@company.example");
-        there.identity.put("group", "CORP\\Domain Users");
+    void ad_fs_claim_names_and_single_group_strings_are_supported() throws Exception {
+        idp.identity.clear();
+        idp.identity.put("upn", "ann@company.example");
+        idp.identity.put("group", "CORP\\Domain Users");
         assertThat(signIn("group"))
-                .isEqualTo(new OidcProvider.AuthenticatedUser(
-                        there.address(), "1", NAME, List.of(NAME), List.of("viewer")));
-        there.identity.put("group", List.of("CN=Ops, all,OU=Groups,DC=company"));
+                .isEqualTo(
+                        new OidcProvider.AuthenticatedUser(idp.address(), "1", NAME, List.of(NAME), List.of("viewer")));
+        idp.identity.put("group", List.of("CN=Ops, all,OU=Groups,DC=company"));
         assertThat(signIn("group").roles()).containsExactly("admin");
     }
 
     @Test
-    void groups_may_be_objects() throws Exception {
-        there.identity.put("groups", List.of(Map.of("id", "7", "name", "dev")));
+    void groups_claim_may_contain_objects() throws Exception {
+        idp.identity.put("groups", List.of(Map.of("id", "7", "name", "dev")));
         assertThat(signIn("groups").roles()).containsExactly("editor");
-        there.identity.put("groups", Map.of("dev", Map.of("7", "company.example"), "company/ops", false));
+        idp.identity.put("groups", Map.of("dev", Map.of("7", "company.example"), "company/ops", false));
         assertThat(signIn("groups").roles()).containsExactly("editor");
     }
 
     @Test
-    void who_refuses_and_why_is_told() throws Exception {
+    void provider_errors_are_reported_only_for_a_valid_state() throws Exception {
         OidcProvider provider = provider("groups", null);
-        OidcProvider.AuthorizationRedirect begun = provider.begin(NOW_MS);
-        String state = there.visit(begun.address()).get("state");
-        assertThat(provider.declined(begun.cookie(), state, "invalid_scope", "Invalid scopes: a", NOW_MS))
+        OidcProvider.AuthorizationRedirect redirect = provider.begin(NOW_MS);
+        String state = idp.visit(redirect.address()).get("state");
+        assertThat(provider.declined(redirect.cookie(), state, "invalid_scope", "Invalid scopes: a", NOW_MS))
                 .hasMessage(
                         "the identity provider returned an error: invalid_scope: Invalid scopes: a; check http.oidcScopes")
                 .returns(OidcSignInException.FailureType.SET_UP_WRONGLY, OidcSignInException::kind);
-        assertThat(provider.declined(begun.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
+        assertThat(provider.declined(redirect.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
                 .hasMessageNotContaining("number")
                 .returns(OidcSignInException.FailureType.BEGIN_AGAIN, OidcSignInException::kind);
-        there.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
+        idp.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
     }
 
     @Test
-    void roles_of_groups_are_read_or_refused_in_words() {
+    void group_role_mapping_is_parsed_or_rejected_with_the_reason() {
         assertThat(GroupRoleMapping.parse(" a b = editor ,\n\"x \"\"y\"\", z\"=viewer, a=b=admin,, a b=viewer,")
                         .roles())
                 .isEqualTo(Map.of(

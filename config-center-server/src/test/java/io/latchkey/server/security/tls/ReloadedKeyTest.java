@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates as people keep them, and as they replace them. */
+/** Certificate and key files in common formats, and their replacement at runtime. */
 class ReloadedKeyTest {
     @TempDir
     private static Path dir;
@@ -29,19 +29,19 @@ class ReloadedKeyTest {
 
     @Test
     @Tag("access-37")
-    void a_changed_file_is_read_again_and_one_that_is_no_good_changes_nothing() throws Exception {
+    void changed_key_and_trust_files_are_reloaded_and_invalid_ones_rejected() throws Exception {
         TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
         TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
-        Path shown = Files.copy(one.store(), dir.resolve("shown.p12"));
-        ReloadingKeyManager keys = ReloadingKeyManager.of(new KeyStoreSource(shown, null, TestCertificate.PASSWORD));
+        Path keyStore = Files.copy(one.store(), dir.resolve("shown.p12"));
+        ReloadingKeyManager keys = ReloadingKeyManager.of(new KeyStoreSource(keyStore, null, TestCertificate.PASSWORD));
         assertThat(subject(keys)).isEqualTo("CN=one");
         assertThat(keys.refresh()).as("nothing has changed").isFalse();
 
-        Files.writeString(shown, "half of a file");
-        assertThatThrownBy(keys::refresh).isInstanceOf(IOException.class).hasMessageContaining(shown.toString());
+        Files.writeString(keyStore, "half of a file");
+        assertThatThrownBy(keys::refresh).isInstanceOf(IOException.class).hasMessageContaining(keyStore.toString());
         assertThat(subject(keys)).isEqualTo("CN=one");
 
-        Files.copy(two.store(), shown, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(two.store(), keyStore, StandardCopyOption.REPLACE_EXISTING);
         assertThat(keys.refresh()).isTrue();
         assertThat(subject(keys)).isEqualTo("CN=two");
 
@@ -66,18 +66,15 @@ class ReloadedKeyTest {
         Path none = dir.resolve("none.pem");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), none, null)))
                 .hasMessage("cannot read " + none + ": file not found");
-        Path words = Files.writeString(dir.resolve("words.pem"), "no certificate");
-        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(words, null, null)))
-                .hasMessageStartingWith("cannot read certificates or a key from " + words)
+        Path notPem = Files.writeString(dir.resolve("words.pem"), "no certificate");
+        assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(notPem, null, null)))
+                .hasMessageStartingWith("cannot read certificates or a key from " + notPem)
                 .hasMessageNotContaining("null");
     }
 
-    /**
-     * As {@code openssl genrsa -traditional} writes them: PKCS#8 begins with 26 bytes that say so, and the rest is
-     * this.
-     */
+    /** The format of {@code openssl genrsa -traditional}: PKCS#8 without its 26-byte header. */
     @Test
-    void an_rsa_key_in_its_older_form_is_read() throws Exception {
+    void pkcs1_rsa_key_is_parsed() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         byte[] pkcs8 = generator.generateKeyPair().getPrivate().getEncoded();

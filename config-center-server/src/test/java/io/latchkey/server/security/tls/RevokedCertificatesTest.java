@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A port that reads lists of revoked certificates, and clients with real ones. */
+/** A TLS port that checks CRLs, and clients with real certificates. */
 @Tag("e2e")
 class RevokedCertificatesTest {
     private static final Instant TOMORROW = Instant.now().plus(1, ChronoUnit.DAYS);
@@ -38,15 +38,15 @@ class RevokedCertificatesTest {
     private static TestCertificate server;
     private static TestCertificate robot;
     private static TestCertificate other;
-    /** Of another authority that calls itself as the first. */
-    private static TestCertificate namesake;
+    /** From another CA with the same subject as {@link #robot}. */
+    private static TestCertificate sameSubject;
 
     @BeforeAll
-    static void makeCertificates() throws Exception {
+    static void createCertificates() throws Exception {
         server = TestCertificate.make(dir, "server", "ip:127.0.0.1");
         robot = TestCertificate.make(dir, "robot", "dns:robot");
         other = TestCertificate.make(dir, "other", "dns:other");
-        namesake = TestCertificate.make(Files.createDirectory(dir.resolve("elsewhere")), "robot", "dns:robot");
+        sameSubject = TestCertificate.make(Files.createDirectory(dir.resolve("elsewhere")), "robot", "dns:robot");
     }
 
     @AfterAll
@@ -54,7 +54,7 @@ class RevokedCertificatesTest {
         vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    /** Trusts both clients, and what they say of themselves. */
+    /** Trusts both clients, each of which is its own CA. */
     private static ServerTls port(Path revoked) throws IOException {
         Path both = Files.writeString(
                 dir.resolve("authorities.crt"),
@@ -72,7 +72,7 @@ class RevokedCertificatesTest {
         return SslContextFactory.trusting(server.certificate(), with.inPem());
     }
 
-    /** A port that tells each client which name its certificate has. */
+    /** Starts a listener that sends each client the names in its certificate. */
     private static int listen(ServerTls tls) {
         NetServer listener = vertx.createNetServer(tls.configureServer(
                         new NetServerOptions().setHost("127.0.0.1").setPort(0)))
@@ -85,80 +85,80 @@ class RevokedCertificatesTest {
                 .actualPort();
     }
 
-    private static String told(int port, SSLContext client) throws IOException {
+    private static String namesSeenByServer(int port, SSLContext client) throws IOException {
         try (Socket socket = client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     @Test
-    void who_is_on_a_list_is_refused_as_soon_as_it_is_read_and_nobody_else_is() throws Exception {
+    void reloaded_crl_rejects_only_revoked_certificates_and_invalid_crls_are_ignored() throws Exception {
         Path lists = Files.createDirectory(dir.resolve("lists"));
-        Path ofRobot = Files.write(lists.resolve("robot.crl"), TestRevocations.of(robot, TOMORROW));
+        Path robotCrl = Files.write(lists.resolve("robot.crl"), TestRevocations.of(robot, TOMORROW));
         TestRevocations.write(lists.resolve("other.pem"), TestRevocations.of(other, TOMORROW, robot));
         ServerTls tls = port(lists);
         int port = listen(tls);
         SSLContext known = client(robot);
-        assertThat(told(port, known))
+        assertThat(namesSeenByServer(port, known))
                 .as("only his own authority can revoke him")
                 .isEqualTo("[robot]");
 
-        Files.write(ofRobot, TestRevocations.of(robot, TOMORROW, robot));
+        Files.write(robotCrl, TestRevocations.of(robot, TOMORROW, robot));
         tls.refresh();
-        assertThatThrownBy(() -> told(port, client(robot))).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> told(port, known))
+        assertThatThrownBy(() -> namesSeenByServer(port, client(robot))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> namesSeenByServer(port, known))
                 .as("the earlier session is not resumed")
                 .isInstanceOf(IOException.class);
-        assertThat(told(port, client(other))).isEqualTo("[other]");
+        assertThat(namesSeenByServer(port, client(other))).isEqualTo("[other]");
         assertThat(tls.alert()).isNull();
 
-        Files.writeString(ofRobot, "half of a list");
+        Files.writeString(robotCrl, "half of a list");
         tls.refresh();
-        assertThatThrownBy(() -> told(port, client(robot)))
+        assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
                 .as("the old list stays")
                 .isInstanceOf(IOException.class);
-        assertThat(tls.alert()).contains("cannot load a changed TLS file", ofRobot.toString());
-        Files.write(ofRobot, TestRevocations.of(namesake, TOMORROW));
+        assertThat(tls.alert()).contains("cannot load a changed TLS file", robotCrl.toString());
+        Files.write(robotCrl, TestRevocations.of(sameSubject, TOMORROW));
         tls.refresh();
-        assertThatThrownBy(() -> told(port, client(robot)))
+        assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
                 .as("a forged one too")
                 .isInstanceOf(IOException.class);
     }
 
     @Test
-    void a_list_that_is_out_of_date_counts_and_is_told() throws Exception {
+    void expired_crl_still_applies_and_raises_an_alert() throws Exception {
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         Path old = TestRevocations.write(dir.resolve("old.pem"), TestRevocations.of(robot, yesterday, robot));
         ServerTls tls = port(old);
         int port = listen(tls);
         assertThat(tls.alert()).isEqualTo("the CRL of CN=robot in " + old + " was due for an update at " + yesterday);
-        assertThat(told(port, client(other))).isEqualTo("[other]");
-        assertThatThrownBy(() -> told(port, client(robot))).isInstanceOf(IOException.class);
+        assertThat(namesSeenByServer(port, client(other))).isEqualTo("[other]");
+        assertThatThrownBy(() -> namesSeenByServer(port, client(robot))).isInstanceOf(IOException.class);
     }
 
     @Test
-    void whom_no_current_list_judges_is_refused_only_where_that_was_asked_for() throws Exception {
-        X509Certificate[] shown = {robot.itself()};
+    void missing_current_crl_is_rejected_only_if_one_is_required() throws Exception {
+        X509Certificate[] chain = {robot.itself()};
         X509Certificate[] trusted = {other.itself()};
         Instant now = Instant.now();
         CertificateTrustStore.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
-        none.check(shown, trusted);
-        assertThatThrownBy(() -> none.requireCurrent(shown, trusted, now))
+        none.check(chain, trusted);
+        assertThatThrownBy(() -> none.requireCurrent(chain, trusted, now))
                 .hasMessageContaining("has no current CRL from CN=robot");
-        none.requireCurrent(shown, shown, now); // trusted himself
+        none.requireCurrent(chain, chain, now); // the certificate itself is a trust anchor
         CertificateTrustStore.RevocationLists current = lists(TestRevocations.of(robot, TOMORROW));
-        current.requireCurrent(shown, trusted, now);
-        assertThatThrownBy(() -> current.requireCurrent(shown, trusted, TOMORROW.plusSeconds(1)))
+        current.requireCurrent(chain, trusted, now);
+        assertThatThrownBy(() -> current.requireCurrent(chain, trusted, TOMORROW.plusSeconds(1)))
                 .hasMessageContaining("no current CRL");
     }
 
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
-        Path place = Path.of("some.crl");
-        return CertificateTrustStore.RevocationLists.of(place, Map.of(place, list), new X509Certificate[0]);
+        Path file = Path.of("some.crl");
+        return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
     }
 
     @Test
-    void a_server_does_not_start_with_a_list_that_is_none() throws Exception {
+    void missing_invalid_or_forged_crl_fails_at_startup() throws Exception {
         assertThatThrownBy(() -> port(dir.resolve("absent.crl")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("absent.crl");
@@ -167,7 +167,7 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> port(robot.certificate())).hasMessageContaining(robot.certificate() + ": ");
         assertThatThrownBy(() -> port(Files.createFile(dir.resolve("nothing.crl"))))
                 .hasMessageContaining("contains no CRL in PEM or DER format");
-        Path forged = Files.write(dir.resolve("forged.crl"), TestRevocations.of(namesake, TOMORROW));
+        Path forged = Files.write(dir.resolve("forged.crl"), TestRevocations.of(sameSubject, TOMORROW));
         assertThatThrownBy(() -> port(forged)).hasMessageContaining("is not signed by that CA");
     }
 }

@@ -22,12 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A port whose files are replaced while clients are connected. */
+/** A TLS port whose files are replaced while clients are connected. */
 class ServerTlsTest {
     @TempDir
     private Path dir;
 
-    /** A client that trusts this certificate alone, so that the handshake tells which one was shown. */
+    /**
+     * Connects a client that trusts only this certificate, so that the handshake proves which one the server presented.
+     */
     private static SSLSocket connect(int port, TestCertificate expected) throws Exception {
         SSLSocket socket = socket(port, expected);
         socket.startHandshake();
@@ -47,7 +49,7 @@ class ServerTlsTest {
 
     @Test
     @Tag("access-37")
-    void new_connections_see_the_new_certificate_and_open_ones_go_on() throws Exception {
+    void reloaded_certificate_applies_to_new_connections_and_keeps_open_ones() throws Exception {
         TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
         TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
         Path certificate = Files.copy(one.certificate(), dir.resolve("shown.crt"));
@@ -80,7 +82,7 @@ class ServerTlsTest {
 
     @Test
     @Tag("access-69")
-    void who_gets_the_key_some_day_can_not_read_what_was_recorded_before() throws Exception {
+    void cipher_suite_without_forward_secrecy_is_rejected() throws Exception {
         TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
         ServerTls tls = ServerTls.load(
                 new ServerTls.Config(new KeyStoreSource(one.certificate(), one.key(), null), null, ClientAuth.NONE));

@@ -15,17 +15,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/** A self-signed certificate, which is its own authority: as PKCS#12 and in PEM. */
+/** A self-signed certificate that is its own CA, in PKCS#12 and PEM format. */
 public record TestCertificate(X509Certificate itself, Path store, Path certificate, Path key) {
     public static final String PASSWORD = "changeit";
 
-    /** @param place as {@code ip:127.0.0.1} */
-    public static TestCertificate make(Path dir, String name, String place) throws Exception {
-        return make(dir, name, place, 90);
+    /** @param subjectAltNames comma-separated, such as {@code ip:127.0.0.1} */
+    public static TestCertificate make(Path dir, String name, String subjectAltNames) throws Exception {
+        return make(dir, name, subjectAltNames, 90);
     }
 
-    /** One that ends after so many days. */
-    public static TestCertificate make(Path dir, String name, String place, int days) throws Exception {
+    /** Creates a certificate that expires after this many days. */
+    public static TestCertificate make(Path dir, String name, String subjectAltNames, int days) throws Exception {
         Instant now = Instant.now();
         CertificateBuilder builder = new CertificateBuilder()
                 .ecp256()
@@ -33,31 +33,31 @@ public record TestCertificate(X509Certificate itself, Path store, Path certifica
                 .subject("CN=" + name)
                 .notBefore(now)
                 .notAfter(now.plus(Duration.ofDays(days)));
-        for (String one : place.split(",")) {
-            String what = one.substring(one.indexOf(':') + 1);
+        for (String one : subjectAltNames.split(",")) {
+            String value = one.substring(one.indexOf(':') + 1);
             if (one.startsWith("ip:")) {
-                builder.addSanIpAddress(what);
+                builder.addSanIpAddress(value);
             } else {
-                builder.addSanDnsName(what);
+                builder.addSanDnsName(value);
             }
         }
-        X509Bundle made = builder.buildSelfSigned();
+        X509Bundle bundle = builder.buildSelfSigned();
         Path store = dir.resolve(name + ".p12");
         char[] password = PASSWORD.toCharArray();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, password);
-        keys.setKeyEntry(name, made.getKeyPair().getPrivate(), password, new Certificate[] {made.getCertificate()});
+        keys.setKeyEntry(name, bundle.getKeyPair().getPrivate(), password, new Certificate[] {bundle.getCertificate()});
         try (OutputStream out = Files.newOutputStream(store)) {
             keys.store(out, password);
         }
         return new TestCertificate(
-                made.getCertificate(),
+                bundle.getCertificate(),
                 store,
-                Files.writeString(dir.resolve(name + ".crt"), made.getCertificatePEM()),
-                Files.writeString(dir.resolve(name + ".key"), made.getPrivateKeyPEM()));
+                Files.writeString(dir.resolve(name + ".crt"), bundle.getCertificatePEM()),
+                Files.writeString(dir.resolve(name + ".key"), bundle.getPrivateKeyPEM()));
     }
 
-    /** The settings with which HTTP API and admin UI speak TLS. */
+    /** Returns the settings that enable TLS for the HTTP API and the admin UI. */
     public Map<Setting<?>, String> forHttp() {
         return Map.of(
                 Settings.HTTP_TLS_CERTIFICATE.file(),
@@ -66,7 +66,7 @@ public record TestCertificate(X509Certificate itself, Path store, Path certifica
                 key.toString());
     }
 
-    /** The settings with which there is a port for clients that speak TLS. */
+    /** Returns the settings that enable the TLS client port. */
     public Map<Setting<?>, String> forClients() {
         return Map.of(
                 Settings.CLIENT_TLS_PORT,
@@ -77,7 +77,7 @@ public record TestCertificate(X509Certificate itself, Path store, Path certifica
                 key.toString());
     }
 
-    /** As a port has it. */
+    /** Returns the PEM files as a key source. */
     public KeyStoreSource inPem() {
         return new KeyStoreSource(certificate, key, null);
     }

@@ -15,18 +15,18 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 
-/** Signs lists of revoked certificates as an authority does; Java can only read them. */
+/** Creates and signs CRLs, which the JDK can only parse. */
 public final class TestRevocations {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final int SEQUENCE = 0x30;
     private static final int TIME_TAG = 0x17;
-    /** Name of the algorithm ECDSA with SHA-256. */
+    /** The algorithm identifier of ECDSA with SHA-256. */
     private static final byte[] ALGORITHM = {0x30, 10, 6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2};
 
     private TestRevocations() {}
 
-    /** A list of {@code authority} that says {@code revoked} is revoked, in DER. */
+    /** Returns a DER-encoded CRL, issued by {@code authority}, that lists the {@code revoked} certificates. */
     public static byte[] of(TestCertificate authority, Instant nextUpdate, TestCertificate... revoked)
             throws Exception {
         ByteArrayOutputStream entries = new ByteArrayOutputStream();
@@ -47,7 +47,7 @@ public final class TestRevocations {
         return tagged(SEQUENCE, list, ALGORITHM, tagged(3, new byte[1], signature.sign()));
     }
 
-    /** The same in PEM, as a file. */
+    /** Writes a CRL to a PEM file. */
     public static Path write(Path file, byte[] list) throws Exception {
         String base64 = Base64.getMimeEncoder().encodeToString(list);
         return Files.writeString(file, "-----BEGIN X509 CRL-----\r\n" + base64 + "\r\n-----END X509 CRL-----\r\n");
@@ -73,7 +73,7 @@ public final class TestRevocations {
         return tagged(TIME_TAG, TIME.format(at).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** One part in DER, of less than 64 KiB. */
+    /** Encodes one DER element of less than 64 KiB. */
     private static byte[] tagged(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         List.of(parts).forEach(content::writeBytes);

@@ -22,7 +22,7 @@ class TlsErrorFormatterTest {
     }
 
     @Test
-    void advice_is_for_its_own_reason_alone() {
+    void advice_is_appended_only_to_the_matching_failure() {
         Throwable revoked = new SSLHandshakeException("the certificate of CN=robot is revoked");
         revoked.initCause(new CertificateException("the certificate of CN=robot is revoked"));
         assertThat(text(revoked)).isEqualTo("the certificate of CN=robot is revoked");
@@ -32,8 +32,8 @@ class TlsErrorFormatterTest {
                 .isEqualTo("the peer is not using TLS; speak TLS");
     }
 
-    /** What Java's own judge of certificates says of one that lasted from so many days ago until so many days ago. */
-    private static String judged(int from, int to) throws Exception {
+    /** Formats the PKIX error for a certificate that was valid from {@code from} days ago until {@code to} days ago. */
+    private static String validationError(int from, int to) throws Exception {
         Instant now = Instant.now();
         X509Bundle authority = new CertificateBuilder()
                 .ecp256()
@@ -49,18 +49,18 @@ class TlsErrorFormatterTest {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("authority", authority.getCertificate());
-        TrustManagerFactory judges = TrustManagerFactory.getInstance("PKIX");
-        judges.init(trusted);
-        X509TrustManager judge = (X509TrustManager) judges.getTrustManagers()[0];
-        X509Certificate[] shown = {one.getCertificate()};
-        return text(catchThrowable(() -> judge.checkServerTrusted(shown, "ECDHE_ECDSA")));
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(trusted);
+        X509TrustManager trustManager = (X509TrustManager) factory.getTrustManagers()[0];
+        X509Certificate[] chain = {one.getCertificate()};
+        return text(catchThrowable(() -> trustManager.checkServerTrusted(chain, "ECDHE_ECDSA")));
     }
 
     @Test
-    void the_days_of_a_certificate_are_named_when_they_are_the_trouble() throws Exception {
-        assertThat(judged(2, 1))
+    void expired_and_not_yet_valid_certificates_are_reported_with_their_dates() throws Exception {
+        assertThat(validationError(2, 1))
                 .startsWith("the certificate of CN=db presented by the peer has expired: it expired at 20");
-        assertThat(judged(-1, -2))
+        assertThat(validationError(-1, -2))
                 .startsWith(
                         "the certificate of CN=db presented by the peer is not valid yet, or the local clock is wrong: it");
     }
