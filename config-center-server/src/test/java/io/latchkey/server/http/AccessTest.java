@@ -13,10 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each request says who sends it, and gets what its sender may have. */
+/** Every HTTP request is authenticated, and authorized with its caller's permissions. */
 class AccessTest extends AuthenticatedServerTestBase {
-    /** Every operation there is, with its address filled in. */
-    private HttpResponse<String> call(Endpoint endpoint, String who) {
+    /** Calls an endpoint with its path parameters filled in. */
+    private HttpResponse<String> call(Endpoint endpoint, String authorization) {
         String path = endpoint.template()
                 .replace("{namespace}", "orders")
                 .replace("{key}", "pool.max")
@@ -28,36 +28,36 @@ class AccessTest extends AuthenticatedServerTestBase {
                 : endpoint.query().contains("lock")
                         ? "?lock=a"
                         : endpoint.query().contains("election") ? "?election=a" : "";
-        return call(endpoint.method(), path + query, "{}", "Authorization", who);
+        return call(endpoint.method(), path + query, "{}", "Authorization", authorization);
     }
 
     @Test
     @Tag("access-28")
     @Tag("access-48")
-    void who_has_no_right_gets_nothing_by_any_operation() {
-        String nobody = somebody("zoe");
+    void user_without_permissions_gets_no_data_from_any_endpoint() {
+        String unprivileged = somebody("zoe");
         for (Endpoint endpoint : ApiOperations.ALL) {
-            HttpResponse<String> answer = call(endpoint, nobody);
-            assertThat(answer.body())
+            HttpResponse<String> response = call(endpoint, unprivileged);
+            assertThat(response.body())
                     .as(endpoint.method() + " " + endpoint.template())
                     .doesNotContain("secret-url", "billing", "pbkdf2", "\"17\"", "\"orders\"");
             if (endpoint.permission().kind() == RequiredPermission.Coverage.ALL
                     || endpoint.permission().kind() == RequiredPermission.Coverage.SOME) {
-                assertThat(answer.statusCode()).as(endpoint.template()).isEqualTo(403);
+                assertThat(response.statusCode()).as(endpoint.template()).isEqualTo(403);
             }
         }
     }
 
     @Test
     @Tag("access-10")
-    void who_does_not_say_who_he_is_is_asked_to_sign_in() {
+    void missing_or_wrong_credentials_get_401_on_every_protected_endpoint() {
         for (Endpoint endpoint : ApiOperations.ALL) {
             if (endpoint.permission().kind() != RequiredPermission.Coverage.NOTHING) {
-                HttpResponse<String> answer = call(endpoint, "");
-                assertThat(answer.statusCode())
+                HttpResponse<String> response = call(endpoint, "");
+                assertThat(response.statusCode())
                         .as(endpoint.method() + " " + endpoint.template())
                         .isEqualTo(401);
-                assertThat(json(answer).getString("type")).isEqualTo("urn:latchkey:problem:sign-in-required");
+                assertThat(json(response).getString("type")).isEqualTo("urn:latchkey:problem:sign-in-required");
             }
         }
         assertThat(get("/api/v1/namespaces", basic("ann", "wrong horse")).statusCode())
@@ -67,10 +67,10 @@ class AccessTest extends AuthenticatedServerTestBase {
                         .getString("detail"));
     }
 
-    /** Whoever writes an address in another way, or claims to be a server, is asked all the same. */
+    /** Authentication also applies to unusual spellings of a path and to callers that claim to be a server. */
     @Test
     @Tag("access-54")
-    void no_spelling_and_no_header_is_a_way_around() {
+    void path_tricks_and_spoofed_headers_do_not_bypass_authentication() {
         String key = "/api/v1/namespaces/orders/keys/pool.max";
         for (String path : List.of(
                 key,
@@ -84,7 +84,7 @@ class AccessTest extends AuthenticatedServerTestBase {
                 "/api//v1/namespaces/orders/keys/pool.max",
                 "/API/v1/namespaces/orders/keys/pool.max",
                 "/js/../api/v1/namespaces/orders/keys/pool.max")) {
-            HttpResponse<String> answer = call(
+            HttpResponse<String> response = call(
                     HttpMethod.GET,
                     path,
                     "",
@@ -96,15 +96,15 @@ class AccessTest extends AuthenticatedServerTestBase {
                     "ann",
                     "X-Forwarded-For",
                     "127.0.0.1");
-            assertThat(answer.statusCode()).as(path).isBetween(400, 499);
-            assertThat(answer.body()).as(path).doesNotContain("\"17\"");
+            assertThat(response.statusCode()).as(path).isBetween(400, 499);
+            assertThat(response.body()).as(path).doesNotContain("\"17\"");
         }
     }
 
     @Test
     @Tag("access-24")
     @Tag("access-48")
-    void lists_show_what_one_may_read_and_no_more() {
+    void listings_contain_only_readable_entries() {
         String dan = somebody("dan", "read orders/db/");
         assertThat(json(get("/api/v1/namespaces", dan)).encode())
                 .contains("orders")
@@ -114,9 +114,9 @@ class AccessTest extends AuthenticatedServerTestBase {
                 .doesNotContain("pool.max");
         assertThat(get("/api/v1/namespaces/orders/keys/db/url", dan).statusCode())
                 .isEqualTo(200);
-        HttpResponse<String> refused = get("/api/v1/namespaces/orders/keys/pool.max", dan);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(json(refused).getString("detail"))
+        HttpResponse<String> rejected = get("/api/v1/namespaces/orders/keys/pool.max", dan);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(json(rejected).getString("detail"))
                 .isEqualTo("no rule of dan (of-dan) allows: read config:orders/pool.max");
         assertThat(get("/api/v1/tree?path=/config/orders/db/url", dan).body()).contains("secret-url");
         assertThat(get("/api/v1/tree?path=/config/orders", dan).body())
@@ -131,7 +131,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void what_a_change_says_of_its_author_is_proved() {
+    void author_is_the_authenticated_user_not_the_author_header() {
         String eva = somebody("eva", "read orders/", "write orders/");
         HttpResponse<String> done = call(
                 HttpMethod.PUT,
@@ -155,16 +155,16 @@ class AccessTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-21")
-    void nobody_gives_what_he_does_not_have() {
+    void user_cannot_create_a_token_with_permissions_they_lack() {
         String fay = somebody("fay", "read orders/");
-        JsonObject wish = new JsonObject().put("name", "mine").put("roles", new JsonArray(List.of("editor")));
-        assertThat(post("/api/v1/access/tokens", wish, fay).statusCode()).isEqualTo(403);
+        JsonObject requestBody = new JsonObject().put("name", "mine").put("roles", new JsonArray(List.of("editor")));
+        assertThat(post("/api/v1/access/tokens", requestBody, fay).statusCode()).isEqualTo(403);
         JsonObject own = new JsonObject().put("name", "mine").put("roles", new JsonArray(List.of("of-fay")));
         assertThat(post("/api/v1/access/tokens", own, fay).statusCode()).isEqualTo(201);
     }
 
     @Test
-    void the_role_of_those_who_have_not_signed_in_gets_back_its_rules() {
+    void deleting_the_anonymous_role_restores_its_default_rules() {
         String anonymous = "/api/v1/access/roles/anonymous";
         String before = get("/api/v1/access/roles", admin).body();
         JsonObject fewer = new JsonObject().put("rules", new JsonArray(List.of("read config:")));
@@ -181,30 +181,30 @@ class AccessTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-13")
-    void the_last_administrator_stays() {
-        for (HttpResponse<String> refused : List.of(
+    void last_administrator_cannot_be_deleted_demoted_or_disabled() {
+        for (HttpResponse<String> rejected : List.of(
                 call(HttpMethod.DELETE, USERS + "ann", "", "Authorization", admin),
                 put(USERS + "ann", new JsonObject().put("roles", new JsonArray()), admin),
                 put(USERS + "ann", new JsonObject().put("disabled", true), admin))) {
-            assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail"))
+            assertThat(rejected.statusCode()).isEqualTo(409);
+            assertThat(json(rejected).getString("detail"))
                     .contains("at least one administrator with a password must remain");
         }
     }
 
     @Test
     @Tag("access-27")
-    void users_and_hashes_are_not_in_the_tree_that_one_sees() {
+    void tree_api_denies_the_access_records_even_to_administrators() {
         for (String path : List.of("/latchkey/access", "/latchkey/access/users", "/latchkey/access/users/ann")) {
-            HttpResponse<String> refused = get("/api/v1/tree?path=" + path, admin);
-            assertThat(refused.statusCode()).isEqualTo(403);
-            assertThat(refused.body()).doesNotContain("pbkdf2");
+            HttpResponse<String> rejected = get("/api/v1/tree?path=" + path, admin);
+            assertThat(rejected.statusCode()).isEqualTo(403);
+            assertThat(rejected.body()).doesNotContain("pbkdf2");
         }
     }
 
     @Test
     @Tag("access-53")
-    void the_audit_trail_names_people_and_no_secrets() {
+    void audit_log_records_sign_ins_without_passwords_or_hashes() {
         String credentials =
                 new JsonObject().put("user", "ann").put("password", PASSWORD).encode();
         HttpResponse<String> signedIn =
@@ -217,7 +217,7 @@ class AccessTest extends AuthenticatedServerTestBase {
                 .doesNotContain(PASSWORD, "wrong horse", "pbkdf2");
     }
 
-    private List<String> trail(String query) {
+    private List<String> auditRecords(String query) {
         return json(get("/api/v1/access/audit" + query, admin)).getJsonArray("records").stream()
                 .map(JsonObject.class::cast)
                 .map(record -> record.getString("action") + " " + record.getString("target"))
@@ -225,7 +225,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void the_audit_trail_is_asked_by_key_action_and_time() {
+    void audit_log_can_be_filtered_by_key_action_and_time() {
         String api = "/api/v1/namespaces/trail";
         for (String key : List.of("db/url", "db/user", "dbx")) {
             call(HttpMethod.PUT, api + "/keys/" + key, "1", "Authorization", admin);
@@ -233,28 +233,28 @@ class AccessTest extends AuthenticatedServerTestBase {
         call(HttpMethod.DELETE, api + "/keys/db/url", "", "Authorization", admin);
         put(api + "/settings", new JsonObject().put("description", "ours"), admin);
 
-        assertThat(trail("?key=trail/db/url"))
+        assertThat(auditRecords("?key=trail/db/url"))
                 .containsExactly("delete config:trail/db/url", "make config:trail/db/url");
-        assertThat(trail("?key=trail/db/"))
+        assertThat(auditRecords("?key=trail/db/"))
                 .containsExactly("delete config:trail/db/url", "make config:trail/db/user", "make config:trail/db/url");
-        assertThat(trail("?key=trail")).contains("make settings config:trail", "make config:trail/dbx");
-        assertThat(trail("?key=trail&action=delete")).containsExactly("delete config:trail/db/url");
+        assertThat(auditRecords("?key=trail")).contains("make settings config:trail", "make config:trail/dbx");
+        assertThat(auditRecords("?key=trail&action=delete")).containsExactly("delete config:trail/db/url");
         long deletedMs = json(get("/api/v1/access/audit?key=trail&action=delete", admin))
                 .getJsonArray("records")
                 .getJsonObject(0)
                 .getLong("timeMs");
-        assertThat(trail("?key=trail&until=" + deletedMs)).contains("delete config:trail/db/url");
-        assertThat(trail("?key=trail&until=" + (deletedMs - 1))).doesNotContain("delete config:trail/db/url");
+        assertThat(auditRecords("?key=trail&until=" + deletedMs)).contains("delete config:trail/db/url");
+        assertThat(auditRecords("?key=trail&until=" + (deletedMs - 1))).doesNotContain("delete config:trail/db/url");
         assertThat(get("/api/v1/access/audit?until=now", admin).body())
                 .contains("until must be a Unix time in milliseconds");
     }
 
     @Test
-    void a_decision_is_explained() {
+    void explain_returns_the_decision_and_the_matching_rule() {
         String ivy = somebody("ivy", "write orders/");
-        JsonObject told = json(get("/api/v1/access/explain?who=ivy&verb=write&target=orders/pool.max", admin));
-        assertThat(told.getBoolean("allowed")).isTrue();
-        assertThat(told.getString("because")).isEqualTo("role of-ivy allows: write config:orders");
+        JsonObject explanation = json(get("/api/v1/access/explain?who=ivy&verb=write&target=orders/pool.max", admin));
+        assertThat(explanation.getBoolean("allowed")).isTrue();
+        assertThat(explanation.getString("because")).isEqualTo("role of-ivy allows: write config:orders");
         JsonObject all = json(get("/api/v1/access/explain?verb=write&target=config:", ivy));
         assertThat(all.getBoolean("allowed")).isFalse();
         assertThat(all.getBoolean("some")).isTrue();

@@ -23,7 +23,7 @@ class AccessWriterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_burst_is_bounded_is_planned_once_and_does_not_delay_other_callers() {
+    void write_burst_is_bounded_planned_once_and_does_not_delay_other_callers() {
         List<Future<DataTree>> results = new CopyOnWriteArrayList<>();
         server.onLoop((view, loop) -> () -> {
                     AccessWriter writer = new AccessWriter(view);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What takes something away from others wants the key, where there is one; the other tests run without. */
+/** If an admin key is configured, administrative operations require it. The other tests run without one. */
 class AdminKeyTest {
     private static final String KEY = "sesame, open the door";
 
@@ -35,10 +35,10 @@ class AdminKeyTest {
 
     @BeforeAll
     static void start() {
-        server = served();
+        server = startServer();
     }
 
-    private static HttpTestServer served() {
+    private static HttpTestServer startServer() {
         return new HttpTestServer(Map.of(Settings.HTTP_ADMIN_KEY, KEY));
     }
 
@@ -51,7 +51,7 @@ class AdminKeyTest {
         return ApiOperations.ALL.stream().filter(Endpoint::administrative).toList();
     }
 
-    /** Nothing that could be done: the body is empty, and server 9 is no member. */
+    /** Sends a request that cannot have an effect: the body is invalid, and server 9 is not a member. */
     private static HttpResponse<String> call(Endpoint endpoint, String... headers) {
         HttpRequest.Builder request = server.request(
                         endpoint.template().replace("{serverId}", "9").replaceAll("\\{\\w+}", "x"))
@@ -61,7 +61,7 @@ class AdminKeyTest {
     }
 
     @Test
-    void these_are_for_administrators() {
+    void administrative_endpoints_match_the_expected_list() {
         assertThat(administrative())
                 .extracting(e -> e.method() + " " + e.template())
                 .containsExactlyInAnyOrder(
@@ -92,13 +92,13 @@ class AdminKeyTest {
 
     @Test
     @Tag("access-46")
-    void without_the_key_they_are_refused_before_anything_else_is_looked_at() {
+    void missing_admin_key_gets_401_before_the_request_is_validated() {
         for (Endpoint endpoint : administrative()) {
-            HttpResponse<String> refused = call(endpoint);
-            assertThat(refused.statusCode()).as(endpoint.template()).isEqualTo(401);
-            assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Bearer realm=\"latchkey-admin\"");
-            assertThat(json(refused).getString("type")).isEqualTo("urn:latchkey:problem:admin-key-required");
-            assertThat(json(refused).getString("detail"))
+            HttpResponse<String> rejected = call(endpoint);
+            assertThat(rejected.statusCode()).as(endpoint.template()).isEqualTo(401);
+            assertThat(rejected.headers().firstValue("WWW-Authenticate")).contains("Bearer realm=\"latchkey-admin\"");
+            assertThat(json(rejected).getString("type")).isEqualTo("urn:latchkey:problem:admin-key-required");
+            assertThat(json(rejected).getString("detail"))
                     .isEqualTo("this operation requires the admin key: send it as Authorization: Bearer KEY, or give"
                             + " --admin-key-file");
             assertThat(call(endpoint, "Authorization", "Bearer " + KEY).statusCode())
@@ -109,13 +109,13 @@ class AdminKeyTest {
 
     @Test
     @Tag("access-03")
-    void who_has_a_wrong_key_makes_no_first_user() {
+    void first_user_cannot_be_created_with_a_wrong_admin_key() {
         JsonObject ann =
                 new JsonObject().put("password", "correct horse").put("roles", new JsonArray(List.of("admin")));
         for (String key : List.of("Bearer wrong", "Basic YW5uOmNvcnJlY3QgaG9yc2U=")) {
-            HttpResponse<String> refused = server.put(
+            HttpResponse<String> rejected = server.put(
                     "/api/v1/access/users/ann", ann.encode(), "Authorization", key, "Content-Type", "application/json");
-            assertThat(refused.statusCode()).isEqualTo(401);
+            assertThat(rejected.statusCode()).isEqualTo(401);
         }
         assertThat(server.tree().node("/latchkey/access/users")).isNull();
         assertThat(server.get("/api/v1/namespaces").statusCode())
@@ -124,13 +124,13 @@ class AdminKeyTest {
     }
 
     @Test
-    void what_only_resembles_the_key_is_wrong() {
+    void near_matches_of_the_admin_key_are_rejected() {
         Endpoint endpoint = administrative().get(0);
         for (String wrong : List.of(
                 "Bearer", "Bearer x", "Bearer " + KEY + "!", "Bearer " + KEY.substring(1), "Basic " + KEY, KEY)) {
-            HttpResponse<String> refused = call(endpoint, "Authorization", wrong);
-            assertThat(refused.statusCode()).as(wrong).isEqualTo(401);
-            assertThat(refused.body()).doesNotContain("sesame");
+            HttpResponse<String> rejected = call(endpoint, "Authorization", wrong);
+            assertThat(rejected.statusCode()).as(wrong).isEqualTo(401);
+            assertThat(rejected.body()).doesNotContain("sesame");
         }
         assertThat(json(call(endpoint, "Authorization", "Bearer wrong")).getString("detail"))
                 .startsWith("invalid admin key");
@@ -141,7 +141,7 @@ class AdminKeyTest {
     void a_wrong_key_is_logged_without_the_key() {
         LogCapture log = new LogCapture(AuthorizationHandler.class);
         try (log;
-                HttpTestServer fresh = served()) {
+                HttpTestServer fresh = startServer()) {
             for (int i = 0; i < 20; i++) {
                 fresh.post("/api/v1/cluster/leader", new JsonObject(), "Authorization", "Bearer sesame");
             }
@@ -156,11 +156,11 @@ class AdminKeyTest {
     }
 
     @Test
-    void with_the_key_a_lock_is_taken_away() {
+    void force_release_requires_the_admin_key() {
         server.submit(new Request.Create("/locks/a", null, Acl.OPEN, CreateMode.PERSISTENT));
         server.submit(new Request.Create("/locks/a/lock-", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         String entry = "lock-0000000000";
-        JsonObject wish = new JsonObject()
+        JsonObject requestBody = new JsonObject()
                 .put("path", "/locks/a")
                 .put("entry", entry)
                 .put(
@@ -168,10 +168,10 @@ class AdminKeyTest {
                         Long.toString(server.tree().node("/locks/a/" + entry).czxid()))
                 .put("reason", "its host is gone");
         String address = "/api/v1/locks/forced-releases";
-        assertThat(server.post(address, wish, "Latchkey-Author", "ann").statusCode())
+        assertThat(server.post(address, requestBody, "Latchkey-Author", "ann").statusCode())
                 .isEqualTo(401);
         assertThat(server.tree().queue("/locks/a").names()).hasSize(1);
-        assertThat(server.post(address, wish, "Latchkey-Author", "ann", "Authorization", "bearer " + KEY)
+        assertThat(server.post(address, requestBody, "Latchkey-Author", "ann", "Authorization", "bearer " + KEY)
                         .statusCode())
                 .isEqualTo(200);
         assertThat(server.tree().queue("/locks/a").names()).isEmpty();
@@ -179,7 +179,7 @@ class AdminKeyTest {
 
     @Test
     @Tag("access-01")
-    void everything_else_does_without() {
+    void ordinary_reads_do_not_require_the_admin_key() {
         server.namespace("open");
         server.publish("open", "key", "value");
         for (Endpoint endpoint : ApiOperations.ALL) {
@@ -195,7 +195,7 @@ class AdminKeyTest {
     }
 
     @Test
-    void the_key_is_shown_nowhere() {
+    void http_config_to_string_omits_the_admin_key() {
         assertThat(HttpConfig.of("127.0.0.1", 0, 1)
                         .withAdminKey(new AdminKey(KEY))
                         .toString())

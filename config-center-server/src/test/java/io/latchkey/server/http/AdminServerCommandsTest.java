@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands of ZooKeeper's admin server, with a client that has something to tell of. */
+/** ZooKeeper's AdminServer commands, with one client that has an ephemeral znode and a watch. */
 class AdminServerCommandsTest {
     private static HttpTestServer server;
     private static ZooKeeper client;
@@ -44,29 +44,30 @@ class AdminServerCommandsTest {
     }
 
     @Test
-    void each_is_linked_and_answers_by_its_own_name() {
+    void every_command_is_linked_from_the_index_and_responds_with_its_name() {
         String links = server.get("/commands").body();
         for (String command : AdminCommands.names()) {
             assertThat(links).contains("<a href=\"/commands/" + command + "\">");
-            JsonObject answer = run(command);
-            assertThat(answer.getString("command")).isEqualTo(command);
+            JsonObject response = run(command);
+            assertThat(response.getString("command")).isEqualTo(command);
             if (!command.equals("set_trace_mask") && !command.equals("leader")) {
-                assertThat(answer.getValue("error", "missing"))
-                        .as(answer.encode())
+                assertThat(response.getValue("error", "missing"))
+                        .as(response.encode())
                         .isNull();
             }
         }
     }
 
     @Test
-    void short_names_are_understood_and_unknown_ones_are_told() {
+    void command_aliases_are_accepted_and_unknown_commands_return_an_error() {
         assertThat(run("mntr").getString("command")).isEqualTo("monitor");
-        assertThat(run("lead").getString("error")).isEqualTo("server is not initialized"); // as there, of one alone
+        assertThat(run("lead").getString("error"))
+                .isEqualTo("server is not initialized"); // as on a standalone ZooKeeper server
         assertThat(run("nonsense").getString("error")).isEqualTo("Unknown command: nonsense");
     }
 
     @Test
-    void values_have_zookeepers_names_and_kinds() {
+    void values_have_zookeepers_names_and_types() {
         JsonObject monitor = run("monitor");
         assertThat(monitor.getString("server_state")).isEqualTo("standalone");
         assertThat(monitor.getInteger("ephemerals_count")).isEqualTo(1);
@@ -87,7 +88,7 @@ class AdminServerCommandsTest {
         assertThat(run("is_read_only").getBoolean("read_only")).isFalse();
     }
 
-    /** Those of ZooKeeper's own commands, but for what the manual says is left out. */
+    /** The fields of ZooKeeper's commands, except those that the manual lists as omitted. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -110,12 +111,12 @@ class AdminServerCommandsTest {
                 "configuration | client_port tick_time max_client_cnxns min_session_timeout"
                         + " max_session_timeout server_id client_port_listen_backlog",
             })
-    void answers_have_zookeepers_names(String command, String names) {
+    void responses_have_zookeepers_field_names(String command, String names) {
         assertThat(run(command).fieldNames()).contains(names.split(" "));
     }
 
     @Test
-    void figures_of_server_and_connections_have_zookeepers_names() {
+    void server_and_connection_stats_have_zookeepers_field_names() {
         assertThat(run("server_stats").getJsonObject("server_stats").fieldNames())
                 .contains(
                         "packets_sent",
@@ -155,7 +156,7 @@ class AdminServerCommandsTest {
     }
 
     @Test
-    void sessions_with_their_watches_and_ephemerals_are_told() {
+    void watch_and_dump_commands_list_watches_and_ephemerals_by_session() {
         assertThat(run("watches")
                         .getJsonObject("session_id_to_watched_paths")
                         .getJsonArray(session)
@@ -175,7 +176,7 @@ class AdminServerCommandsTest {
     }
 
     @Test
-    void pages_of_other_sites_run_none() {
+    void cross_site_request_cannot_run_a_command() {
         HttpResponse<String> response =
                 server.send(server.request("/commands/stat_reset").header("Sec-Fetch-Site", "cross-site"));
         assertThat(response.statusCode()).isEqualTo(403);

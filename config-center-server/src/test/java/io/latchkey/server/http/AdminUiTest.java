@@ -30,7 +30,7 @@ class AdminUiTest {
     }
 
     @Test
-    void the_root_is_the_page_under_a_strict_policy() {
+    void root_serves_the_index_page_with_a_strict_content_security_policy() {
         HttpResponse<String> page = server.get("/");
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body())
@@ -52,7 +52,7 @@ class AdminUiTest {
                 "/vendor/editor.js",
                 "/vendor/LICENSES.txt"
             })
-    void files_come_with_a_type_and_a_tag(String path) {
+    void static_files_have_a_content_type_and_an_etag(String path) {
         HttpResponse<String> file = server.get(path);
         assertThat(file.statusCode()).isEqualTo(200);
         assertThat(file.headers().firstValue("Content-Type").orElse("")).doesNotContain("octet-stream");
@@ -63,7 +63,7 @@ class AdminUiTest {
     }
 
     @Test
-    void browsers_keep_what_the_page_names_until_it_changes() {
+    void assets_linked_from_the_index_are_immutable_and_the_index_is_not() {
         String page = server.get("/").body();
         List<String> named = Pattern.compile(" (?:src|href)=\"([^\"]+)\"")
                 .matcher(page)
@@ -79,14 +79,14 @@ class AdminUiTest {
     }
 
     @Test
-    void a_page_of_another_version_finds_what_is_there_and_does_not_keep_it() {
+    void asset_url_of_another_version_serves_the_current_file_uncached() {
         HttpResponse<String> file = server.get("/as-of-0123456789abcdef/js/app.js");
         assertThat(file.body()).isEqualTo(server.get("/js/app.js").body());
         assertThat(file.headers().firstValue("Cache-Control")).contains("no-cache");
     }
 
     @Test
-    void who_takes_gzip_gets_it() throws IOException, InterruptedException {
+    void assets_are_gzipped_if_the_client_accepts_it() throws IOException, InterruptedException {
         HttpResponse<byte[]> zipped = server.client()
                 .send(
                         server.request("/vendor/editor.js")
@@ -124,8 +124,8 @@ class AdminUiTest {
                 "/js/..%5c..%5cx",
                 "/.%2e/x"
             })
-    void nothing_else_is_served(String path) {
-        HttpResponse<String> answer = server.get(path);
-        assertThat(answer.statusCode()).as(path).isIn(400, 404);
+    void path_traversal_and_other_classpath_resources_are_rejected(String path) {
+        HttpResponse<String> response = server.get(path);
+        assertThat(response.statusCode()).as(path).isIn(400, 404);
     }
 }

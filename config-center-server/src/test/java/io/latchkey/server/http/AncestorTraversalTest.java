@@ -30,12 +30,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who may use something deep in the tree gets there by the client port, and learns nothing on his way. */
+/**
+ * A client with permissions deep in the tree can traverse the ancestors on the client port, without reading their data.
+ */
 class AncestorTraversalTest extends AuthenticatedServerTestBase {
     private int port;
 
     @BeforeAll
-    void close_the_client_port() {
+    void denyAnonymousClients() {
         port = server.clientPort();
         assertThat(put("/api/v1/access/roles/anonymous", rules(), admin).statusCode())
                 .isEqualTo(200);
@@ -56,11 +58,11 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     private String token(String name, String... rules) {
         assertThat(put("/api/v1/access/roles/" + name, rules(rules), admin).statusCode())
                 .isEqualTo(200);
-        JsonObject wish = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(name)));
-        return json(post("/api/v1/access/tokens", wish, admin)).getString("token");
+        JsonObject requestBody = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(name)));
+        return json(post("/api/v1/access/tokens", requestBody, admin)).getString("token");
     }
 
-    private ZooKeeper stock(String name, String... rules) throws Exception {
+    private ZooKeeper stockClient(String name, String... rules) throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
@@ -72,7 +74,7 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
         return client;
     }
 
-    private ConfigClient own(String name, String... rules) {
+    private ConfigClient configClient(String name, String... rules) {
         return ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + port)
                 .connectTimeout(Duration.ofMinutes(2))
                 .token(token(name, rules))
@@ -84,8 +86,8 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_value_on_the_way_is_refused_and_the_folder_tells_nothing_of_it() throws Exception {
-        try (ZooKeeper client = stock("passer", "read orders/app/url")) {
+    void ancestor_value_is_denied_and_its_length_is_hidden() throws Exception {
+        try (ZooKeeper client = stockClient("passer", "read orders/app/url")) {
             assertThatThrownBy(() -> client.getData("/config/orders/app", false, null))
                     .isInstanceOf(NoAuthException.class);
             assertThat(client.exists("/config/orders/app", false).getDataLength())
@@ -96,8 +98,8 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void our_client_follows_what_lies_below_a_value_that_it_may_not_read() throws Exception {
-        try (ConfigClient client = own("follower", "read orders/app/url");
+    void config_client_subscribes_to_keys_under_an_unreadable_value() throws Exception {
+        try (ConfigClient client = configClient("follower", "read orders/app/url");
                 ConfigView orders = client.view("orders").ready(Duration.ofMinutes(2))) {
             assertThat(orders.get("app/url")).hasValue("seen");
             assertThat(orders.get("app")).isEmpty();
@@ -105,8 +107,8 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void who_may_write_alone_is_told_the_version_that_he_has_made() {
-        try (ConfigClient client = own("writer", "write billing/")) {
+    void write_only_client_receives_the_version_that_it_published() {
+        try (ConfigClient client = configClient("writer", "write billing/")) {
             assertThat(client.publish("billing/new", "1").toCompletableFuture().join())
                     .isEqualTo(1);
             assertThat(client.publish("billing/new", "2").toCompletableFuture().join())
@@ -115,9 +117,9 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void what_one_may_not_see_uses_no_watch_up() throws Exception {
+    void change_to_an_unreadable_key_does_not_trigger_a_watch() throws Exception {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-        try (ZooKeeper client = stock("watcher", "read orders/seen*")) {
+        try (ZooKeeper client = stockClient("watcher", "read orders/seen*")) {
             client.getChildren("/config/orders", event -> seen.add(event.getType() + " " + event.getPath()));
             client.addWatch("/config", event -> seen.add(event.getPath()), AddWatchMode.PERSISTENT_RECURSIVE);
             publish("orders", "hidden", "1");
@@ -130,7 +132,7 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void parents_are_made_as_folders_and_never_with_a_value() throws Exception {
+    void ancestors_can_be_created_only_without_a_value() throws Exception {
         String token = token("builder", "write orders/made/url");
         try (CuratorFramework curator = CuratorFrameworkFactory.builder()
                 .connectString("127.0.0.1:" + port)
@@ -149,16 +151,17 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void an_editor_makes_a_namespace_with_its_first_key_and_no_empty_one() throws Exception {
-        try (ZooKeeper editor = stock("scribe", "read config:", "write config:");
-                ZooKeeper publisher = stock("founder", "administer config:")) {
+    void editor_can_create_a_namespace_only_together_with_its_first_key() throws Exception {
+        try (ZooKeeper editor = stockClient("scribe", "read config:", "write config:");
+                ZooKeeper publisher = stockClient("founder", "administer config:")) {
             assertThatThrownBy(() -> editor.create("/config/empty", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .isInstanceOf(NoAuthException.class);
             Op namespace = Op.create("/config/fresh", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            Op folder = Op.create("/config/fresh/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            Op directory = Op.create("/config/fresh/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             Op key = Op.create("/config/fresh/a/b", bytes("1"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            assertThatThrownBy(() -> editor.multi(List.of(namespace, folder))).isInstanceOf(NoAuthException.class);
-            editor.multi(List.of(namespace, folder, key));
+            assertThatThrownBy(() -> editor.multi(List.of(namespace, directory)))
+                    .isInstanceOf(NoAuthException.class);
+            editor.multi(List.of(namespace, directory, key));
             editor.delete("/config/fresh/a/b", -1);
             editor.delete("/config/fresh/a", -1);
             assertThatThrownBy(() -> editor.delete("/config/fresh", -1)).isInstanceOf(NoAuthException.class);
@@ -169,13 +172,13 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-23")
-    void who_may_take_a_lock_takes_it_from_nobody() throws Exception {
-        try (ZooKeeper ann = stock("ann", "lock shop/");
-                ZooKeeper ben = stock("ben", "lock shop/");
-                ZooKeeper operator = stock("operator", "administer lock:shop/")) {
-            for (String folder : List.of("/locks", "/locks/shop")) {
-                if (ann.exists(folder, false) == null) {
-                    ann.create(folder, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    void lock_permission_does_not_allow_deleting_another_clients_entry() throws Exception {
+        try (ZooKeeper ann = stockClient("ann", "lock shop/");
+                ZooKeeper ben = stockClient("ben", "lock shop/");
+                ZooKeeper operator = stockClient("operator", "administer lock:shop/")) {
+            for (String directory : List.of("/locks", "/locks/shop")) {
+                if (ann.exists(directory, false) == null) {
+                    ann.create(directory, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 }
             }
             String held = ann.create("/locks/shop/lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);

@@ -21,25 +21,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the HTTP API can do. */
+/** The operations of the HTTP API. */
 public final class ApiOperations {
-    /** All operations that servers have; who asks them to do something uses HTTP. */
+    /** All operations of a server. These are for inspection; tests invoke them over HTTP. */
     static final List<Endpoint> ALL = servedWith(StandaloneHttpServer.USUAL);
 
     private ApiOperations() {}
 
     /** Returns the operations of the API, and those of the adapters that the configuration enables. */
     public static List<Endpoint> servedWith(HttpConfig config) {
-        try (StandaloneHttpServer part = new StandaloneHttpServer(StandaloneHttpServer.USUAL, new ScriptedEngine())) {
-            LocalTreeView view = LocalTreeView.attach(part.vertx().getOrCreateContext(), part.engine());
+        try (StandaloneHttpServer standalone =
+                new StandaloneHttpServer(StandaloneHttpServer.USUAL, new ScriptedEngine())) {
+            LocalTreeView view = LocalTreeView.attach(standalone.vertx().getOrCreateContext(), standalone.engine());
             HttpReadTracker reads = new HttpReadTracker(view, new AtomicLong());
-            SubscriptionDispatcher hub = new SubscriptionDispatcher(part.vertx(), new KeyChangeIndex(), view, reads);
+            SubscriptionDispatcher hub =
+                    new SubscriptionDispatcher(standalone.vertx(), new KeyChangeIndex(), view, reads);
             HttpLoopContext loop = new HttpLoopContext(
-                    config, part.parts, view, reads, new KeyIndex(), new AccessStore(), new AccessWriter(view));
+                    config, standalone.parts, view, reads, new KeyIndex(), new AccessStore(), new AccessWriter(view));
             List<Endpoint> all = new ArrayList<>(ApiRouter.endpoints(
                     loop, new EventRoutes(hub, new DeliveryTable(() -> 0).anonymous()), null, Buffer.buffer()));
-            all.addAll(CompatAdapter.of(config.compat().served(), part.parts)
-                    .create(part.vertx(), loop, new SharedPort(part.vertx(), 0))
+            all.addAll(CompatAdapter.of(config.compat().served(), standalone.parts)
+                    .create(standalone.vertx(), loop, new SharedPort(standalone.vertx(), 0))
                     .endpoints());
             return all;
         } catch (IOException e) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What applications can do with the Java client and a token that allows them no more than they need. */
+/** What applications can do with the Java client and a least-privilege access token. */
 class ApplicationPermissionsTest {
     private static final String CANDIDATE = "candidate";
     private static final String ADMIN =
@@ -54,15 +54,15 @@ class ApplicationPermissionsTest {
         return new JsonObject().put("rules", new JsonArray(List.of(rules)));
     }
 
-    private static void put(String what, JsonObject body) {
-        HttpResponse<String> answer = server.put(
-                "/api/v1/access/" + what, body.encode(), "Content-Type", "application/json", "Authorization", ADMIN);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    private static void put(String path, JsonObject body) {
+        HttpResponse<String> response = server.put(
+                "/api/v1/access/" + path, body.encode(), "Content-Type", "application/json", "Authorization", ADMIN);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     private static String token(String name, String role) {
-        JsonObject wish = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(role)));
-        return json(server.post("/api/v1/access/tokens", wish, "Authorization", ADMIN))
+        JsonObject requestBody = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(role)));
+        return json(server.post("/api/v1/access/tokens", requestBody, "Authorization", ADMIN))
                 .getString("token");
     }
 
@@ -74,7 +74,7 @@ class ApplicationPermissionsTest {
     }
 
     @Test
-    void candidates_lead_one_after_the_other_and_cannot_remove_each_other() throws Exception {
+    void election_candidates_lead_in_turn_and_cannot_remove_each_other() throws Exception {
         String ben = token("ben", CANDIDATE);
         try (LockClient one = client(token("ann", CANDIDATE));
                 LockClient two = client(ben)) {
@@ -86,7 +86,7 @@ class ApplicationPermissionsTest {
             assertThat(bens.current().toCompletableFuture().join())
                     .hasValueSatisfying(leader -> assertThat(leader.value()).contains(1));
             String queue = "/elections/shop/scheduler";
-            removeAll(ben, queue);
+            assertCannotRemoveEntries(ben, queue);
             assertThat(first.isValid()).isTrue();
             assertThat(second).isNotDone();
             first.resign();
@@ -100,8 +100,8 @@ class ApplicationPermissionsTest {
         }
     }
 
-    /** Tries to, with ZooKeeper's client and that token. */
-    private static void removeAll(String token, String queue) throws Exception {
+    /** Asserts that the ZooKeeper client cannot delete any queue entry with this token. */
+    private static void assertCannotRemoveEntries(String token, String queue) throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
@@ -120,7 +120,7 @@ class ApplicationPermissionsTest {
     }
 
     @Test
-    void the_role_service_is_enough_for_all_but_elections() throws Exception {
+    void service_role_allows_every_recipe_except_elections() throws Exception {
         try (LockClient client = client(token("orders", "service"))) {
             client.semaphore("shop/seats", 2).acquire(1).close();
             client.readWriteLock("shop/ledger").readLock().acquire().close();
@@ -147,7 +147,7 @@ class ApplicationPermissionsTest {
     }
 
     @Test
-    void counters_have_rules_of_their_own_beside_those_for_locks() throws Exception {
+    void counter_permissions_can_be_scoped_to_a_prefix() throws Exception {
         put("roles/counting", rules("lock _counters/shop/", "lock _receipts"));
         try (LockClient client = client(token("hits", "counting"))) {
             assertThat(client.counter("shop/visits").increment()).isEqualTo(1);

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of locks and of ZooKeeper's protocol on a server with users, in clear text and by TLS. */
+/** Lock clients and ZooKeeper clients on a server with users, in plaintext and over TLS. */
 class AuthenticatedClientsTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN =
@@ -71,7 +71,7 @@ class AuthenticatedClientsTest {
 
     private static HttpTestServer server;
     private static TestCertificate certificate;
-    /** Of a client, who is also his own authority. */
+    /** A self-signed client certificate. */
     private static TestCertificate robots;
 
     private static int port;
@@ -91,7 +91,7 @@ class AuthenticatedClientsTest {
         put("/api/v1/access/users/ann", user("admin"));
         put("/api/v1/access/roles/locker", rules("lock orders/"));
         put("/api/v1/access/users/ben", user("locker"));
-        // what who does not sign in may do from now on
+        // Restricts the permissions of unauthenticated clients.
         put("/api/v1/access/roles/anonymous", rules("read path:/app", "write path:/app"));
     }
 
@@ -109,21 +109,21 @@ class AuthenticatedClientsTest {
     }
 
     private static void put(String path, JsonObject body) {
-        HttpResponse<String> answer = server.send(server.request(path)
+        HttpResponse<String> response = server.send(server.request(path)
                 .headers("Content-Type", "application/json", "Authorization", ADMIN)
                 .PUT(BodyPublishers.ofString(body.encode())));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
-    private static ClientOptions.Builder options(int at) {
-        return ClientOptions.builder("127.0.0.1:" + at).connectTimeout(Duration.ofMinutes(2));
+    private static ClientOptions.Builder options(int targetPort) {
+        return ClientOptions.builder("127.0.0.1:" + targetPort).connectTimeout(Duration.ofMinutes(2));
     }
 
     @Test
-    void a_user_takes_the_locks_of_his_role_and_no_others_by_tls_too() throws InterruptedException {
-        for (int at : List.of(port, server.tlsPort())) {
-            ClientOptions.Builder options = options(at).credentials("ben", PASSWORD);
-            ClientOptions chosen = at == port
+    void user_can_acquire_only_the_locks_of_their_role_in_plaintext_and_over_tls() throws InterruptedException {
+        for (int targetPort : List.of(port, server.tlsPort())) {
+            ClientOptions.Builder options = options(targetPort).credentials("ben", PASSWORD);
+            ClientOptions chosen = targetPort == port
                     ? options.build()
                     : options.tls(certificate.certificate()).build();
             try (LockClient client = LockClient.connect(chosen)) {
@@ -138,22 +138,22 @@ class AuthenticatedClientsTest {
     }
 
     @Test
-    void a_token_signs_in_and_a_wrong_one_does_not() throws InterruptedException {
-        HttpResponse<String> made = server.post(
+    void valid_token_authenticates_and_wrong_credentials_fail_immediately() throws InterruptedException {
+        HttpResponse<String> created = server.post(
                 "/api/v1/access/tokens",
                 new JsonObject().put("name", "app").put("roles", new JsonArray(List.of("service"))),
                 "Authorization",
                 ADMIN);
-        String token = json(made).getString("token");
+        String token = json(created).getString("token");
         try (LockClient client = LockClient.connect(options(port).token(token).build())) {
             client.lock("billing/1").acquire().close();
         }
         String wrong = token.substring(0, token.length() - 10) + "AAAAAAAAAA";
-        // at once: it would take an hour
-        for (ClientOptions.Builder refused :
+        // Must fail immediately; the connect timeout is an hour.
+        for (ClientOptions.Builder rejected :
                 List.of(options(port).token(wrong), options(port).credentials("ben", "wrong horse"))) {
             assertThatThrownBy(() -> ConfigClient.connect(
-                            refused.connectTimeout(Duration.ofHours(1)).build()))
+                            rejected.connectTimeout(Duration.ofHours(1)).build()))
                     .isInstanceOf(ServiceUnavailableException.class)
                     .hasMessageContaining("cannot open a session")
                     .hasMessageContaining("authentication failed");
@@ -161,7 +161,7 @@ class AuthenticatedClientsTest {
     }
 
     @Test
-    void what_waits_for_a_connection_fails_at_once_when_the_password_is_no_longer_right() {
+    void requests_fail_immediately_after_the_clients_password_is_changed() {
         put("/api/v1/access/users/lou", user("editor"));
         ClientOptions options = options(port)
                 .credentials("lou", PASSWORD)
@@ -170,7 +170,7 @@ class AuthenticatedClientsTest {
         try (ConfigClient client = ConfigClient.connect(options)) {
             put("/api/v1/access/users/lou", user("editor").put("password", "another horse"));
             assertThatThrownBy(() -> {
-                        while (true) { // the first may still find the connection
+                        while (true) { // the first request may still use the old connection
                             client.publish("orders/lou", "1")
                                     .toCompletableFuture()
                                     .join();
@@ -188,18 +188,18 @@ class AuthenticatedClientsTest {
     @Test
     @Tag("access-19")
     void a_connected_client_loses_its_locks_when_its_token_is_revoked() throws Exception {
-        HttpResponse<String> made = server.post(
+        HttpResponse<String> created = server.post(
                 "/api/v1/access/tokens",
                 new JsonObject().put("name", "brief").put("roles", new JsonArray(List.of("service"))),
                 "Authorization",
                 ADMIN);
         ClientOptions options = options(port)
-                .token(json(made).getString("token"))
+                .token(json(created).getString("token"))
                 .sessionTimeout(Duration.ofMinutes(5))
                 .build();
         try (LockClient client = LockClient.connect(options)) {
             LockLease lease = client.lock("billing/2").acquire();
-            assertThat(server.delete("/api/v1/access/tokens/" + json(made).getString("id"), "Authorization", ADMIN)
+            assertThat(server.delete("/api/v1/access/tokens/" + json(created).getString("id"), "Authorization", ADMIN)
                             .statusCode())
                     .isEqualTo(204);
             assertThat(lease.lost().toCompletableFuture().join()).isNotNull();
@@ -210,7 +210,7 @@ class AuthenticatedClientsTest {
     }
 
     @Test
-    void a_certificate_signs_in_whom_it_names_until_he_is_disabled() throws InterruptedException {
+    void client_certificate_authenticates_its_user_until_the_user_is_disabled() throws InterruptedException {
         put("/api/v1/access/users/robot", rolesOnly("locker"));
         ClientOptions options = options(server.tlsPort())
                 .tls(certificate.certificate(), robots.certificate(), robots.key())
@@ -231,16 +231,16 @@ class AuthenticatedClientsTest {
     @Test
     @Tag("access-20")
     @Tag("access-22")
-    void what_a_token_has_begun_ends_when_it_expires_and_not_when_a_clock_jumps() throws Exception {
-        JsonObject wish = new JsonObject()
+    void token_expiry_ends_its_locks_and_streams_but_a_clock_jump_does_not() throws Exception {
+        JsonObject requestBody = new JsonObject()
                 .put("name", "hourly")
                 .put("roles", new JsonArray(List.of("service")))
                 .put("expiresInMs", TimeUnit.HOURS.toMillis(1));
-        String token = json(server.post("/api/v1/access/tokens", wish, "Authorization", ADMIN))
+        String token = json(server.post("/api/v1/access/tokens", requestBody, "Authorization", ADMIN))
                 .getString("token");
         AtomicLong wallMs = new AtomicLong(System.currentTimeMillis());
         AtomicLong nanos = new AtomicLong();
-        Runnable overdue = AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get);
+        Runnable reaper = AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get);
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .header("Authorization", "Bearer " + token)
                 .build();
@@ -251,15 +251,15 @@ class AuthenticatedClientsTest {
                         server.client().send(open, BodyHandlers.ofLines()).body()) {
             LockLease lease = client.lock("billing/3").acquire();
             wallMs.addAndGet(TimeUnit.DAYS.toMillis(1));
-            overdue.run();
+            reaper.run();
             wallMs.addAndGet(TimeUnit.DAYS.toMillis(-2));
-            overdue.run();
+            reaper.run();
             assertThat(server.send(server.request("/api/v1/namespaces").header("Authorization", "Bearer " + token))
                             .statusCode())
                     .isEqualTo(200);
             assertThat(lease.isValid()).isTrue();
             nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
-            overdue.run();
+            reaper.run();
             assertThat(lease.lost().toCompletableFuture().join()).isNotNull();
             assertThat(events.filter(line -> line.startsWith("data: ")).toList())
                     .as("to its end")
@@ -274,7 +274,7 @@ class AuthenticatedClientsTest {
 
     @Test
     @Tag("access-25")
-    void nothing_is_done_of_a_transaction_with_one_forbidden_part() throws Exception {
+    void multi_with_one_denied_operation_changes_nothing() throws Exception {
         try (ZooKeeper client = stock(port, new ZKClientConfig())) {
             List<Op> ops = List.of(
                     Op.create("/app-x", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
@@ -287,7 +287,7 @@ class AuthenticatedClientsTest {
     @Test
     @Tag("access-26")
     @Tag("access-44")
-    void a_watch_on_everything_tells_what_one_may_read() throws Exception {
+    void recursive_watch_on_the_root_delivers_only_readable_events() throws Exception {
         put("/api/v1/access/roles/anonymous", rules("read path:/app", "write path:/app", "write path:/seen"));
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         try (ZooKeeper client = stock(port, new ZKClientConfig())) {
@@ -304,7 +304,7 @@ class AuthenticatedClientsTest {
     }
 
     @Test
-    void where_signing_in_is_required_nobody_else_is_served() throws Exception {
+    void sign_in_required_rejects_anonymous_clients_but_not_the_super_user() throws Exception {
         Map<Setting<?>, String> settings = Map.of(
                 Settings.CLIENT_SIGN_IN_REQUIRED,
                 "true",
@@ -328,14 +328,14 @@ class AuthenticatedClientsTest {
         }
     }
 
-    private static int publish(ClientOptions.Builder by, String key, String value) {
-        try (ConfigClient client = ConfigClient.connect(by.build())) {
+    private static int publish(ClientOptions.Builder options, String key, String value) {
+        try (ConfigClient client = ConfigClient.connect(options.build())) {
             return client.publish("orders/" + key, value).toCompletableFuture().join();
         }
     }
 
     @Test
-    void who_says_nothing_by_tls_takes_a_place_too() throws IOException {
+    void tls_connections_without_a_handshake_count_toward_the_per_address_limit() throws IOException {
         List<Socket> silent = new ArrayList<>();
         try {
             for (int i = 0; i <= CLIENTS_PER_ADDRESS; i++) {
@@ -352,7 +352,7 @@ class AuthenticatedClientsTest {
     }
 
     @Test
-    void who_trusts_another_authority_is_told_so() throws Exception {
+    void client_that_trusts_another_ca_reports_a_tls_handshake_failure() throws Exception {
         TestCertificate other = TestCertificate.make(dir, "other", "ip:127.0.0.1");
         assertThatThrownBy(() -> LockClient.connect(options(server.tlsPort())
                         .tls(other.certificate())
@@ -362,10 +362,10 @@ class AuthenticatedClientsTest {
                 .hasMessageContaining("TLS handshake failed");
     }
 
-    private static ZooKeeper stock(int at, ZKClientConfig config) throws Exception {
+    private static ZooKeeper stock(int targetPort, ZKClientConfig config) throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client = new ZooKeeper(
-                "127.0.0.1:" + at,
+                "127.0.0.1:" + targetPort,
                 30_000,
                 event -> {
                     if (event.getState() == KeeperState.SyncConnected) {
@@ -381,7 +381,7 @@ class AuthenticatedClientsTest {
     @Tag("access-27")
     @Tag("access-34")
     @Tag("access-35")
-    void a_stock_client_is_nobody_until_it_proves_a_user_by_digest() throws Exception {
+    void stock_client_is_anonymous_until_it_authenticates_by_digest() throws Exception {
         try (ZooKeeper client = stock(port, new ZKClientConfig())) {
             assertThatThrownBy(() -> client.getData("/config/orders/pool.max", false, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
@@ -393,7 +393,7 @@ class AuthenticatedClientsTest {
             assertThatThrownBy(() -> client.getData("/config/orders/pool.max", false, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             client.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-            // right behind it: judged with the new identity
+            // The next request is authorized with the new identity.
             assertThat(client.getData("/config/orders/pool.max", false, null))
                     .asString()
                     .isEqualTo("17");
@@ -410,7 +410,7 @@ class AuthenticatedClientsTest {
     @ParameterizedTest
     @ValueSource(strings = {"PKCS12", "JKS"})
     @Tag("access-30")
-    void a_stock_client_connects_by_tls_with_its_own_kind_of_store(String kind) throws Exception {
+    void stock_client_connects_over_tls_with_a_pkcs12_or_jks_truststore(String kind) throws Exception {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -423,7 +423,7 @@ class AuthenticatedClientsTest {
 
     @Test
     @Tag("access-32")
-    void clear_text_at_the_tls_port_and_tls_at_the_other_are_closed() throws Exception {
+    void plaintext_on_the_tls_port_and_tls_on_the_plaintext_port_are_closed() throws Exception {
         byte[] connectRequest = new byte[4 + 45];
         connectRequest[3] = 45;
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.tlsPort())) {
@@ -432,13 +432,13 @@ class AuthenticatedClientsTest {
                     .as("an alert at most")
                     .hasSizeLessThan(16);
         }
-        try (Socket byTls =
+        try (Socket overTls =
                 SSLContext.getDefault().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
-            assertThatThrownBy(((SSLSocket) byTls)::startHandshake).isInstanceOf(IOException.class);
+            assertThatThrownBy(((SSLSocket) overTls)::startHandshake).isInstanceOf(IOException.class);
         }
     }
 
-    /** With the certificate alone. */
+    /** Creates a truststore that contains only the server's certificate. */
     private static Path trustStore(String kind) throws Exception {
         KeyStore store = KeyStore.getInstance(kind);
         store.load(null, null);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** A server with users, of whom one is an administrator. */
+/** A server with authentication enabled and one administrator. */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class AuthenticatedServerTestBase {
     static final String USERS = "/api/v1/access/users/";
@@ -34,7 +34,7 @@ abstract class AuthenticatedServerTestBase {
     HttpTestServer server;
     String admin;
 
-    /** Beside those that all tests need. */
+    /** Returns settings in addition to those that all tests need. */
     Map<Setting<?>, String> settings() throws Exception {
         return Map.of();
     }
@@ -55,8 +55,8 @@ abstract class AuthenticatedServerTestBase {
         assertThat(server.get("/api/v1/namespaces").statusCode())
                 .as("nothing was stored")
                 .isEqualTo(200);
-        HttpResponse<String> made = put(USERS + "ann", user("admin"), "Bearer " + KEY);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+        HttpResponse<String> created = put(USERS + "ann", user("admin"), "Bearer " + KEY);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(200);
     }
 
     @AfterAll
@@ -64,7 +64,7 @@ abstract class AuthenticatedServerTestBase {
         server.close();
     }
 
-    /** Ends tokens and browsers' sign-ins whose time is over, when told to and by the test's clocks. */
+    /** Returns a task that expires tokens and browser sign-ins according to the test's clocks. */
     static Runnable overdue(HttpTestClient server, long idleMs, LongSupplier wallMs, LongSupplier nanos) {
         CredentialReaper.Limits limits = new CredentialReaper.Limits(idleMs, TokenLifetimePolicy.USUAL.unseenDays());
         return server.onLoop((view, loop) -> new CredentialReaper(view, limits, wallMs, nanos)::sweep);
@@ -78,7 +78,7 @@ abstract class AuthenticatedServerTestBase {
         return new JsonObject().put("password", PASSWORD).put("roles", new JsonArray(List.of(roles)));
     }
 
-    /** Where the methods below ask. */
+    /** Returns the client that the request methods below use. */
     HttpTestClient door() {
         return server;
     }
@@ -90,19 +90,19 @@ abstract class AuthenticatedServerTestBase {
         return door().send(headers.length == 0 ? request : request.headers(headers));
     }
 
-    HttpResponse<String> put(String path, JsonObject body, String who) {
-        return call(HttpMethod.PUT, path, body.encode(), "Authorization", who);
+    HttpResponse<String> put(String path, JsonObject body, String authorization) {
+        return call(HttpMethod.PUT, path, body.encode(), "Authorization", authorization);
     }
 
-    HttpResponse<String> get(String path, String who) {
-        return call(HttpMethod.GET, path, "", "Authorization", who);
+    HttpResponse<String> get(String path, String authorization) {
+        return call(HttpMethod.GET, path, "", "Authorization", authorization);
     }
 
-    HttpResponse<String> post(String path, JsonObject body, String who) {
-        return call(HttpMethod.POST, path, body.encode(), "Authorization", who);
+    HttpResponse<String> post(String path, JsonObject body, String authorization) {
+        return call(HttpMethod.POST, path, body.encode(), "Authorization", authorization);
     }
 
-    /** Makes a user of a role with these rules, and gives what he signs in with. */
+    /** Creates a user whose role has these rules, and returns the user's {@code Authorization} header. */
     String somebody(String name, String... rules) {
         JsonObject role = new JsonObject().put("rules", new JsonArray(List.of(rules)));
         assertThat(put("/api/v1/access/roles/of-" + name, role, admin).statusCode())

@@ -142,11 +142,12 @@ class ChangePipelineEdgesTest {
         ok(server.post(
                 SHOP + "/rollouts",
                 changes(1, "x").put("at", Instant.now().plusSeconds(3_600).toString())));
-        String folder = "/latchkey/rollouts/shop/";
-        byte[] record = Objects.requireNonNull(server.tree().node(folder + "1")).data();
+        String directory = "/latchkey/rollouts/shop/";
+        byte[] record =
+                Objects.requireNonNull(server.tree().node(directory + "1")).data();
         engine.commitBeforeNextSubmission(new Request.Multi(List.of(
-                new Request.Create(folder + "2", record, Acl.OPEN, CreateMode.PERSISTENT),
-                new Request.Create(folder + "2/0", HttpTestClient.bytes("x"), Acl.OPEN, CreateMode.PERSISTENT))));
+                new Request.Create(directory + "2", record, Acl.OPEN, CreateMode.PERSISTENT),
+                new Request.Create(directory + "2/0", HttpTestClient.bytes("x"), Acl.OPEN, CreateMode.PERSISTENT))));
 
         HttpResponse<String> response = ok(server.post(SHOP + "/restore", JsonObject.of("at", "1")));
 

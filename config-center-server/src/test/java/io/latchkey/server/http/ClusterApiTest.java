@@ -24,7 +24,7 @@ class ClusterApiTest {
     private static final long BOB = 0xfedc_ba98_7654_3210L;
 
     private static HttpTestServer server;
-    /** Who is connected. */
+    /** A connected client. Bob's session has no connection. */
     private static ZooKeeper annsClient;
 
     private static long ann;
@@ -58,7 +58,7 @@ class ClusterApiTest {
     }
 
     @Test
-    void the_cluster_tells_who_leads_and_how_each_server_is() {
+    void cluster_endpoint_reports_the_leader_and_each_servers_state() {
         JsonObject cluster = json(server.get("/api/v1/cluster"));
         assertThat(cluster.getBoolean("serving")).isTrue();
         assertThat(cluster.getInteger("serverId")).isEqualTo(1);
@@ -74,11 +74,11 @@ class ClusterApiTest {
     }
 
     @Test
-    void sessions_come_with_address_and_ephemerals() {
+    void sessions_are_listed_with_address_and_ephemerals() {
         as(BOB, new Request.Create("/here", bytes("x"), Acl.OPEN, CreateMode.EPHEMERAL));
-        JsonObject answer = json(server.get("/api/v1/sessions?consistency=linearizable"));
-        assertThat(answer.getInteger("total")).isEqualTo(2);
-        JsonArray sessions = answer.getJsonArray("sessions");
+        JsonObject response = json(server.get("/api/v1/sessions?consistency=linearizable"));
+        assertThat(response.getInteger("total")).isEqualTo(2);
+        JsonArray sessions = response.getJsonArray("sessions");
         JsonObject bob = sessions.getJsonObject(0);
         JsonObject connected = sessions.getJsonObject(1);
         assertThat(connected.getString("id")).isEqualTo("0x" + Long.toHexString(ann));
@@ -101,10 +101,10 @@ class ClusterApiTest {
         server.submit(new Request.Create("/elections", null, Acl.OPEN, CreateMode.PERSISTENT));
         container("/elections/boss");
         queueUp(ann, "/elections/boss");
-        JsonObject answer = json(server.get("/api/v1/locks?consistency=linearizable"));
-        assertThat(answer.getBoolean("complete")).isTrue();
-        assertThat(answer.getInteger("total")).isEqualTo(2);
-        JsonArray locks = answer.getJsonArray("locks");
+        JsonObject response = json(server.get("/api/v1/locks?consistency=linearizable"));
+        assertThat(response.getBoolean("complete")).isTrue();
+        assertThat(response.getInteger("total")).isEqualTo(2);
+        JsonArray locks = response.getJsonArray("locks");
         assertThat(locks).hasSize(2);
         JsonObject lock = locks.getJsonObject(0);
         assertThat(lock.getString("name")).isEqualTo("orders/42");
@@ -124,7 +124,7 @@ class ClusterApiTest {
                 .isEqualTo(server.tree().node(entry).stat().czxid());
         assertThat(holder.getLong("sinceMs"))
                 .isEqualTo(server.tree().node(entry).stat().ctime())
-                .isLessThanOrEqualTo(answer.getLong("nowMs") + 1);
+                .isLessThanOrEqualTo(response.getLong("nowMs") + 1);
         assertThat(holder.getLong("heldSinceMs")).isEqualTo(holder.getLong("sinceMs"));
         assertThat(lock.getJsonArray("queue")).hasSize(1);
         assertThat(lock.getInteger("waiting")).isEqualTo(1);
@@ -143,7 +143,7 @@ class ClusterApiTest {
     }
 
     @Test
-    void the_tree_shows_any_znode() {
+    void tree_endpoint_returns_any_znode_and_rejects_invalid_paths() {
         server.submit(new Request.Create("/tree", bytes("中"), Acl.OPEN, CreateMode.PERSISTENT));
         server.submit(new Request.Create("/tree/bin", new byte[] {-1, 0}, Acl.OPEN, CreateMode.PERSISTENT));
         JsonObject node = json(server.get("/api/v1/tree?path=%2Ftree&consistency=linearizable"));
@@ -158,13 +158,13 @@ class ClusterApiTest {
         assertThat(root.getJsonArray("children")).contains("config", "latchkey");
         assertThat(server.get("/api/v1/tree?path=/none").statusCode()).isEqualTo(404);
         for (String bad : List.of("x", "/a//b", "/a/", "/../x", "%00")) {
-            HttpResponse<String> answer = server.get("/api/v1/tree?path=" + bad);
-            assertThat(answer.statusCode()).as(bad).isEqualTo(400);
+            HttpResponse<String> response = server.get("/api/v1/tree?path=" + bad);
+            assertThat(response.statusCode()).as(bad).isEqualTo(400);
         }
     }
 
     @Test
-    void health_is_told_to_those_who_ask() {
+    void health_endpoints_report_a_live_and_ready_server() {
         assertThat(server.get("/livez").statusCode()).isEqualTo(200);
         assertThat(server.get("/healthz").statusCode()).isEqualTo(200);
         JsonObject ready = json(server.get("/readyz?verbose"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many who read and change the same keys at once. */
+/** Many clients read and write the same keys concurrently. */
 class ConfigRaceTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/";
 
@@ -32,19 +32,19 @@ class ConfigRaceTest {
         server.close();
     }
 
-    /** Connections fall to different event loops, but what one has answered all show. */
+    /** Connections are on different event loops, but all must see a write that one has acknowledged. */
     @Test
-    void what_was_answered_is_seen_by_every_other_connection() {
-        publishAndLook(50);
+    void acknowledged_write_is_visible_on_every_connection() {
+        publishAndVerify(50);
     }
 
     @Test
     @Tag("long")
-    void what_was_answered_is_seen_by_every_other_connection_many_times() {
-        publishAndLook(2_000);
+    void acknowledged_write_is_visible_on_every_connection_over_many_writes() {
+        publishAndVerify(2_000);
     }
 
-    private static void publishAndLook(int times) {
+    private static void publishAndVerify(int times) {
         List<HttpClient> clients =
                 Stream.generate(HttpClient::newHttpClient).limit(4).toList();
         for (int i = 1; i <= times; i++) {
@@ -56,19 +56,22 @@ class ConfigRaceTest {
         }
     }
 
-    /** Of many who build on the same version, exactly one wins: the versions have no gap, and no increment is lost. */
+    /**
+     * Exactly one of the writes that expect the same version succeeds, so versions have no gap and no increment is
+     * lost.
+     */
     @Test
-    void contended_conditional_writes_lose_nothing() {
-        countTogether("counter", 6, 10);
+    void contended_conditional_writes_lose_no_updates() {
+        incrementConcurrently("counter", 6, 10);
     }
 
     @Test
     @Tag("long")
-    void conditional_writes_of_many_lose_nothing() {
-        countTogether("long-counter", 16, 50);
+    void contended_conditional_writes_lose_no_updates_with_many_clients() {
+        incrementConcurrently("long-counter", 16, 50);
     }
 
-    private static void countTogether(String key, int clients, int each) {
+    private static void incrementConcurrently(String key, int clients, int each) {
         server.publish("app", key, "0");
         CompletableFuture<?>[] all = IntStream.range(0, clients)
                 .mapToObj(i -> CompletableFuture.runAsync(() -> increment(key, each)))
@@ -95,7 +98,7 @@ class ConfigRaceTest {
     }
 
     @Test
-    void of_many_who_create_a_key_one_does() {
+    void exactly_one_concurrent_create_of_a_key_succeeds() {
         for (int round = 0; round < 10; round++) {
             String key = KEY + "raced" + round + "/deep/down";
             List<CompletableFuture<Integer>> all = IntStream.range(0, 12)

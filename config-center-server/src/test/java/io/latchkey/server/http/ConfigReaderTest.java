@@ -35,8 +35,8 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
     }
 
-    private HttpResponse<String> post(String path, String body, String who) {
-        return post(API + path, new JsonObject(body), who);
+    private HttpResponse<String> post(String path, String body, String caller) {
+        return post(API + path, new JsonObject(body), caller);
     }
 
     private void auditedNamespace(String name) {
@@ -44,13 +44,13 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
         write(name + "/settings", "{\"auditReads\": true}");
     }
 
-    private String recordedReads(String who) {
-        return get("/api/v1/access/audit?action=read&who=" + who, admin).body();
+    private String recordedReads(String caller) {
+        return get("/api/v1/access/audit?action=read&who=" + caller, admin).body();
     }
 
-    private String flushedReads(String who) {
+    private String flushedReads(String caller) {
         http.writeNotes();
-        return recordedReads(who);
+        return recordedReads(caller);
     }
 
     @Test
@@ -62,12 +62,12 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
         String partial = somebody("partial", "read errors/public/", "write errors/public/");
         String writer = somebody("writer", "write errors/");
 
-        for (String who : List.of(partial, writer)) {
+        for (String caller : List.of(partial, writer)) {
             for (HttpResponse<String> response : List.of(
-                    post("errors/releases", "{\"drafts\": true}", who),
-                    post("errors/releases/2/undo", "{}", who),
-                    post("errors/preflight", "{\"undo\": [2]}", who))) {
-                assertThat(response.statusCode()).isEqualTo(who.equals(writer) ? 409 : 403);
+                    post("errors/releases", "{\"drafts\": true}", caller),
+                    post("errors/releases/2/undo", "{}", caller),
+                    post("errors/preflight", "{\"undo\": [2]}", caller))) {
+                assertThat(response.statusCode()).isEqualTo(caller.equals(writer) ? 409 : 403);
                 assertThat(response.body()).doesNotContain("hidden", "now version");
             }
         }

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What ends with a token, a password or a user, and what goes on. */
+/** What is revoked together with a token, a password or a user, and what stays valid. */
 class CredentialRevocationTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
 
-    private JsonObject make(String who, JsonObject wish) {
-        HttpResponse<String> made = post(TOKENS, wish.put("name", "app"), who);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        return json(made);
+    private JsonObject createToken(String authorization, JsonObject requestBody) {
+        HttpResponse<String> created = post(TOKENS, requestBody.put("name", "app"), authorization);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        return json(created);
     }
 
     private static JsonObject roles(String... roles) {
@@ -53,7 +53,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
                 .statusCode();
     }
 
-    private void forget(JsonObject token, String field) {
+    private void removeStoredField(JsonObject token, String field) {
         String path = "/latchkey/access/tokens/" + token.getString("id");
         JsonObject data = new JsonObject(Buffer.buffer(Objects.requireNonNull(
                 Objects.requireNonNull(server.tree().node(path)).data())));
@@ -62,13 +62,13 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void what_a_token_has_made_ends_with_it_also_if_an_earlier_release_has_stored_it() {
-        JsonObject first = make(admin, roles("viewer"));
-        JsonObject second = make(bearer(first), roles("viewer"));
-        JsonObject third = make(bearer(second), roles("viewer"));
-        JsonObject other = make(admin, roles("viewer"));
+    void revoking_a_token_revokes_its_descendants_including_legacy_records() {
+        JsonObject first = createToken(admin, roles("viewer"));
+        JsonObject second = createToken(bearer(first), roles("viewer"));
+        JsonObject third = createToken(bearer(second), roles("viewer"));
+        JsonObject other = createToken(admin, roles("viewer"));
         assertThat(second.getString("endsWith")).isEqualTo(first.getString("id"));
-        forget(second, "source");
+        removeStoredField(second, "source");
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .header("Authorization", bearer(third))
                 .build();
@@ -80,11 +80,11 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_lock_passes_on_when_the_token_ends_that_has_made_that_of_its_holder() throws Exception {
+    void revoking_the_parent_of_the_holders_token_releases_the_lock() throws Exception {
         somebody("locker", "lock orders/");
-        JsonObject first = make(admin, roles("of-locker"));
-        JsonObject second = make(bearer(first), roles("of-locker"));
-        JsonObject other = make(admin, roles("of-locker"));
+        JsonObject first = createToken(admin, roles("of-locker"));
+        JsonObject second = createToken(bearer(first), roles("of-locker"));
+        JsonObject other = createToken(admin, roles("of-locker"));
         int port = server.clientPort();
         try (LockClient holder = connect(port, second);
                 LockClient next = connect(port, other);
@@ -103,17 +103,17 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_new_password_ends_the_logins_of_its_user_and_no_application() {
+    void password_change_revokes_personal_tokens_but_not_application_tokens() {
         String ned = somebody("ned", "read orders/");
-        JsonObject login = make(ned, personal());
-        JsonObject madeByLogin = make(bearer(login), personal());
-        JsonObject application = make(bearer(login), roles("of-ned"));
+        JsonObject login = createToken(ned, personal());
+        JsonObject derivedLogin = createToken(bearer(login), personal());
+        JsonObject application = createToken(bearer(login), roles("of-ned"));
         JsonObject change = new JsonObject().put("old", PASSWORD).put("new", "another horse");
         assertThat(put("/api/v1/access/me/password", change, ned).statusCode()).isEqualTo(204);
-        assertThat(List.of(status(login), status(madeByLogin), status(application)))
+        assertThat(List.of(status(login), status(derivedLogin), status(application)))
                 .containsExactly(401, 401, 200);
 
-        JsonObject next = make(basic("ned", "another horse"), personal());
+        JsonObject next = createToken(basic("ned", "another horse"), personal());
         assertThat(put(USERS + "ned", new JsonObject().put("password", PASSWORD), admin)
                         .statusCode())
                 .isEqualTo(200);
@@ -121,45 +121,45 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void who_logs_out_leaves_his_applications_running() {
+    void logout_revokes_derived_personal_tokens_but_not_application_tokens() {
         String lou = somebody("lou", "read orders/");
-        JsonObject login = make(lou, personal());
-        JsonObject second = make(bearer(login), personal());
-        JsonObject application = make(bearer(login), roles("of-lou"));
+        JsonObject login = createToken(lou, personal());
+        JsonObject second = createToken(bearer(login), personal());
+        JsonObject application = createToken(bearer(login), roles("of-lou"));
         assertThat(revoke(login)).isEqualTo(204);
         assertThat(List.of(status(login), status(second), status(application))).containsExactly(401, 401, 200);
     }
 
     @Test
-    void who_comes_back_signs_in_again() {
-        for (String way : List.of("disabled", "removed")) {
-            JsonObject login = make(somebody("pia", "read orders/"), personal());
-            if (way.equals("disabled")) {
+    void reenabling_or_recreating_a_user_does_not_revive_personal_tokens() {
+        for (String removal : List.of("disabled", "removed")) {
+            JsonObject login = createToken(somebody("pia", "read orders/"), personal());
+            if (removal.equals("disabled")) {
                 put(USERS + "pia", new JsonObject().put("disabled", true), admin);
                 put(USERS + "pia", new JsonObject().put("disabled", false), admin);
             } else {
                 call(HttpMethod.DELETE, USERS + "pia", "", "Authorization", admin);
             }
             String again = somebody("pia", "read orders/");
-            assertThat(status(login)).as(way).isEqualTo(401);
+            assertThat(status(login)).as(removal).isEqualTo(401);
             assertThat(get("/api/v1/namespaces", again).statusCode()).isEqualTo(200);
         }
     }
 
     @Test
-    void who_goes_leaves_tokens_that_are_told_and_can_be_revoked_with_him() {
+    void disabled_users_application_tokens_are_listed_and_optionally_revoked() {
         String rob = somebody("rob", "read orders/");
-        JsonObject kept = make(rob, roles("of-rob"));
-        JsonObject byKept = make(bearer(kept), roles("of-rob"));
+        JsonObject kept = createToken(rob, roles("of-rob"));
+        JsonObject derived = createToken(bearer(kept), roles("of-rob"));
         JsonObject disabled = json(put(USERS + "rob", new JsonObject().put("disabled", true), admin));
         assertThat(disabled.getJsonArray("tokens").encode())
-                .contains(kept.getString("id"), byKept.getString("id"), "\"name\":\"app\"");
+                .contains(kept.getString("id"), derived.getString("id"), "\"name\":\"app\"");
         assertThat(status(kept)).isEqualTo(200);
         disabled = json(put(USERS + "rob?withTokens=true", new JsonObject().put("disabled", true), admin));
         assertThat(disabled.getJsonArray("tokens")).isEmpty();
-        assertThat(List.of(status(kept), status(byKept))).containsExactly(401, 401);
+        assertThat(List.of(status(kept), status(derived))).containsExactly(401, 401);
 
-        JsonObject more = make(somebody("sam", "read orders/"), roles("of-sam"));
+        JsonObject more = createToken(somebody("sam", "read orders/"), roles("of-sam"));
         assertThat(call(HttpMethod.DELETE, USERS + "sam?withTokens=yes", "", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(400);
@@ -170,24 +170,26 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_token_never_may_more_than_the_one_that_made_it() {
+    void derived_token_never_has_more_permissions_than_its_parent() {
         String roles = "/api/v1/access/roles/";
         for (String role : List.of("wide", "small")) {
             put(roles + role, new JsonObject().put("rules", new JsonArray(List.of("read orders/"))), admin);
         }
-        JsonObject maker = make(admin, roles("wide", "small"));
-        JsonObject made = make(bearer(maker), roles("small"));
+        JsonObject parent = createToken(admin, roles("wide", "small"));
+        JsonObject created = createToken(bearer(parent), roles("small"));
         put(
                 roles + "small",
                 new JsonObject().put("rules", new JsonArray(List.of("read orders/", "read billing/"))),
                 admin);
         String rate = "/api/v1/namespaces/billing/keys/rate";
         String max = "/api/v1/namespaces/orders/keys/pool.max";
-        assertThat(get(rate, bearer(made)).statusCode()).as("so may its maker").isEqualTo(200);
+        assertThat(get(rate, bearer(created)).statusCode())
+                .as("so may its maker")
+                .isEqualTo(200);
 
-        JsonObject other = make(admin, roles("wide"));
+        JsonObject other = createToken(admin, roles("wide"));
         put(roles + "small", new JsonObject().put("rules", new JsonArray(List.of("read orders/"))), admin);
-        JsonObject narrow = make(bearer(other), roles("small"));
+        JsonObject narrow = createToken(bearer(other), roles("small"));
         put(
                 roles + "small",
                 new JsonObject().put("rules", new JsonArray(List.of("read orders/", "read billing/"))),
@@ -196,15 +198,15 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         assertThat(get(max, bearer(narrow)).statusCode()).isEqualTo(200);
         put(roles + "wide", new JsonObject().put("rules", new JsonArray()), admin);
         assertThat(get(max, bearer(narrow)).statusCode()).isEqualTo(403);
-        assertThat(get(max, bearer(made)).statusCode()).isEqualTo(200);
+        assertThat(get(max, bearer(created)).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void no_token_outlives_the_one_that_has_made_it() {
+    void derived_token_cannot_outlive_its_parent() {
         long hourMs = TimeUnit.HOURS.toMillis(1);
-        JsonObject own = make(admin, roles("viewer").put("expiresInMs", hourMs));
+        JsonObject own = createToken(admin, roles("viewer").put("expiresInMs", hourMs));
         assertThat(own.getBoolean("limited")).isFalse();
-        JsonObject without = make(bearer(own), roles("viewer"));
+        JsonObject without = createToken(bearer(own), roles("viewer"));
         assertThat(without.getLong("expiresMs")).isEqualTo(own.getLong("expiresMs"));
         assertThat(without.getBoolean("limited")).isTrue();
         HttpResponse<String> longer =
@@ -212,56 +214,56 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         assertThat(longer.statusCode()).isEqualTo(409);
         long longestMs = json(longer).getLong("longestMs");
         assertThat(json(longer).getString("detail")).contains("at most " + longestMs);
-        assertThat(make(bearer(own), roles("viewer").put("expiresInMs", longestMs))
+        assertThat(createToken(bearer(own), roles("viewer").put("expiresInMs", longestMs))
                         .getLong("expiresMs"))
                 .isLessThanOrEqualTo(own.getLong("expiresMs"));
-        JsonObject shorter = make(bearer(own), roles("viewer").put("expiresInMs", hourMs / 2));
+        JsonObject shorter = createToken(bearer(own), roles("viewer").put("expiresInMs", hourMs / 2));
         assertThat(shorter.getLong("expiresMs")).isLessThan(own.getLong("expiresMs"));
         assertThat(shorter.getBoolean("limited")).isFalse();
 
-        JsonObject login = make(admin, personal().put("expiresInMs", hourMs));
-        assertThat(make(bearer(login), personal()).getLong("expiresMs")).isEqualTo(login.getLong("expiresMs"));
-        assertThat(make(bearer(login), roles("viewer")).getLong("expiresMs"))
+        JsonObject login = createToken(admin, personal().put("expiresInMs", hourMs));
+        assertThat(createToken(bearer(login), personal()).getLong("expiresMs")).isEqualTo(login.getLong("expiresMs"));
+        assertThat(createToken(bearer(login), roles("viewer")).getLong("expiresMs"))
                 .as("what a user makes for an application")
                 .isGreaterThan(login.getLong("expiresMs"));
-        JsonObject endless = make(bearer(own), roles("viewer").put("neverExpires", true));
-        assertThat(endless.getLong("expiresMs")).isEqualTo(own.getLong("expiresMs"));
+        JsonObject nonExpiring = createToken(bearer(own), roles("viewer").put("neverExpires", true));
+        assertThat(nonExpiring.getLong("expiresMs")).isEqualTo(own.getLong("expiresMs"));
     }
 
-    /** Programs of earlier releases say no time, or 0, where they want none. */
+    /** Clients of earlier releases omit the lifetime, or send 0, for a non-expiring token. */
     @Test
     @Tag("access-56")
-    void a_token_ends_after_a_year_unless_its_maker_wants_none() {
-        for (JsonObject wish : List.of(roles("viewer"), roles("viewer").put("expiresInMs", 0))) {
-            JsonObject made = make(admin, wish);
-            assertThat(made.getLong("expiresMs") - made.getLong("madeMs")).isEqualTo(TimeUnit.DAYS.toMillis(365));
+    void token_expires_after_a_year_unless_never_expires_is_set() {
+        for (JsonObject requestBody : List.of(roles("viewer"), roles("viewer").put("expiresInMs", 0))) {
+            JsonObject created = createToken(admin, requestBody);
+            assertThat(created.getLong("expiresMs") - created.getLong("madeMs")).isEqualTo(TimeUnit.DAYS.toMillis(365));
         }
-        JsonObject endless = make(admin, roles("viewer").put("neverExpires", true));
-        assertThat(endless.getLong("expiresMs")).isNull();
+        JsonObject nonExpiring = createToken(admin, roles("viewer").put("neverExpires", true));
+        assertThat(nonExpiring.getLong("expiresMs")).isNull();
         JsonObject both =
                 roles("viewer").put("name", "app").put("neverExpires", true).put("expiresInMs", 5);
         assertThat(json(post(TOKENS, both, admin)).getString("detail")).contains("mutually exclusive");
         assertThat(get(TOKENS + "?neverExpires=true", admin).body())
-                .contains(endless.getString("id"))
+                .contains(nonExpiring.getString("id"))
                 .doesNotContain("\"expiresMs\":1");
     }
 
-    /** Whoever signs in by a password can come back with it, and begins anew. */
+    /** A user with a password can sign in again afterward. */
     @Test
     @Tag("access-64")
-    void an_administrator_ends_all_that_somebody_has_in_one_step() throws Exception {
+    void sign_out_revokes_a_users_sessions_cookies_and_personal_tokens() throws Exception {
         String max = somebody("max", "read orders/", "lock orders/");
         String other = somebody("mia", "lock orders/");
-        JsonObject login = make(max, personal());
-        JsonObject application = make(max, roles("of-max"));
+        JsonObject login = createToken(max, personal());
+        JsonObject application = createToken(max, roles("of-max"));
         JsonObject credentials = new JsonObject().put("user", "max").put("password", PASSWORD);
         String cookie = server.post("/api/v1/access/sign-in", credentials)
                 .headers()
                 .firstValue("Set-Cookie")
                 .orElseThrow();
         int port = server.clientPort();
-        try (LockClient holder = byPassword(port, "max");
-                LockClient next = byPassword(port, "mia");
+        try (LockClient holder = connectWithPassword(port, "max");
+                LockClient next = connectWithPassword(port, "mia");
                 LockLease lease = holder.lock("orders/18").acquire()) {
             assertThat(post(USERS + "max/sign-out", new JsonObject(), max).statusCode())
                     .isEqualTo(403);
@@ -289,7 +291,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
                 .isEqualTo(409);
     }
 
-    private static LockClient byPassword(int port, String name) {
+    private static LockClient connectWithPassword(int port, String name) {
         return LockClient.connect(ClientOptions.builder("127.0.0.1:" + port)
                 .credentials(name, PASSWORD)
                 .sessionTimeout(Duration.ofSeconds(40))
@@ -298,15 +300,16 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-58")
-    void tokens_that_nobody_may_need_are_found() {
+    void token_list_reports_orphaned_tokens_and_last_use() {
         String zed = somebody("zed", "read orders/");
-        JsonObject left = make(zed, roles("of-zed"));
-        JsonObject used = make(admin, roles("viewer"));
-        try (StandaloneHttpServer part = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
-            assertThat(part.send(part.request("/api/v1/namespaces").header("Authorization", bearer(used)))
+        JsonObject left = createToken(zed, roles("of-zed"));
+        JsonObject used = createToken(admin, roles("viewer"));
+        try (StandaloneHttpServer standalone = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
+            assertThat(standalone
+                            .send(standalone.request("/api/v1/namespaces").header("Authorization", bearer(used)))
                             .statusCode())
                     .isEqualTo(200);
-            part.writeNotes();
+            standalone.writeNotes();
         }
         put(USERS + "zed", new JsonObject().put("disabled", true), admin);
         JsonObject gone = json(get(TOKENS + "?makerGone=true", admin));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What web pages of others, and senders of odd bytes, can't do. */
+/** Protection against cross-site requests and malformed HTTP. */
 class CrossSiteGuardTest {
     private static StandaloneHttpServer server;
 
@@ -39,7 +39,7 @@ class CrossSiteGuardTest {
         server.close();
     }
 
-    /** Sends bytes as they are and gives the status line, or an empty text if there was no answer. */
+    /** Sends raw bytes and returns the status line, or an empty string if there is no response. */
     private static String raw(String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", server.port())) {
             socket.setSoTimeout(300_000);
@@ -57,7 +57,7 @@ class CrossSiteGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "localhost:8080", "LOCALHOST", "127.0.0.1", "127.3.2.1:1", "[::1]:80"})
-    void own_names_are_answered(String host) throws IOException {
+    void loopback_host_header_is_accepted(String host) throws IOException {
         assertThat(withHost(host)).contains(" 200 ");
     }
 
@@ -71,19 +71,19 @@ class CrossSiteGuardTest {
                 "10.0.0.1",
                 "0.0.0.0"
             })
-    void other_names_are_refused(String host) throws IOException {
+    void foreign_host_header_gets_403(String host) throws IOException {
         assertThat(withHost(host)).contains(" 403 ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "@", ":80", "[::1"})
-    void what_is_no_host_is_refused(String host) throws IOException {
+    void malformed_host_header_is_rejected(String host) throws IOException {
         assertThat(withHost(host)).containsAnyOf(" 400 ", " 403 ");
     }
 
     @Test
     @Tag("access-50")
-    void changes_are_taken_from_own_pages_and_programs_only() {
+    void cross_origin_writes_get_403() {
         String key = "/api/v1/namespaces/app/keys/guarded";
         String own = "http://127.0.0.1:" + server.port();
         assertThat(server.put(key, "x", "Origin", own).statusCode()).isEqualTo(201);
@@ -97,15 +97,15 @@ class CrossSiteGuardTest {
                 new String[] {"Sec-Fetch-Site", "cross-site"},
                 new String[] {"Sec-Fetch-Site", "same-site"});
         for (String[] header : foreign) {
-            HttpResponse<String> refused = server.put(key, "evil", header);
-            assertThat(refused.statusCode()).as(header[1]).isEqualTo(403);
+            HttpResponse<String> rejected = server.put(key, "evil", header);
+            assertThat(rejected.statusCode()).as(header[1]).isEqualTo(403);
             assertThat(server.delete(key, header).statusCode()).isEqualTo(403);
         }
         assertThat(HttpTestServer.json(server.get(key)).getString("value")).isEqualTo("x");
     }
 
     @Test
-    void a_page_behind_a_proxy_is_known_by_what_its_browser_says() {
+    void same_origin_write_behind_a_proxy_is_recognized_by_sec_fetch_site() {
         String key = "/api/v1/namespaces/app/keys/proxied";
         String[] page = {"Origin", "https://config.example", "Sec-Fetch-Site", "same-origin"};
         assertThat(server.put(key, "x", page).statusCode()).isEqualTo(201);
@@ -116,17 +116,17 @@ class CrossSiteGuardTest {
     }
 
     @Test
-    void answers_tell_browsers_to_be_careful() {
-        HttpResponse<String> answer = server.get("/api/v1/cluster");
-        assertThat(answer.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
-        assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
-        assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
+    void responses_carry_security_headers() {
+        HttpResponse<String> response = server.get("/api/v1/cluster");
+        assertThat(response.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
+        assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
+        assertThat(response.headers().firstValue("Content-Security-Policy").orElse(""))
                 .contains("default-src 'none'");
-        assertThat(answer.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
+        assertThat(response.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
     }
 
     @Test
-    void unknown_addresses_and_methods_are_told_apart() {
+    void unknown_path_gets_404_and_unsupported_method_gets_405() {
         assertThat(server.get("/api/v1/nothing").statusCode()).isEqualTo(404);
         assertThat(server.get("/api/v2/cluster").statusCode()).isEqualTo(404);
         HttpResponse<String> post =
@@ -161,7 +161,7 @@ class CrossSiteGuardTest {
     }
 
     @Test
-    void long_lines_and_headers_are_refused() throws IOException {
+    void oversized_request_line_and_headers_are_rejected() throws IOException {
         assertThat(raw("GET /" + "a".repeat(100_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .contains(" 414 ");
         assertThat(raw("GET / HTTP/1.1\r\nHost: localhost\r\nX: " + "a".repeat(100_000) + "\r\n\r\n"))
@@ -169,9 +169,9 @@ class CrossSiteGuardTest {
     }
 
     @Test
-    void connections_beyond_the_limit_are_rejected_and_room_comes_back() throws IOException {
+    void connections_above_the_limit_are_rejected_until_others_close() throws IOException {
         List<Socket> open = new ArrayList<>();
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 40; i++) {
             Socket socket = new Socket("127.0.0.1", server.port());
             socket.setSoTimeout(300_000);
@@ -183,12 +183,12 @@ class CrossSiteGuardTest {
                         .write("GET /api/v1/namespaces HTTP/1.1\r\nHost: localhost\r\n\r\n"
                                 .getBytes(StandardCharsets.US_ASCII));
                 String status = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
-                refused += status.endsWith("503") ? 1 : 0;
+                rejected += status.endsWith("503") ? 1 : 0;
             } catch (IOException e) {
-                refused++; // closed while we wrote
+                rejected++; // closed during the write
             }
         }
-        assertThat(refused).isBetween(20, 39);
+        assertThat(rejected).isBetween(20, 39);
         for (Socket socket : open) {
             socket.close();
         }
@@ -197,7 +197,7 @@ class CrossSiteGuardTest {
             try {
                 status = withHost("localhost");
             } catch (IOException e) {
-                status = ""; // the others are not gone yet
+                status = ""; // the server has not closed the other connections yet
                 LockSupport.parkNanos(1_000_000);
             }
         }

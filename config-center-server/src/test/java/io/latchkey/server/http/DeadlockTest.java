@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients wait for each other; the server tells of it, and of its end. */
+/** Clients deadlock, and the server reports the deadlock and its resolution. */
 class DeadlockTest {
     private HttpTestServer server;
     private String clients;
@@ -42,17 +42,17 @@ class DeadlockTest {
         server.close();
     }
 
-    private static CompletionStage<LockLease> want(LockClient client, String lock, String owner) {
+    private static CompletionStage<LockLease> request(LockClient client, String lock, String owner) {
         return client.lock(lock).acquireAsync(AcquireOptions.waitForever().withOwnerInfo(owner));
     }
 
-    private static LockLease have(CompletionStage<LockLease> lease) throws Exception {
+    private static LockLease await(CompletionStage<LockLease> lease) throws Exception {
         return lease.toCompletableFuture().get(5, TimeUnit.MINUTES);
     }
 
-    /** Waits until so many stand in a queue, and gives the names of their entries. */
-    private List<String> awaitQueue(String lock, int places) throws TimeoutException {
-        Waiting.until("a queue of " + places, () -> queue(lock).size() >= places);
+    /** Waits until the queue has this many entries, and returns their names. */
+    private List<String> awaitQueue(String lock, int size) throws TimeoutException {
+        Waiting.until("a queue of " + size, () -> queue(lock).size() >= size);
         return queue(lock);
     }
 
@@ -61,63 +61,64 @@ class DeadlockTest {
     }
 
     @Test
-    void the_youngest_of_those_who_agreed_fails_and_is_told_the_circle() throws Exception {
-        AcquireOptions agreed = AcquireOptions.waitForever().withFailOnDeadlock(true);
+    void youngest_fail_on_deadlock_waiter_fails_with_the_cycle() throws Exception {
+        AcquireOptions failOnDeadlock = AcquireOptions.waitForever().withFailOnDeadlock(true);
         try (LockClient ann = LockClient.connect(clients);
                 LockClient bob = LockClient.connect(clients);
                 LockClient cat = LockClient.connect(clients);
                 LockLease one = ann.lock("v/1").acquire();
                 LockLease two = bob.lock("v/2").acquire();
                 LockLease three = cat.lock("v/3").acquire()) {
-            CompletableFuture<LockLease> annWaits =
-                    ann.lock("v/2").acquireAsync(agreed.withOwnerInfo("ann")).toCompletableFuture();
+            CompletableFuture<LockLease> annWaits = ann.lock("v/2")
+                    .acquireAsync(failOnDeadlock.withOwnerInfo("ann"))
+                    .toCompletableFuture();
             awaitQueue("v/2", 2);
             CompletableFuture<LockLease> bobWaits = bob.lock("v/3")
-                    .acquireAsync(agreed.withOwnerInfo("bob").withRevocable(true))
+                    .acquireAsync(failOnDeadlock.withOwnerInfo("bob").withRevocable(true))
                     .toCompletableFuture();
             awaitQueue("v/3", 2);
-            CompletableFuture<LockLease> catWaits = want(cat, "v/1", "cat").toCompletableFuture();
+            CompletableFuture<LockLease> catWaits = request(cat, "v/1", "cat").toCompletableFuture();
             assertThatThrownBy(() -> bobWaits.get(5, TimeUnit.MINUTES))
                     .hasCauseInstanceOf(LockUnavailableException.class)
                     .cause()
                     .hasMessageContainingAll("deadlock: ", "bob", "holds v/2 and waits for v/3", "ann", "cat");
             assertThat(annWaits).isNotDone();
             two.close();
-            have(annWaits).close();
+            await(annWaits).close();
             one.close();
-            have(catWaits).close();
+            await(catWaits).close();
             three.ensureValid();
         }
     }
 
     @Test
-    void who_did_not_agree_waits_on() throws Exception {
+    void waiter_without_fail_on_deadlock_keeps_waiting() throws Exception {
         try (LockClient ann = LockClient.connect(
                         ClientOptions.builder(clients).stockProtocol(true).build());
                 LockClient bob = LockClient.connect(clients);
                 LockLease one = ann.lock("w/1").acquire();
                 LockLease two = bob.lock("w/2").acquire()) {
-            CompletableFuture<LockLease> bobWaits = want(bob, "w/1", "bob").toCompletableFuture();
+            CompletableFuture<LockLease> bobWaits = request(bob, "w/1", "bob").toCompletableFuture();
             CompletableFuture<LockLease> annWaits = ann.lock("w/2")
                     .acquireAsync(AcquireOptions.waitForever().withFailOnDeadlock(true))
                     .toCompletableFuture();
             assertThatThrownBy(() -> annWaits.get(5, TimeUnit.MINUTES)).cause().hasMessageContaining("deadlock: ");
             assertThat(bobWaits).isNotDone();
             one.close();
-            have(bobWaits).close();
+            await(bobWaits).close();
             two.ensureValid();
         }
     }
 
     @Test
-    void the_reason_is_told_though_the_connection_is_lost_when_it_is_asked_for() throws Exception {
+    void deadlock_reason_is_reported_despite_a_lost_response() throws Exception {
         try (FaultProxy proxy = new FaultProxy(server.clientPort());
                 LockClient ann = LockClient.connect(clients);
                 LockClient bob = LockClient.connect(proxy.address());
                 LockLease one = ann.lock("u/1").acquire();
                 LockLease two = bob.lock("u/2").acquire()) {
             proxy.dropNextReplyTo(FaultProxy.GET_DATA);
-            CompletableFuture<LockLease> annWaits = want(ann, "u/2", "ann").toCompletableFuture();
+            CompletableFuture<LockLease> annWaits = request(ann, "u/2", "ann").toCompletableFuture();
             awaitQueue("u/2", 2);
             CompletableFuture<LockLease> bobWaits = bob.lock("u/1")
                     .acquireAsync(AcquireOptions.waitForever().withFailOnDeadlock(true))
@@ -125,13 +126,13 @@ class DeadlockTest {
             assertThatThrownBy(() -> bobWaits.get(5, TimeUnit.MINUTES)).cause().hasMessageContaining("deadlock: ");
             assertThat(proxy.dropped()).isTrue();
             two.close();
-            have(annWaits).close();
+            await(annWaits).close();
             one.ensureValid();
         }
     }
 
     @Test
-    void an_entry_that_is_removed_by_hand_is_no_deadlock() throws Exception {
+    void manually_removed_entry_is_not_reported_as_a_deadlock() throws Exception {
         try (LockClient ann = LockClient.connect(clients);
                 LockLease held = ann.lock("x").acquire()) {
             CompletableFuture<LockLease> waits = ann.lock("x")
@@ -194,7 +195,7 @@ class DeadlockTest {
     }
 
     @Test
-    void whoever_shows_locks_is_told_when_to_look_again() throws Exception {
+    void lock_event_stream_signals_each_acquire_and_release() throws Exception {
         try (LockClient ann = LockClient.connect(clients);
                 EventStreamReader events = EventStreamReader.of(server, "/api/v1/locks/events")) {
             long before = next(events, "locks").getLong("changes");
@@ -208,22 +209,22 @@ class DeadlockTest {
     }
 
     @Test
-    void a_deadlock_is_told_everywhere_and_its_end_too() throws Exception {
+    void deadlock_and_its_resolution_are_reported_by_events_api_health_and_metrics() throws Exception {
         try (LockClient ann = LockClient.connect(clients);
                 LockClient bob = LockClient.connect(clients);
                 EventStreamReader events = EventStreamReader.of(server, "/api/v1/locks/events")) {
             assertThat(next(events, "deadlocks").getJsonArray("deadlocks")).isEmpty();
-            LockLease held = have(want(ann, "a", "ann"));
-            have(want(bob, "b", "bob"));
-            CompletionStage<LockLease> annWants = want(ann, "b", "ann");
-            CompletionStage<LockLease> bobWants = want(bob, "a", "bob");
-            JsonObject told = next(events, "deadlocks");
-            JsonObject deadlock = told.getJsonArray("deadlocks").getJsonObject(0);
+            LockLease held = await(request(ann, "a", "ann"));
+            await(request(bob, "b", "bob"));
+            CompletionStage<LockLease> annWaits = request(ann, "b", "ann");
+            CompletionStage<LockLease> bobWaits = request(bob, "a", "bob");
+            JsonObject event = next(events, "deadlocks");
+            JsonObject deadlock = event.getJsonArray("deadlocks").getJsonObject(0);
             assertThat(deadlock.getString("text")).contains("ann", "bob", "holds a", "waits for a");
             assertThat(deadlock.getJsonArray("cycle")).hasSize(2);
 
-            JsonObject asked = json(server.get("/api/v1/locks/deadlocks"));
-            assertThat(asked.getJsonArray("deadlocks")).isEqualTo(told.getJsonArray("deadlocks"));
+            JsonObject listed = json(server.get("/api/v1/locks/deadlocks"));
+            assertThat(listed.getJsonArray("deadlocks")).isEqualTo(event.getJsonArray("deadlocks"));
             assertThat(json(server.get("/api/v1/locks")).getInteger("deadlocks"))
                     .isEqualTo(1);
             assertThat(json(server.get("/readyz?verbose")).getJsonArray("attention"))
@@ -235,11 +236,11 @@ class DeadlockTest {
             assertThat(deadlock.getBoolean("certain")).isFalse();
 
             held.close();
-            have(bobWants).close();
+            await(bobWaits).close();
             assertThat(next(events, "deadlocks").getJsonArray("deadlocks")).isEmpty();
             assertThat(json(server.get("/readyz?verbose")).getJsonArray("attention"))
                     .isEmpty();
-            assertThat(annWants.toCompletableFuture()).isNotDone();
+            assertThat(annWaits.toCompletableFuture()).isNotDone();
         }
     }
 }

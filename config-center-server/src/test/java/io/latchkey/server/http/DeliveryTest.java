@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The HTTP API tells which application has a change, and which has not, as the applications' own clients say it. */
+/** The HTTP API reports which instances have applied a change, based on their clients' acknowledgments. */
 class DeliveryTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -56,7 +56,7 @@ class DeliveryTest {
     }
 
     @Test
-    void who_has_a_change_is_named_with_what_it_says_of_itself() throws Exception {
+    void delivery_report_lists_the_instance_that_applied_a_change_with_its_labels() throws Exception {
         server.publish("arrive", "pool.max", "10");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView view = shop.view("arrive").ready(LONG)) {
@@ -77,7 +77,7 @@ class DeliveryTest {
     }
 
     @Test
-    void a_value_that_an_application_cannot_use_is_refused_until_a_better_one_comes() throws Exception {
+    void unconvertible_value_is_reported_as_refused_until_it_is_corrected() throws Exception {
         server.publish("refuse", "db/pool.max", "10");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView view = shop.view("refuse/db").ready(LONG)) {
@@ -85,11 +85,11 @@ class DeliveryTest {
             assertThat(max.get()).isEqualTo(10);
             server.publish("refuse", "db/pool.max", "a secret word");
             await("refuse", "refused", 1);
-            JsonObject refusal =
+            JsonObject rejection =
                     only(delivery("refuse")).getJsonArray("refused").getJsonObject(0);
-            assertThat(refusal.getString("key")).isEqualTo("db/pool.max");
-            assertThat(refusal.getInteger("version")).isEqualTo(2);
-            assertThat(refusal.getString("reason")).contains("Integer").doesNotContain("secret");
+            assertThat(rejection.getString("key")).isEqualTo("db/pool.max");
+            assertThat(rejection.getInteger("version")).isEqualTo(2);
+            assertThat(rejection.getString("reason")).contains("Integer").doesNotContain("secret");
             assertThat(max.get()).isEqualTo(10);
             server.publish("refuse", "db/pool.max", "30");
             await("refuse", "applied", 1);
@@ -98,7 +98,7 @@ class DeliveryTest {
     }
 
     @Test
-    void a_value_is_refused_by_who_has_a_use_for_it_but_has_not_read_it_yet() throws Exception {
+    void declared_but_unread_value_is_validated_and_reported_as_refused() throws Exception {
         server.publish("unread", "other", "1");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView view = shop.view("unread").ready(LONG)) {
@@ -109,7 +109,7 @@ class DeliveryTest {
         }
     }
 
-    /** What an application needs. */
+    /** A configuration record with required components. */
     record Pool(int maxSize, int minSize) {
         Pool {
             if (maxSize < minSize) {
@@ -118,27 +118,27 @@ class DeliveryTest {
         }
     }
 
-    /** What the only client says of the last change, which has to be a deletion. */
-    private static String refusedDeletion(String namespace) throws Exception {
+    /** Returns the only client's reason for rejecting the last change, which must be a deletion. */
+    private static String deletionRejectionReason(String namespace) throws Exception {
         await(namespace, "refused", 1);
         JsonObject report = delivery(namespace);
         JsonObject change = report.getJsonArray("keys").getJsonObject(0);
-        JsonObject refusal = only(report).getJsonArray("refused").getJsonObject(0);
+        JsonObject rejection = only(report).getJsonArray("refused").getJsonObject(0);
         assertThat(change.getString("kind")).isEqualTo("DELETE");
-        assertThat(refusal.getString("key")).isEqualTo(change.getString("key"));
-        assertThat(refusal.getInteger("version")).isEqualTo(change.getInteger("version"));
-        return refusal.getString("reason");
+        assertThat(rejection.getString("key")).isEqualTo(change.getString("key"));
+        assertThat(rejection.getInteger("version")).isEqualTo(change.getInteger("version"));
+        return rejection.getString("reason");
     }
 
     @Test
-    void a_deleted_key_that_a_record_needs_is_refused_until_it_is_back() throws Exception {
+    void deleting_a_key_that_a_record_requires_is_refused_until_it_is_restored() throws Exception {
         server.publish("needed", "db/pool/maxSize", "10");
         server.publish("needed", "db/pool/minSize", "1");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView view = shop.view("needed/db").ready(LONG)) {
             ConfigValue<Pool> pool = view.bind("pool", Pool.class);
             server.delete("/api/v1/namespaces/needed/keys/db%2Fpool%2FmaxSize");
-            assertThat(refusedDeletion("needed")).contains("pool.max-size", "is missing");
+            assertThat(deletionRejectionReason("needed")).contains("pool.max-size", "is missing");
             assertThat(pool.get()).isEqualTo(new Pool(10, 1));
             server.publish("needed", "db/pool/maxSize", "20");
             await("needed", "applied", 1);
@@ -146,7 +146,7 @@ class DeliveryTest {
         }
     }
 
-    /** An application's own check may not say which key it is about. */
+    /** An application's own validation may not identify the offending key. */
     record Limits(Optional<Integer> soft, Optional<Integer> hard) {
         Limits {
             if (soft.isEmpty() && hard.isEmpty()) {
@@ -156,19 +156,19 @@ class DeliveryTest {
     }
 
     @Test
-    void a_deletion_after_which_a_record_refuses_its_values_is_refused_too() throws Exception {
+    void deletion_that_fails_a_records_validation_is_reported_as_refused() throws Exception {
         server.publish("checked", "limits.soft", "10");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView view = shop.view("checked").ready(LONG)) {
             ConfigValue<Limits> limits = view.bind("limits", Limits.class);
             server.delete("/api/v1/namespaces/checked/keys/limits.soft");
-            assertThat(refusedDeletion("checked")).contains("one of them is needed");
+            assertThat(deletionRejectionReason("checked")).contains("one of them is needed");
             assertThat(limits.get().soft()).contains(10);
         }
     }
 
     @Test
-    void who_follows_other_keys_is_not_waited_for() throws Exception {
+    void subscribers_of_other_prefixes_are_omitted_from_the_delivery_report() throws Exception {
         server.publish("parts", "a/x", "1");
         try (ConfigClient shop = client("shop", "a");
                 ConfigView mine = shop.view("parts/a").ready(LONG);
@@ -182,7 +182,7 @@ class DeliveryTest {
     }
 
     @Test
-    void questions_about_what_is_not_there_are_refused() {
+    void unknown_namespace_or_zxid_gets_404_and_a_malformed_zxid_400() {
         server.publish("asked", "x", "1");
         assertThat(server.get("/api/v1/namespaces/nowhere/delivery").statusCode())
                 .isEqualTo(404);

@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Two people have the same key open. */
+/** Two users have the same key open in the editor. */
 class EditorsApiTest extends AuthenticatedServerTestBase {
     private static final String KEY = "/api/v1/namespaces/orders/editors/db/url?window=";
     private static final String FIRST = "000000000000000a";
@@ -16,17 +16,17 @@ class EditorsApiTest extends AuthenticatedServerTestBase {
     private String reader;
 
     @BeforeAll
-    void arrive() {
+    void createUsers() {
         ben = somebody("ben", "write orders/db/");
         reader = somebody("reader", "read orders/");
     }
 
-    private HttpResponse<String> open(String window, String who) {
-        return server.put(KEY + window, "", "Authorization", who);
+    private HttpResponse<String> open(String window, String authorization) {
+        return server.put(KEY + window, "", "Authorization", authorization);
     }
 
     @Test
-    void each_hears_of_the_other_until_he_goes() {
+    void editors_see_each_other_until_one_closes_the_key() {
         assertThat(json(open(FIRST, admin)).getJsonArray("others")).isEmpty();
         assertThat(json(open(SECOND, ben)).getJsonArray("others")).hasSize(1);
         assertThat(json(open(FIRST, admin)).getJsonArray("others")).containsExactly("ben");
@@ -36,7 +36,7 @@ class EditorsApiTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void only_who_may_change_the_key_says_so_and_hears_it() {
+    void editor_presence_requires_write_permission_and_a_valid_window_id() {
         assertThat(open(FIRST, reader).statusCode()).isEqualTo(403);
         HttpResponse<String> wrong = open("mine", ben);
         assertThat(wrong.statusCode()).isEqualTo(400);

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of an event stream that reads it the plain way, line by line; on a thread of its own, for a read can't be
- * interrupted, and what never comes must fail the test.
+ * Reads an event stream line by line. It uses a dedicated thread because a read cannot be interrupted, and a missing
+ * event must fail the test.
  */
 final class EventStreamReader implements AutoCloseable {
     private final InputStream body;
@@ -27,7 +27,7 @@ final class EventStreamReader implements AutoCloseable {
     /** @param text null at the end of the stream */
     private record Line(@Nullable String text) {}
 
-    /** @param id empty if it has none of its own */
+    /** @param id empty if the event has no ID */
     record Event(String type, String id, JsonObject data) {}
 
     private EventStreamReader(InputStream body, BufferedReader in) {
@@ -44,7 +44,7 @@ final class EventStreamReader implements AutoCloseable {
                 lines.add(new Line(line));
             }
         } catch (IOException e) {
-            lines.add(new Line("broken: " + e)); // or closed by the test, which then asks no more
+            lines.add(new Line("broken: " + e)); // or the test has closed the stream and no longer reads
         }
         lines.add(new Line(null));
     }
@@ -59,7 +59,7 @@ final class EventStreamReader implements AutoCloseable {
         }
     }
 
-    /** Opens a stream; when it returns, whatever commits from now on will be told. */
+    /** Opens a stream that delivers every change committed after this method returns. */
     static EventStreamReader open(HttpTestClient server, String namespace, String lastEventId) {
         HttpRequest.Builder request = server.request("/api/v1/namespaces/" + namespace + "/events");
         if (!lastEventId.isEmpty()) {
@@ -68,7 +68,7 @@ final class EventStreamReader implements AutoCloseable {
         return open(server, request);
     }
 
-    /** Opens the stream at any address. */
+    /** Opens the stream at any path. */
     static EventStreamReader of(HttpTestClient server, String address) {
         return open(server, server.request(address));
     }
@@ -86,18 +86,18 @@ final class EventStreamReader implements AutoCloseable {
         }
     }
 
-    /** The next event; waits for it. */
+    /** Waits for the next event. */
     Event next() {
         return read(false);
     }
 
-    /** The id of the next sign of life. */
+    /** Returns the ID of the next heartbeat. */
     String nextBeat() {
         return read(true).id();
     }
 
-    private Event read(boolean beats) {
-        long deadline = System.nanoTime() + HttpTestClient.PATIENCE.toNanos(); // signs of life do not put it off
+    private Event read(boolean heartbeats) {
+        long deadline = System.nanoTime() + HttpTestClient.PATIENCE.toNanos(); // heartbeats do not extend it
         String type = "";
         String id = "";
         String data = "";
@@ -111,7 +111,7 @@ final class EventStreamReader implements AutoCloseable {
                 data = line.substring(6);
             } else if (line.isEmpty() && !data.isEmpty()) {
                 return new Event(type, id, new JsonObject(data));
-            } else if (line.isEmpty() && beats && !id.isEmpty()) {
+            } else if (line.isEmpty() && heartbeats && !id.isEmpty()) {
                 return new Event("", id, new JsonObject());
             } else if (line.isEmpty()) {
                 id = "";
@@ -123,7 +123,7 @@ final class EventStreamReader implements AutoCloseable {
     @Override
     public void close() {
         try {
-            body.close(); // a reader's own would wait for the line that is being read
+            body.close(); // closing the reader would block on the current read
         } catch (IOException e) {
             throw new AssertionError("could not be closed", e);
         }

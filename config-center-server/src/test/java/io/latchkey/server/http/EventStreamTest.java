@@ -48,7 +48,7 @@ class EventStreamTest {
     }
 
     @Test
-    void changes_are_told_as_they_commit_with_value_and_version() {
+    void put_and_delete_events_carry_value_and_version() {
         try (EventStreamReader events = open("")) {
             server.put("/api/v1/namespaces/app/keys/db/url", "中", "Latchkey-Author", "ann", "Latchkey-Comment", "why");
             EventStreamReader.Event put = events.next();
@@ -69,7 +69,7 @@ class EventStreamTest {
     }
 
     @Test
-    void other_namespaces_and_folders_are_not_told_of() {
+    void other_namespaces_and_directories_produce_no_events() {
         server.namespace("other");
         try (EventStreamReader events = open("")) {
             server.publish("other", "key", "v");
@@ -81,7 +81,7 @@ class EventStreamTest {
     }
 
     @Test
-    void a_multi_is_told_whole_with_one_id_at_its_end() {
+    void multi_yields_one_event_per_key_with_an_id_only_on_the_last() {
         try (EventStreamReader events = open("")) {
             server.submit(new Request.Multi(List.of(
                     new Request.Create("/config/app/a", bytes("1"), Acl.OPEN, CreateMode.PERSISTENT),
@@ -98,7 +98,7 @@ class EventStreamTest {
     }
 
     @Test
-    void who_comes_back_is_told_what_it_missed_the_newest_of_each_key() {
+    void reconnect_with_last_event_id_delivers_the_latest_change_of_each_key() {
         server.publish("app", "kept", "v");
         server.publish("app", "gone", "v");
         String last;
@@ -127,10 +127,10 @@ class EventStreamTest {
         }
     }
 
-    /** The second value is more than is kept for a client that is still being told of the past. */
+    /** The second length exceeds the buffer of a client that is still catching up. */
     @ParameterizedTest
     @ValueSource(ints = {1, 700_000})
-    void what_commits_while_it_is_worked_out_what_was_missed_is_told_after_it(int length) throws IOException {
+    void changes_committed_during_catch_up_are_delivered_after_it(int length) throws IOException {
         String last;
         try (EventStreamReader events = open("")) {
             server.publish("app", "seen", "v");
@@ -151,21 +151,21 @@ class EventStreamTest {
         }
     }
 
-    /** Nothing is worked out elsewhere than on event loops until what this gives is closed. */
+    /** Blocks all worker threads until the result is closed. */
     private Closeable occupyWorkers() {
         CountDownLatch end = new CountDownLatch(1);
         Callable<Void> work = () -> {
             end.await();
             return null;
         };
-        for (int i = 0; i < 100; i++) { // more than there are workers, so whatever comes later waits behind these
+        for (int i = 0; i < 100; i++) { // more tasks than workers, so that later tasks are queued
             server.vertx().executeBlocking(work, false);
         }
         return end::countDown;
     }
 
     @Test
-    void ids_that_nobody_here_gave_lead_to_a_resync() {
+    void unknown_last_event_id_triggers_a_resync() {
         for (String id : List.of("9999999999999999", Long.toString(Long.MAX_VALUE), "x", "-7", "1 2")) {
             try (EventStreamReader events = open(id)) {
                 EventStreamReader.Event resync = events.next();
@@ -178,11 +178,11 @@ class EventStreamTest {
     }
 
     @Test
-    void ids_older_than_what_is_known_of_deletions_lead_to_a_resync() {
+    void last_event_id_older_than_the_retained_deletions_triggers_a_resync() {
         server.close();
-        ScriptedEngine forgetful = new ScriptedEngine(new HistoryLimits(10, 100_000, 2));
-        forgetful.serve();
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, forgetful);
+        ScriptedEngine shortHistory = new ScriptedEngine(new HistoryLimits(10, 100_000, 2));
+        shortHistory.serve();
+        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, shortHistory);
         server.byHttp1();
         server.namespace("app");
         String first;
@@ -199,9 +199,9 @@ class EventStreamTest {
         }
     }
 
-    /** A client that keeps only what the stream tells ends with the very keys that the server has. */
+    /** A client that applies only the stream's events ends up with exactly the server's keys. */
     @Test
-    void a_copy_kept_by_events_across_reconnects_is_true() {
+    void replica_built_from_events_across_reconnects_matches_the_server() {
         Map<String, String> copy = new HashMap<>();
         String last = "";
         for (int round = 0; round < 12; round++) {
@@ -213,7 +213,7 @@ class EventStreamTest {
                 while (true) {
                     EventStreamReader.Event event = events.next();
                     last = event.id().isEmpty() ? last : event.id();
-                    take(copy, event);
+                    applyEvent(copy, event);
                     if (("round " + round).equals(copy.get("mark"))) {
                         break;
                     }
@@ -226,20 +226,20 @@ class EventStreamTest {
         server.publish("app", "mark", "end");
         try (EventStreamReader events = open(last)) {
             while (!"end".equals(copy.get("mark"))) {
-                take(copy, events.next());
+                applyEvent(copy, events.next());
             }
         }
-        Map<String, String> truth = new TreeMap<>();
+        Map<String, String> expected = new TreeMap<>();
         json(server.get("/api/v1/namespaces/app/keys?limit=1000"))
                 .getJsonArray("keys")
                 .forEach(o -> {
                     String key = ((JsonObject) o).getString("key");
-                    truth.put(
+                    expected.put(
                             key,
                             json(server.get("/api/v1/namespaces/app/keys/" + key))
                                     .getString("value"));
                 });
-        assertThat(new TreeMap<>(copy)).isEqualTo(truth);
+        assertThat(new TreeMap<>(copy)).isEqualTo(expected);
     }
 
     private void change(int i) {
@@ -251,7 +251,7 @@ class EventStreamTest {
         }
     }
 
-    private static void take(Map<String, String> copy, EventStreamReader.Event event) {
+    private static void applyEvent(Map<String, String> copy, EventStreamReader.Event event) {
         String key = event.data().getString("key");
         if (event.type().equals("put")) {
             copy.put(key, event.data().getString("value"));
@@ -260,12 +260,12 @@ class EventStreamTest {
         }
     }
 
-    /** One who does not read holds no more memory than its connection, and is told the newest once it reads. */
+    /** A client that does not read uses no memory beyond its connection's buffer. */
     @Test
-    void a_slow_reader_is_told_the_newest_value_in_the_end() throws Exception {
+    void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", server.port())) {
-            String ask = "GET /api/v1/namespaces/app/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
-            socket.getOutputStream().write(bytes(ask));
+            String request = "GET /api/v1/namespaces/app/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            socket.getOutputStream().write(bytes(request));
             socket.getOutputStream().flush();
             InputStream in = socket.getInputStream();
             in.read(); // the stream is open
@@ -289,14 +289,15 @@ class EventStreamTest {
     }
 
     @Test
-    void a_stream_may_wait_for_its_namespace_and_hears_that_the_server_lives() {
+    void stream_can_open_before_its_namespace_exists_and_receives_heartbeats() {
         server.close();
-        HttpLimits beating = new HttpLimits(100, 2, 20, 600_000, 300_000, 1_000_000, 64 << 20);
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(beating), ScriptedEngine.serving());
+        HttpLimits fastHeartbeat = new HttpLimits(100, 2, 20, 600_000, 300_000, 1_000_000, 64 << 20);
+        server = new StandaloneHttpServer(
+                StandaloneHttpServer.USUAL.withLimits(fastHeartbeat), ScriptedEngine.serving());
         server.byHttp1();
         try (EventStreamReader events = EventStreamReader.open(server, "later", "")) {
-            String beat = events.nextBeat();
-            assertThat(beat).matches("\\d+");
+            String heartbeatId = events.nextBeat();
+            assertThat(heartbeatId).matches("\\d+");
             server.namespace("later");
             server.publish("later", "key", "v");
             assertThat(events.next().data().getString("key")).isEqualTo("key");
@@ -309,7 +310,7 @@ class EventStreamTest {
     }
 
     @Test
-    void posting_to_a_stream_is_not_possible() {
+    void post_or_invalid_namespace_on_the_events_endpoint_is_rejected() {
         assertThat(server.send(server.request("/api/v1/namespaces/app/events").POST(BodyPublishers.noBody()))
                         .statusCode())
                 .isEqualTo(405);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three servers whose clocks the test turns. */
+/** Token expiry on three servers whose clocks the test controls. */
 class ExpiryOnThreeServersTest {
     private static final String ADMIN = AuthenticatedServerTestBase.basic("ann", AuthenticatedServerTestBase.PASSWORD);
 
@@ -53,7 +53,7 @@ class ExpiryOnThreeServersTest {
     @Test
     @Tag("access-20")
     @Tag("access-22")
-    void what_a_token_has_begun_at_other_servers_ends_when_it_expires_and_not_when_clocks_jump() throws Exception {
+    void token_expiry_ends_locks_and_streams_on_other_servers_but_clock_jumps_do_not() throws Exception {
         HttpTestServer first = servers.get(0);
         String ann = AuthenticatedServerTestBase.user("admin").encode();
         Waiting.until(
@@ -61,19 +61,19 @@ class ExpiryOnThreeServersTest {
                 () -> first.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
                                 .statusCode()
                         == 200);
-        JsonObject wish = new JsonObject()
+        JsonObject requestBody = new JsonObject()
                 .put("name", "hourly")
                 .put("roles", new JsonArray(List.of("service")))
                 .put("expiresInMs", TimeUnit.HOURS.toMillis(1));
-        String token = json(first.post("/api/v1/access/tokens", wish, "Authorization", ADMIN))
+        String token = json(first.post("/api/v1/access/tokens", requestBody, "Authorization", ADMIN))
                 .getString("token");
         AtomicLong nanos = new AtomicLong();
         List<AtomicLong> clocks = new ArrayList<>();
-        List<Runnable> looks = new ArrayList<>();
+        List<Runnable> reapers = new ArrayList<>();
         for (HttpTestServer server : servers) {
             AtomicLong wallMs = new AtomicLong(System.currentTimeMillis());
             clocks.add(wallMs);
-            looks.add(AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get));
+            reapers.add(AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get));
         }
         HttpRequest open = servers.get(1)
                 .request("/api/v1/namespaces/orders/events")
@@ -90,12 +90,12 @@ class ExpiryOnThreeServersTest {
                         first.client().send(open, BodyHandlers.ofLines()).body()) {
             LockLease lease = client.lock("billing/3").acquire();
             clocks.forEach(wallMs -> wallMs.addAndGet(TimeUnit.DAYS.toMillis(1)));
-            looks.forEach(Runnable::run);
+            reapers.forEach(Runnable::run);
             assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 200);
             assertThat(lease.isValid()).isTrue();
             nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
             Waiting.until("whoever leads has looked", () -> {
-                looks.forEach(Runnable::run);
+                reapers.forEach(Runnable::run);
                 return lease.lost().toCompletableFuture().isDone();
             });
             assertThat(events.reduce("", String::concat)).as("to its end").contains("the access token has expired");

@@ -36,9 +36,9 @@ class ForcedReleaseTest {
         server.close();
     }
 
-    private static void lock(String name, int places) {
+    private static void lock(String name, int entries) {
         server.submit(new Request.Create("/locks/" + name, null, Acl.OPEN, CreateMode.PERSISTENT));
-        for (int i = 0; i < places; i++) {
+        for (int i = 0; i < entries; i++) {
             enter(name);
         }
     }
@@ -48,7 +48,7 @@ class ForcedReleaseTest {
                 new Request.Create("/locks/" + name + "/lock-", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
     }
 
-    private static JsonObject wish(String name, String entry, String reason) {
+    private static JsonObject releaseRequest(String name, String entry, String reason) {
         return new JsonObject()
                 .put("path", "/locks/" + name)
                 .put("entry", entry)
@@ -60,8 +60,8 @@ class ForcedReleaseTest {
         return Long.toString(server.tree().node("/locks/" + name + "/" + entry).czxid());
     }
 
-    private static HttpResponse<String> take(JsonObject wish) {
-        return server.post(ADDRESS, wish, "Latchkey-Author", "ann");
+    private static HttpResponse<String> forceRelease(JsonObject requestBody) {
+        return server.post(ADDRESS, requestBody, "Latchkey-Author", "ann");
     }
 
     private static List<String> queue(String name) {
@@ -70,32 +70,33 @@ class ForcedReleaseTest {
 
     @Test
     @Tag("trap-20")
-    void only_the_very_place_that_is_meant_goes() {
+    void force_release_removes_only_the_entry_with_the_given_name_and_token() {
         lock("a", 2);
-        JsonObject wish = wish("a", "lock-0000000000", "gone astray");
+        JsonObject requestBody = releaseRequest("a", "lock-0000000000", "gone astray");
         for (JsonObject wrong : List.of(
-                wish.copy().put("token", token("a", "lock-0000000001")),
-                wish.copy().put("entry", "lock-0000000009"),
-                wish.copy().put("path", "/locks/none"),
-                wish.copy().put("path", "/locks").put("entry", "a/lock-0000000000"))) {
-            assertThat(take(wrong).statusCode()).as(wrong.encode()).isEqualTo(404);
+                requestBody.copy().put("token", token("a", "lock-0000000001")),
+                requestBody.copy().put("entry", "lock-0000000009"),
+                requestBody.copy().put("path", "/locks/none"),
+                requestBody.copy().put("path", "/locks").put("entry", "a/lock-0000000000"))) {
+            assertThat(forceRelease(wrong).statusCode()).as(wrong.encode()).isEqualTo(404);
         }
         assertThat(queue("a")).hasSize(2);
-        assertThat(take(wish).statusCode()).isEqualTo(200);
+        assertThat(forceRelease(requestBody).statusCode()).isEqualTo(200);
         assertThat(queue("a")).containsExactly("lock-0000000001");
-        assertThat(take(wish).statusCode()).as("again").isEqualTo(404);
+        assertThat(forceRelease(requestBody).statusCode()).as("again").isEqualTo(404);
         assertThat(queue("a")).containsExactly("lock-0000000001");
     }
 
     @Test
     void removing_a_waiter_fails_once_it_holds_the_lock() {
         lock("waiters", 3);
-        JsonObject second = wish("waiters", "lock-0000000001", "stuck").put("waiterOnly", true);
-        JsonObject third = wish("waiters", "lock-0000000002", "stuck").put("waiterOnly", true);
-        assertThat(json(take(third)).getBoolean("held")).isFalse();
+        JsonObject second =
+                releaseRequest("waiters", "lock-0000000001", "stuck").put("waiterOnly", true);
+        JsonObject third = releaseRequest("waiters", "lock-0000000002", "stuck").put("waiterOnly", true);
+        assertThat(json(forceRelease(third)).getBoolean("held")).isFalse();
 
         server.submit(new Request.Delete("/locks/waiters/lock-0000000000", Request.ANY_VERSION));
-        assertThat(take(second).statusCode()).isEqualTo(409);
+        assertThat(forceRelease(second).statusCode()).isEqualTo(409);
         assertThat(queue("waiters")).containsExactly("lock-0000000001");
     }
 
@@ -106,8 +107,9 @@ class ForcedReleaseTest {
             server.submit(
                     new Request.Create("/locks/readers/__READ__", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         }
-        JsonObject last = wish("readers", "__READ__0000000002", "stuck").put("waiterOnly", true);
-        assertThat(take(last).statusCode()).isEqualTo(200);
+        JsonObject last =
+                releaseRequest("readers", "__READ__0000000002", "stuck").put("waiterOnly", true);
+        assertThat(forceRelease(last).statusCode()).isEqualTo(200);
         assertThat(queue("readers")).containsExactly("lock-0000000000", "__READ__0000000001");
     }
 
@@ -125,16 +127,21 @@ class ForcedReleaseTest {
     }
 
     @Test
-    void it_is_kept_who_did_it_and_why() {
+    void force_release_is_recorded_with_author_and_reason() {
         lock("b", 2);
-        HttpResponse<String> answer = server.post(
-                ADDRESS, wish("b", "lock-0000000000", " its host\nburns "), "Latchkey-Author", "%E6%9D%8E%E9%9B%B7");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(take(wish("b", "lock-0000000001", "second")).statusCode()).isEqualTo(200);
+        HttpResponse<String> response = server.post(
+                ADDRESS,
+                releaseRequest("b", "lock-0000000000", " its host\nburns "),
+                "Latchkey-Author",
+                "%E6%9D%8E%E9%9B%B7");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(forceRelease(releaseRequest("b", "lock-0000000001", "second"))
+                        .statusCode())
+                .isEqualTo(200);
         JsonArray records = json(server.get(ADDRESS + "?limit=2")).getJsonArray("forcedReleases");
         assertThat(records.getJsonObject(0).getString("reason")).isEqualTo("second");
         JsonObject record = records.getJsonObject(1);
-        assertThat(record).isEqualTo(json(answer));
+        assertThat(record).isEqualTo(json(response));
         assertThat(record.getString("author")).isEqualTo("李雷");
         assertThat(record.getString("reason")).isEqualTo("its host\nburns");
         assertThat(record.getString("name")).isEqualTo("b");
@@ -143,20 +150,20 @@ class ForcedReleaseTest {
         assertThat(record.getLong("timeMs")).isPositive();
     }
 
-    /** The line is logged when the transaction is committed, in between other requests. */
+    /** The message is logged when the transaction commits, between other requests. */
     @Test
-    void the_log_names_the_trace_of_the_request() {
+    void force_release_log_message_has_the_requests_trace_id() {
         lock("traced", 2);
         LogCapture log = new LogCapture(ForcedReleases.class);
         try (log) {
             server.post(
                     ADDRESS,
-                    wish("traced", "lock-0000000000", "x"),
+                    releaseRequest("traced", "lock-0000000000", "x"),
                     "Latchkey-Author",
                     "ann",
                     "traceparent",
                     "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01");
-            take(wish("traced", "lock-0000000001", "y"));
+            forceRelease(releaseRequest("traced", "lock-0000000001", "y"));
         }
         assertThat(log.events())
                 .extracting(ILoggingEvent::getMDCPropertyMap)
@@ -164,51 +171,54 @@ class ForcedReleaseTest {
     }
 
     @Test
-    void without_a_reason_nothing_happens() {
+    void force_release_requires_a_valid_reason_and_body() {
         lock("c", 1);
-        JsonObject wish = wish("c", "lock-0000000000", "x");
+        JsonObject requestBody = releaseRequest("c", "lock-0000000000", "x");
         for (JsonObject wrong : List.of(
-                wish.copy().put("reason", ""),
-                wish.copy().put("reason", "  "),
-                wish.copy().put("reason", "x".repeat(501)),
-                wish.copy().put("reason", 5),
-                wish.copy().putNull("reason"),
-                wish.copy().put("token", "many"),
-                wish.copy().put("reasons", "x"))) {
-            assertThat(take(wrong).statusCode()).as(wrong.encode()).isEqualTo(400);
+                requestBody.copy().put("reason", ""),
+                requestBody.copy().put("reason", "  "),
+                requestBody.copy().put("reason", "x".repeat(501)),
+                requestBody.copy().put("reason", 5),
+                requestBody.copy().putNull("reason"),
+                requestBody.copy().put("token", "many"),
+                requestBody.copy().put("reasons", "x"))) {
+            assertThat(forceRelease(wrong).statusCode()).as(wrong.encode()).isEqualTo(400);
         }
-        assertThat(server.post(ADDRESS, wish, "Origin", "http://elsewhere.example")
+        assertThat(server.post(ADDRESS, requestBody, "Origin", "http://elsewhere.example")
                         .statusCode())
                 .as("a page of others")
                 .isEqualTo(403);
         assertThat(queue("c")).hasSize(1);
-        assertThat(take(wish.put("reason", "x".repeat(500))).statusCode()).isEqualTo(200);
+        assertThat(forceRelease(requestBody.put("reason", "x".repeat(500))).statusCode())
+                .isEqualTo(200);
     }
 
     @Test
-    void nobody_does_it_without_a_name() {
+    void force_release_requires_an_author() {
         lock("e", 1);
-        JsonObject wish = wish("e", "lock-0000000000", "x");
-        for (HttpResponse<String> refused :
-                List.of(server.post(ADDRESS, wish), server.post(ADDRESS, wish, "Latchkey-Author", "%20%09"))) {
-            assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(json(refused).getString("detail")).contains("send your name", "in the Latchkey-Author header");
+        JsonObject requestBody = releaseRequest("e", "lock-0000000000", "x");
+        for (HttpResponse<String> rejected : List.of(
+                server.post(ADDRESS, requestBody), server.post(ADDRESS, requestBody, "Latchkey-Author", "%20%09"))) {
+            assertThat(rejected.statusCode()).isEqualTo(400);
+            assertThat(json(rejected).getString("detail")).contains("send your name", "in the Latchkey-Author header");
         }
         assertThat(queue("e")).hasSize(1);
-        assertThat(take(wish).statusCode()).isEqualTo(200);
+        assertThat(forceRelease(requestBody).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void the_last_thousand_are_kept() {
+    void last_thousand_force_release_records_are_retained() {
         lock("d", 2);
-        assertThat(take(wish("d", "lock-0000000000", "first")).statusCode()).isEqualTo(200);
+        assertThat(forceRelease(releaseRequest("d", "lock-0000000000", "first")).statusCode())
+                .isEqualTo(200);
         List<Request> records = new ArrayList<>();
         for (int i = 0; i < 1_100; i++) {
             records.add(new Request.Create(
                     RECORDS + "/", new byte[] {'{', '}'}, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         }
         server.submit(new Request.Multi(records));
-        assertThat(take(wish("d", "lock-0000000001", "last")).statusCode()).isEqualTo(200);
+        assertThat(forceRelease(releaseRequest("d", "lock-0000000001", "last")).statusCode())
+                .isEqualTo(200);
         assertThat(server.tree().node(RECORDS).childNames()).hasSize(1_000);
         JsonArray newest = json(server.get(ADDRESS + "?limit=1000")).getJsonArray("forcedReleases");
         assertThat(newest).hasSize(1_000);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Values that are not what their keys say, at each door. */
+/** Values that do not match their key's declared format, on every write path. */
 class FormatApiTest {
     private static final String API = "/api/v1/namespaces/";
     private static final String BROKEN = "a: 1\n b: 2";
@@ -54,7 +54,7 @@ class FormatApiTest {
                         new JsonArray().add(new JsonObject().put("key", key).put("value", value)));
     }
 
-    private static void malformed(HttpResponse<String> response, int line, int column) {
+    private static void assertMalformed(HttpResponse<String> response, int line, int column) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(422);
         assertThat(json(response).getString("type")).endsWith(":malformed");
         assertThat(json(response).getString("detail"))
@@ -65,7 +65,7 @@ class FormatApiTest {
     }
 
     @Test
-    void programs_that_know_nothing_of_formats_publish_what_they_did() {
+    void malformed_value_is_stored_with_a_warning_by_default() {
         HttpResponse<String> written = put("old/keys/app.yaml", BROKEN);
         assertThat(written.statusCode()).isEqualTo(201);
         assertThat(json(written).getJsonArray("warnings").getJsonObject(0).getString("message"))
@@ -76,9 +76,9 @@ class FormatApiTest {
     }
 
     @Test
-    void a_request_can_ask_for_a_refusal() {
-        malformed(put("asked/keys/app.yaml", BROKEN, "Latchkey-Check", "refuse"), 2, 3);
-        malformed(
+    void check_header_makes_a_malformed_value_fail_with_422() {
+        assertMalformed(put("asked/keys/app.yaml", BROKEN, "Latchkey-Check", "refuse"), 2, 3);
+        assertMalformed(
                 server.post(API + "asked/releases", release("a.json", "{\n\"a\":}"), "Latchkey-Check", "refuse"), 2, 5);
         assertThat(server.get(API + "asked/keys").statusCode()).isEqualTo(404);
         assertThat(put("asked/keys/a", "1", "Latchkey-Check", "perhaps").statusCode())
@@ -86,15 +86,15 @@ class FormatApiTest {
     }
 
     @Test
-    void a_namespace_can_refuse_and_what_is_meant_is_forced() {
+    void strict_namespace_rejects_new_malformed_values_unless_overridden() {
         put("strict/keys/old.json", "no JSON, since long");
         formats("strict", "{\"check\": \"refuse\", \"keys\": {\"raw/*\": {\"format\": \"any\"}}}");
-        malformed(put("strict/keys/app.yaml", BROKEN), 2, 3);
-        malformed(server.post(API + "strict/releases", release("app.yaml", BROKEN)), 2, 3);
+        assertMalformed(put("strict/keys/app.yaml", BROKEN), 2, 3);
+        assertMalformed(server.post(API + "strict/releases", release("app.yaml", BROKEN)), 2, 3);
         assertThat(put("strict/keys/raw/app.yaml", BROKEN).statusCode()).isEqualTo(201);
         assertThat(put("strict/keys/app.yaml", BROKEN, "Latchkey-Check", "warn").statusCode())
                 .isEqualTo(201);
-        // what is stored already keeps nobody from publishing it again beside others, nor from going back to it
+        // An already stored value does not block a release that republishes it, nor a rollback to it.
         JsonObject both = release("old.json", "no JSON, since long");
         both.getJsonArray("changes").add(new JsonObject().put("key", "b").put("value", "1"));
         assertThat(server.post(API + "strict/releases", both).statusCode()).isEqualTo(201);
@@ -105,9 +105,9 @@ class FormatApiTest {
     }
 
     @Test
-    void a_dry_run_tells_the_same_and_changes_nothing() {
+    void dry_run_reports_the_same_findings_and_changes_nothing() {
         JsonObject release = release("app.yaml", BROKEN).put("dryRun", true);
-        malformed(server.post(API + "dry/releases", release, "Latchkey-Check", "refuse"), 2, 3);
+        assertMalformed(server.post(API + "dry/releases", release, "Latchkey-Check", "refuse"), 2, 3);
         assertThat(json(server.post(API + "dry/releases", release)).getJsonArray("warnings"))
                 .hasSize(1);
         release.getJsonArray("changes").getJsonObject(0).put("ifVersion", 3);
@@ -116,34 +116,34 @@ class FormatApiTest {
     }
 
     @Test
-    void drafts_may_be_unfinished_until_they_are_published() {
+    void malformed_draft_can_be_saved_but_not_published() {
         put("drafted/keys/a", "1");
         formats("drafted", "{\"check\": \"refuse\"}");
         HttpResponse<String> saved = put("drafted/drafts/app.yaml", BROKEN);
         assertThat(saved.statusCode()).as(saved.body()).isEqualTo(201);
         assertThat(json(saved).getJsonArray("warnings")).hasSize(1);
-        malformed(server.post(API + "drafted/releases", new JsonObject().put("drafts", true)), 2, 3);
+        assertMalformed(server.post(API + "drafted/releases", new JsonObject().put("drafts", true)), 2, 3);
     }
 
     @Test
-    void some_applications_get_no_malformed_value_either() {
+    void gray_release_values_are_format_checked() {
         put("some/keys/app.yaml", "a: 1");
         JsonObject gray = release("app.yaml", BROKEN).put("percent", 10);
-        malformed(server.post(API + "some/gray", gray, "Latchkey-Check", "refuse"), 2, 3);
+        assertMalformed(server.post(API + "some/gray", gray, "Latchkey-Check", "refuse"), 2, 3);
         assertThat(json(server.post(API + "some/gray", gray)).getJsonArray("warnings"))
                 .hasSize(1);
     }
 
     @Test
-    void a_schema_says_more_than_a_format() {
+    void schema_violations_and_invalid_format_settings_are_rejected() {
         put("schemas/keys/a", "1");
         formats(
                 "schemas",
                 "{\"check\": \"refuse\", \"keys\": {\"teams/*\": {\"format\": \"yaml\", \"schema\":"
                         + " {\"properties\": {\"max\": {\"type\": \"integer\"}}}}}}");
-        HttpResponse<String> refused = put("schemas/keys/teams/a", "max: many");
-        assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(json(refused).getString("detail")).contains("'teams/a'", "schema", "at max", "integer");
+        HttpResponse<String> rejected = put("schemas/keys/teams/a", "max: many");
+        assertThat(rejected.statusCode()).isEqualTo(422);
+        assertThat(json(rejected).getString("detail")).contains("'teams/a'", "schema", "at max", "integer");
         assertThat(put("schemas/keys/teams/a", "max: 3").statusCode()).isEqualTo(201);
         for (String wrong : new String[] {
             "{\"keys\": {\"a\": {\"format\": \"ini\"}}}",
@@ -151,14 +151,14 @@ class FormatApiTest {
             "{\"keys\": {\"a\": {}}}",
             "{\"check\": \"never\"}"
         }) {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     server.put(API + "schemas/formats", wrong, "Content-Type", "application/json");
-            assertThat(answer.statusCode()).as(wrong).isEqualTo(400);
+            assertThat(response.statusCode()).as(wrong).isEqualTo(400);
         }
     }
 
     @Test
-    void where_everything_is_checked_other_protocols_can_not_pass_by() throws Exception {
+    void check_everywhere_also_validates_client_port_writes() throws Exception {
         put("everywhere/keys/app.yaml", "a: 1");
         put("everywhere/keys/plain", "1");
         String address = "127.0.0.1:" + server.clientPort();
@@ -168,14 +168,14 @@ class FormatApiTest {
             formats("everywhere", "{\"check\": \"refuse\"}");
             stock.setData("/config/everywhere/app.yaml", BROKEN.getBytes(), -1);
             formats("everywhere", "{\"check\": \"everywhere\"}");
-            assertThat(refusal(() -> stock.setData(
+            assertThat(errorCode(() -> stock.setData(
                             "/config/everywhere/app.yaml", BROKEN.concat(" ").getBytes(), -1)))
                     .isEqualTo(KeeperException.Code.BADARGUMENTS);
-            assertThat(refusal(() -> stock.multi(
+            assertThat(errorCode(() -> stock.multi(
                             List.of(Op.setData("/config/everywhere/plain", new byte[1], -1), created("b.json", "{]")))))
                     .isEqualTo(KeeperException.Code.BADARGUMENTS);
             stock.multi(List.of(created("b.json", "{}"), created("c.toml", "c = 1")));
-            // each has its turn, though the first is looked at longest
+            // Writes keep their order, although the first takes longest to validate.
             List<Stat> order = new CopyOnWriteArrayList<>();
             CountDownLatch answered = new CountDownLatch(3);
             for (String value : List.of("a: [" + "1, ".repeat(50_000) + "1]", "a: 2", "a: 3")) {
@@ -204,12 +204,12 @@ class FormatApiTest {
                 "/config/everywhere/" + key, value.getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    /** Something that ZooKeeper refuses. */
+    /** A ZooKeeper call that may fail. */
     private interface Attempt {
         void run() throws KeeperException, InterruptedException;
     }
 
-    private static KeeperException.Code refusal(Attempt attempt) throws InterruptedException {
+    private static KeeperException.Code errorCode(Attempt attempt) throws InterruptedException {
         try {
             attempt.run();
             return KeeperException.Code.OK;

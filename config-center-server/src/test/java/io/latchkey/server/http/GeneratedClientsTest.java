@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that others' generators have made of openapi.yaml, earlier in the build. */
+/** Clients that third-party generators have created from openapi.yaml earlier in the build. */
 @Tag("long")
 class GeneratedClientsTest {
     private static final Path CLIENTS = Path.of("target", "generated-clients");
 
-    /** What somebody writes who has generated a client. */
+    /** A program that uses the generated Java client. */
     private static final String PROGRAM = """
             import client.ApiClient;
             import client.ApiException;
@@ -92,20 +92,20 @@ class GeneratedClientsTest {
 
     private void compile(List<Path> sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter said = new StringWriter();
+        StringWriter output = new StringWriter();
         List<String> options =
                 List.of("-d", dir.toString(), "-cp", System.getProperty("java.class.path"), "-proc:none", "-nowarn");
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             Boolean compiled = compiler.getTask(
-                            said, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
+                            output, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call();
-            assertThat(compiled).as(said.toString()).isTrue();
+            assertThat(compiled).as(output.toString()).isTrue();
         }
     }
 
-    /** This generator leaves out what it does not understand. */
+    /** This generator silently omits what it does not support. */
     @Test
-    void a_python_client_has_each_operation_with_its_names() throws IOException {
+    void generated_python_client_has_every_operation_with_its_path_parameters() throws IOException {
         String source;
         try (Stream<Path> files = Files.walk(CLIENTS.resolve("python/swagger_client/api"))) {
             source = files.filter(Files::isRegularFile)
@@ -135,7 +135,7 @@ class GeneratedClientsTest {
         return List.of(definition.group(1).split(", "));
     }
 
-    /** Of what stands in braces. */
+    /** Returns the names of the path parameters. */
     private static List<String> names(String path) {
         return Pattern.compile("\\{(\\w+)}")
                 .matcher(path)

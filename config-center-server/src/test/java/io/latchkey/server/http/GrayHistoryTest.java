@@ -92,7 +92,7 @@ class GrayHistoryTest {
     }
 
     @Test
-    void each_step_is_on_one_page_of_the_history_and_in_the_activity_feed() {
+    void each_gray_event_appears_on_one_history_page_and_in_the_timeline() {
         server.publish("steps", "max", "1");
         startGray("steps", "a", "2");
         call("PUT", "namespaces/steps/gray/1", "{'instances': ['a', 'b']}");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A gray release gives some applications other values, until everybody has them or nobody. */
+/** A gray release gives some instances other values until it is promoted or aborted. */
 class GrayTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -50,13 +50,13 @@ class GrayTest {
         return "/api/v1/namespaces/" + namespace + "/gray" + more;
     }
 
-    private static JsonObject begin(String namespace, String body) {
-        HttpResponse<String> begun = server.post(path(namespace, ""), new JsonObject(body));
-        assertThat(begun.statusCode()).as(begun.body()).isEqualTo(201);
-        return HttpTestServer.json(begun);
+    private static JsonObject startGray(String namespace, String body) {
+        HttpResponse<String> started = server.post(path(namespace, ""), new JsonObject(body));
+        assertThat(started.statusCode()).as(started.body()).isEqualTo(201);
+        return HttpTestServer.json(started);
     }
 
-    /** By which gray releases each client gets something. */
+    /** Returns the gray releases that apply to each instance. */
     private static Map<String, JsonArray> grayOf(String namespace) {
         Map<String, JsonArray> gray = new TreeMap<>();
         HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/clients")).getJsonArray("clients").stream()
@@ -71,13 +71,13 @@ class GrayTest {
     }
 
     @Test
-    void some_get_it_first_then_all() throws Exception {
+    void gray_value_reaches_matching_instances_first_and_all_after_promotion() throws Exception {
         server.publish("first", "pool.max", "10");
         try (ConfigClient a = client("a-1", "a");
                 ConfigClient b = client("b-1", "b");
                 ConfigView inA = a.view("first").ready(LONG);
                 ConfigView inB = b.view("first").ready(LONG)) {
-            JsonObject gray = begin("first", """
+            JsonObject gray = startGray("first", """
                     {"labels": {"zone": "a"}, "comment": "try it",
                      "changes": [{"key": "pool.max", "value": "30"}, {"key": "new", "value": "x"}]}""");
             await(inA, "pool.max", "30");
@@ -100,9 +100,9 @@ class GrayTest {
             assertThat(inA.get("pool.max")).contains("30");
 
             String promote = path("first", "/" + gray.getInteger("number") + "/promote");
-            HttpResponse<String> refused = server.post(promote, new JsonObject());
-            assertThat(refused.statusCode()).as("11 came meanwhile").isEqualTo(409);
-            assertThat(refused.body()).contains("changed-since", "'pool.max' (now version 2)", "force the promotion");
+            HttpResponse<String> rejected = server.post(promote, new JsonObject());
+            assertThat(rejected.statusCode()).as("11 came meanwhile").isEqualTo(409);
+            assertThat(rejected.body()).contains("changed-since", "'pool.max' (now version 2)", "force the promotion");
             JsonObject change = HttpTestServer.json(server.get(path("first", "/" + gray.getInteger("number"))))
                     .getJsonArray("changes")
                     .getJsonObject(1);
@@ -124,11 +124,11 @@ class GrayTest {
         }
     }
 
-    /** What is said of the only client: by the delivery of the last change, and in the list of clients. */
+    /** Waits for the only client's state, both in the delivery report and in the client list. */
     private static void awaitState(String namespace, String state) throws Exception {
-        for (String where : List.of("/delivery", "/clients")) {
-            Waiting.until(where + " says " + state, () -> {
-                JsonObject report = HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + where));
+        for (String endpoint : List.of("/delivery", "/clients")) {
+            Waiting.until(endpoint + " says " + state, () -> {
+                JsonObject report = HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + endpoint));
                 JsonArray clients = report.getJsonArray("clients");
                 return clients.size() == 1
                         && clients.getJsonObject(0).getString("state").equals(state)
@@ -138,12 +138,12 @@ class GrayTest {
     }
 
     @Test
-    void who_has_another_value_does_not_have_the_published_one() throws Exception {
+    void instance_is_reported_as_gray_while_its_value_differs_from_the_published_one() throws Exception {
         server.publish("other", "x", "1");
         try (ConfigClient a = client("a-1", "a");
                 ConfigView view = a.view("other").ready(LONG)) {
             awaitState("other", "applied");
-            begin("other", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}]}");
+            startGray("other", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}]}");
             awaitState("other", "gray");
             server.publish("other", "x", "3");
             awaitState("other", "gray");
@@ -164,14 +164,14 @@ class GrayTest {
     }
 
     @Test
-    void of_two_gray_releases_the_one_that_counts_is_named() throws Exception {
+    void instance_counts_as_applied_only_for_the_higher_priority_gray_release() throws Exception {
         server.publish("both", "x", "1");
         try (ConfigClient a = client("a-1", "a");
                 ConfigView view = a.view("both").ready(LONG)) {
-            begin(
+            startGray(
                     "both",
                     "{\"priority\": 5, \"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}]}");
-            begin("both", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"3\"}]}");
+            startGray("both", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"3\"}]}");
             await(view, "x", "2");
             Waiting.until("the second is known not to count", () -> {
                 JsonArray both =
@@ -183,18 +183,18 @@ class GrayTest {
     }
 
     @Test
-    void who_comes_back_after_its_end_has_what_is_published() throws Exception {
+    void aborting_a_gray_release_restores_the_published_values() throws Exception {
         server.publish("back", "x", "1");
         server.publish("back", "gone", "1");
         try (ConfigClient a = client("a-1", "a");
                 ConfigView view = a.view("back").ready(LONG)) {
-            JsonObject gray = begin("back", """
+            JsonObject gray = startGray("back", """
                     {"labels": {"zone": "a"}, "changes": [{"key": "x", "value": "2"}, {"key": "gone", "delete": true}]}""");
             await(view, "x", "2");
             await(view, "gone", "nothing");
             try (ConfigClient late = client("a-2", "a");
-                    ConfigView ofLate = late.view("back").ready(LONG)) {
-                assertThat(ofLate.snapshot()).as("at the start too").hasToString("{x=2}");
+                    ConfigView lateView = late.view("back").ready(LONG)) {
+                assertThat(lateView.snapshot()).as("at the start too").hasToString("{x=2}");
             }
             assertThat(server.delete(path("back", "/" + gray.getInteger("number")))
                             .statusCode())
@@ -205,7 +205,7 @@ class GrayTest {
     }
 
     @Test
-    void a_greater_percentage_adds_some_and_takes_it_from_nobody() throws Exception {
+    void raising_the_percentage_adds_instances_and_removes_none() throws Exception {
         server.publish("part", "x", "1");
         List<ConfigClient> clients = new ArrayList<>();
         List<ConfigView> views = new ArrayList<>();
@@ -213,11 +213,11 @@ class GrayTest {
             clients.add(client("instance-" + i, "a"));
             views.add(clients.get(i).view("part").ready(LONG));
         }
-        String wish = "{\"percent\": 30, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}], \"dryRun\": true}";
-        int matching = HttpTestServer.json(server.post(path("part", ""), new JsonObject(wish)))
+        String requestBody = "{\"percent\": 30, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}], \"dryRun\": true}";
+        int matching = HttpTestServer.json(server.post(path("part", ""), new JsonObject(requestBody)))
                 .getInteger("matching");
         assertThat(matching).isBetween(1, 15);
-        int number = begin("part", wish.replace("true", "false")).getInteger("number");
+        int number = startGray("part", requestBody.replace("true", "false")).getInteger("number");
         Waiting.until("they have it", () -> count(views, "2") == matching);
         List<ConfigView> before = views.stream()
                 .filter(view -> view.get("x").orElse("").equals("2"))
@@ -237,15 +237,15 @@ class GrayTest {
     }
 
     @Test
-    void the_greater_priority_counts_and_bad_wishes_are_refused() throws Exception {
+    void higher_priority_gray_release_wins_and_invalid_requests_are_rejected() throws Exception {
         server.publish("two", "x", "1");
         try (ConfigClient a = client("a-1", "a");
                 ConfigView view = a.view("two").ready(LONG)) {
-            begin(
+            startGray(
                     "two",
                     "{\"labels\": {\"zone\": \"a\"}, \"priority\": 5, \"changes\": [{\"key\": \"x\", \"value\": \"5\"}]}");
             await(view, "x", "5");
-            begin(
+            startGray(
                     "two",
                     "{\"addresses\": [\"127.0.0.0/8\"], \"changes\": [{\"key\": \"x\", \"value\": \"0\"}, {\"key\": \"y\", \"value\": \"0\"}]}");
             await(view, "y", "0");

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The leader has history go when it is too old, by a clock that it trusts. */
+/** The leader prunes expired history, using a clock that filters out jumps. */
 class HistoryPrunerTest {
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
     private static HttpTestServer server;
 
-    /** How far the clocks of this test are ahead. */
+    /** The offsets of the test's clocks. */
     private long wallAheadMs;
 
     private long steadyAheadMs;
@@ -30,7 +30,7 @@ class HistoryPrunerTest {
         server.close();
     }
 
-    private Runnable cleaner() {
+    private Runnable pruner() {
         return server.onLoop((view, loop) -> new HistoryPruner(
                 view,
                 loop,
@@ -52,38 +52,38 @@ class HistoryPrunerTest {
                 .isEqualTo(200);
     }
 
-    private static int kept(String namespace, String what, String list) {
-        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + what))
+    private static int retained(String namespace, String path, String list) {
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + path))
                 .getJsonArray(list)
                 .size();
     }
 
     @Test
-    void days_pass_and_only_the_newest_is_left() {
+    void expired_history_is_pruned_down_to_the_newest_revision_and_release() {
         fill("aging");
-        Runnable cleaner = cleaner();
-        cleaner.run();
-        assertThat(kept("aging", "/history/a", "revisions")).isEqualTo(3);
+        Runnable pruner = pruner();
+        pruner.run();
+        assertThat(retained("aging", "/history/a", "revisions")).isEqualTo(3);
         wallAheadMs = 3 * DAY_MS;
         steadyAheadMs = 3 * DAY_MS;
-        cleaner.run();
-        assertThat(kept("aging", "/history/a", "revisions")).isEqualTo(1);
-        assertThat(kept("aging", "/releases", "releases")).isEqualTo(1);
+        pruner.run();
+        assertThat(retained("aging", "/history/a", "revisions")).isEqualTo(1);
+        assertThat(retained("aging", "/releases", "releases")).isEqualTo(1);
         assertThat(HttpTestServer.json(server.get("/api/v1/namespaces/aging/keys/a"))
                         .getString("value"))
                 .isEqualTo("v2");
     }
 
     @Test
-    void a_clock_that_has_jumped_deletes_nothing_for_a_day() {
+    void clock_jump_prunes_nothing_for_a_day() {
         fill("jump");
-        Runnable cleaner = cleaner();
+        Runnable pruner = pruner();
         wallAheadMs = 100 * DAY_MS;
-        cleaner.run();
-        assertThat(kept("jump", "/history/a", "revisions")).isEqualTo(3);
+        pruner.run();
+        assertThat(retained("jump", "/history/a", "revisions")).isEqualTo(3);
         wallAheadMs += DAY_MS + 1;
         steadyAheadMs += DAY_MS + 1;
-        cleaner.run();
-        assertThat(kept("jump", "/history/a", "revisions")).isEqualTo(1);
+        pruner.run();
+        assertThat(retained("jump", "/history/a", "revisions")).isEqualTo(1);
     }
 }

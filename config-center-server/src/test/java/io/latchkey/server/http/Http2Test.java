@@ -49,9 +49,9 @@ class Http2Test {
         server.close();
     }
 
-    /** Java's own client asks for it by an upgrade. */
+    /** The JDK's client negotiates HTTP/2 with an upgrade. */
     @Test
-    void one_connection_carries_all_event_streams_that_there_may_be() throws IOException {
+    void one_connection_carries_the_maximum_number_of_event_streams() throws IOException {
         assertThat(server.get("/livez").version()).isEqualTo(HttpClient.Version.HTTP_2);
         List<Socket> others = new ArrayList<>();
         List<EventStreamReader> streams = new ArrayList<>();
@@ -77,7 +77,7 @@ class Http2Test {
         }
     }
 
-    /** Takes one connection away from all others. */
+    /** Occupies one connection. */
     private Socket connected() throws IOException {
         Socket socket = new Socket("127.0.0.1", server.port());
         socket.getOutputStream().write(bytes("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n"));
@@ -85,7 +85,7 @@ class Http2Test {
         return socket;
     }
 
-    /** It may take the server a moment to hear that another stream has ended. */
+    /** Retries, because the server may detect the end of another stream a moment later. */
     private EventStreamReader openAgain() {
         while (true) {
             try {
@@ -97,7 +97,7 @@ class Http2Test {
     }
 
     @Test
-    void pages_of_others_are_kept_out_there_too() {
+    void cross_origin_write_over_http2_gets_403() {
         String key = "/api/v1/namespaces/app/keys/guarded";
         assertThat(server.put(key, "x", "Origin", "http://127.0.0.1:" + server.port())
                         .statusCode())
@@ -107,7 +107,7 @@ class Http2Test {
     }
 
     @Test
-    void there_are_no_more_requests_under_way_than_connections_may_be() {
+    void concurrent_requests_are_bounded_by_the_connection_limit() {
         server.close();
         server = serve(3);
         try (EventStreamReader one = EventStreamReader.open(server, "app", "");
@@ -119,19 +119,19 @@ class Http2Test {
             assertThat(more.body()).contains("the limit of 3 concurrent requests is reached");
         }
         int status = 503;
-        while (status == 503) { // until the server has heard that they have ended
+        while (status == 503) { // until the server detects that the streams have ended
             status = server.get("/api/v1/namespaces").statusCode();
         }
         assertThat(status).isEqualTo(200);
     }
 
-    /** Nor does it cost the server more than by HTTP/1.1; this client speaks HTTP/2 from the first byte on. */
+    /** A slow reader costs the server no more than over HTTP/1.1. This client uses HTTP/2 with prior knowledge. */
     @Test
-    void who_does_not_read_is_told_the_newest_values_in_the_end() throws Exception {
+    void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         Vertx vertx = Vertx.vertx();
         HttpClientOptions options =
                 new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
-        HttpClientAgent client = vertx.createHttpClient(options); // which closes itself when nobody refers to it
+        HttpClientAgent client = vertx.createHttpClient(options); // closes itself once it is unreferenced
         try {
             HttpClientResponse stream = client.request(HttpMethod.GET, server.port(), "127.0.0.1", EVENTS)
                     .compose(HttpClientRequest::send)

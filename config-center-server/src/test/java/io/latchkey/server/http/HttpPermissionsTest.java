@@ -20,12 +20,12 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Everybody sends every request of the API, and gets what {@code docs/run/security.md} says. */
+/** Checks every HTTP endpoint, for each kind of caller, against {@code docs/run/security.md}. */
 @Tag("access-28")
 class HttpPermissionsTest extends AuthenticatedServerTestBase {
     private static final String API = "/api/v1";
     private static final String ADMIN_ROLE = "admin";
-    /** What the other team may not hear of. */
+    /** Data that the other team must not see. */
     private static final List<String> OURS = List.of("pool.max", "orders/17", "secret-url");
 
     private static final Map<String, String> QUERIES = Map.of(
@@ -52,39 +52,40 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
             "POST /tree/copy",
             new JsonObject().put("from", "/app/x").put("to", "/app/y"));
 
-    /** @param rules by which he may do what he may do */
-    private record Person(String name, String authorization, List<String> rules) {}
+    /** @param rules the permission rules of the caller's role */
+    private record TestCaller(String name, String authorization, List<String> rules) {}
 
-    /** What came back: the body of an answer that never ends is left out. */
-    private record Answer(int status, String body) {}
+    /** A response. The body of an event stream is omitted. */
+    private record Response(int status, String body) {}
 
     @Test
-    void each_request_takes_what_the_manual_says() throws Exception {
-        server.clientPort(); // some figures are those of its clients
+    void each_endpoint_requires_the_documented_permission() throws Exception {
+        server.clientPort(); // some metrics come from the client port
         TreeSet<String> described = new TreeSet<>();
-        List<Person> strangers = List.of(
-                new Person("nobody", "", List.of()), new Person("who was revoked", "Bearer " + revoked(), List.of()));
-        Person viewer = person("viewer", "read config:", "read lock:", "read path:/", "read server");
-        Person other = person("other", "read billing/", "write billing/", "administer billing/", "lock billing/");
+        List<TestCaller> unauthenticated = List.of(
+                new TestCaller("nobody", "", List.of()),
+                new TestCaller("who was revoked", "Bearer " + revoked(), List.of()));
+        TestCaller viewer = caller("viewer", "read config:", "read lock:", "read path:/", "read server");
+        TestCaller other = caller("other", "read billing/", "write billing/", "administer billing/", "lock billing/");
         for (PermissionTable.Line line : PermissionTable.read()) {
-            Person right = line.rule().equals(ADMIN_ROLE)
-                    ? new Person("an administrator", admin, List.of(ADMIN_ROLE))
-                    : person("right", line.rule().isEmpty() ? "read path:/none" : line.rule());
+            TestCaller permitted = line.rule().equals(ADMIN_ROLE)
+                    ? new TestCaller("an administrator", admin, List.of(ADMIN_ROLE))
+                    : caller("right", line.rule().isEmpty() ? "read path:/none" : line.rule());
             boolean forViewers = line.rule().isEmpty() || viewer.rules().contains(reading(line.rule()));
             for (String request : line.byHttp()) {
                 described.add(request);
-                for (Person stranger : strangers) {
-                    assertThat(send(request, stranger).status() == 401)
-                            .as("%s by %s", request, stranger.name())
+                for (TestCaller anonymous : unauthenticated) {
+                    assertThat(send(request, anonymous).status() == 401)
+                            .as("%s by %s", request, anonymous.name())
                             .isEqualTo(line.signedIn());
                 }
-                assertThat(send(request, right).status())
+                assertThat(send(request, permitted).status())
                         .as("%s by who may %s", request, line.rule())
                         .isNotIn(401, 403, 500);
                 assertThat(send(request, viewer).status() != 403)
                         .as("%s by a viewer", request)
                         .isEqualTo(forViewers);
-                Answer others = send(request, other);
+                Response others = send(request, other);
                 if (line.signedIn() && others.status() == 200) {
                     assertThat(others.body()).as("%s by another team", request).doesNotContain(OURS);
                 }
@@ -96,34 +97,39 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
         assertThat(described).isEqualTo(served);
     }
 
-    /** The rule of a viewer that covers this one. */
+    /** Returns the viewer's rule that covers this rule. */
     private static String reading(String rule) {
         return rule.startsWith("read orders/") ? "read config:" : rule;
     }
 
     private String revoked() {
-        JsonObject made = json(post(API + "/access/tokens", wish("gone", "viewer"), admin));
-        assertThat(call(HttpMethod.DELETE, API + "/access/tokens/" + made.getString("id"), "", "Authorization", admin)
+        JsonObject created = json(post(API + "/access/tokens", tokenRequest("gone", "viewer"), admin));
+        assertThat(call(
+                                HttpMethod.DELETE,
+                                API + "/access/tokens/" + created.getString("id"),
+                                "",
+                                "Authorization",
+                                admin)
                         .statusCode())
                 .isEqualTo(204);
-        return made.getString("token");
+        return created.getString("token");
     }
 
-    private static JsonObject wish(String name, String role) {
+    private static JsonObject tokenRequest(String name, String role) {
         return new JsonObject().put("name", name).put("roles", new JsonArray(List.of(role)));
     }
 
-    private Person person(String name, String... rules) {
+    private TestCaller caller(String name, String... rules) {
         JsonObject role = new JsonObject().put("rules", new JsonArray(List.of(rules)));
         assertThat(put(API + "/access/roles/of-" + name, role, admin).statusCode())
                 .as("%s", (Object) rules)
                 .isEqualTo(200);
-        String token = json(post(API + "/access/tokens", wish(name, "of-" + name), admin))
+        String token = json(post(API + "/access/tokens", tokenRequest(name, "of-" + name), admin))
                 .getString("token");
-        return new Person(name, "Bearer " + token, List.of(rules));
+        return new TestCaller(name, "Bearer " + token, List.of(rules));
     }
 
-    private Answer send(String request, Person who) throws IOException, InterruptedException {
+    private Response send(String request, TestCaller caller) throws IOException, InterruptedException {
         String method = request.substring(0, request.indexOf(' '));
         String template = request.substring(request.indexOf(' ') + 1);
         String path = template.replace("{namespace}", "orders")
@@ -141,14 +147,14 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
                         method,
                         BodyPublishers.ofString(
                                 BODIES.getOrDefault(request, new JsonObject()).encode()));
-        if (!who.authorization().isEmpty()) {
-            builder.header("Authorization", who.authorization());
+        if (!caller.authorization().isEmpty()) {
+            builder.header("Authorization", caller.authorization());
         }
         HttpResponse<InputStream> response = server.client().send(builder.build(), BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
-            boolean endless = template.endsWith("/events") && response.statusCode() == 200;
-            return new Answer(
-                    response.statusCode(), endless ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            boolean stream = template.endsWith("/events") && response.statusCode() == 200;
+            return new Response(
+                    response.statusCode(), stream ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -25,7 +25,7 @@ class HttpReadTrackerTest {
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
     private final ScriptedEngine engine = new ScriptedEngine();
-    private final AtomicLong shown = new AtomicLong();
+    private final AtomicLong exposedZxid = new AtomicLong();
     private LocalTreeView view;
     private HttpReadTracker reads;
 
@@ -34,7 +34,7 @@ class HttpReadTrackerTest {
         engine.serve();
         view = LocalTreeView.attach(loop, engine);
         view.started().toCompletionStage().toCompletableFuture().join();
-        reads = onLoop(() -> new HttpReadTracker(view, shown));
+        reads = onLoop(() -> new HttpReadTracker(view, exposedZxid));
     }
 
     @AfterEach
@@ -59,9 +59,9 @@ class HttpReadTrackerTest {
     }
 
     @Test
-    void a_loop_that_is_behind_what_was_shown_waits_and_then_answers() {
+    void read_on_a_lagging_event_loop_waits_for_the_highest_exposed_zxid() {
         long next = engine.status().committedZxid() + 1;
-        shown.set(next);
+        exposedZxid.set(next);
         Future<DataTree> tree = onLoop(reads::tree);
         assertThat(tree.isComplete()).isFalse();
         commit();
@@ -70,19 +70,19 @@ class HttpReadTrackerTest {
     }
 
     @Test
-    void what_is_shown_never_goes_down() {
+    void exposed_zxid_never_decreases() {
         reads.beforeExpose(7);
         reads.beforeExpose(5);
-        assertThat(shown).hasValue(7);
+        assertThat(exposedZxid).hasValue(7);
     }
 
     @Test
-    void who_waits_is_told_when_the_leader_is_lost() {
-        shown.set(engine.status().committedZxid() + 1);
+    void waiting_read_fails_when_the_leader_is_lost() {
+        exposedZxid.set(engine.status().committedZxid() + 1);
         Future<DataTree> tree = onLoop(reads::tree);
         engine.lose();
-        CompletableFuture<DataTree> answer = tree.toCompletionStage().toCompletableFuture();
-        assertThatThrownBy(answer::join)
+        CompletableFuture<DataTree> result = tree.toCompletionStage().toCompletableFuture();
+        assertThatThrownBy(result::join)
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(ProblemException.class);
     }

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** Speaks HTTP to a server of this process, and sees its tree. */
+/** An HTTP client for an in-process server, with direct access to the server's tree. */
 abstract class HttpTestClient implements AutoCloseable {
     static final HttpResponse.BodyHandler<String> TEXT = BodyHandlers.ofString();
     static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -47,7 +47,7 @@ abstract class HttpTestClient implements AutoCloseable {
     @Override
     public abstract void close();
 
-    /** Where Java's client would ask for HTTP/2 by itself. */
+    /** Switches to HTTP/1.1. By default, the JDK's client upgrades to HTTP/2. */
     void byHttp1() {
         client = CheckedHttpClient.create(options -> options.version(HttpClient.Version.HTTP_1_1));
     }
@@ -68,9 +68,9 @@ abstract class HttpTestClient implements AutoCloseable {
         return send(client, request);
     }
 
-    HttpResponse<String> send(HttpClient by, HttpRequest.Builder request) {
+    HttpResponse<String> send(HttpClient sender, HttpRequest.Builder request) {
         try {
-            return by.send(request.build(), TEXT);
+            return sender.send(request.build(), TEXT);
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("no answer", e);
         }
@@ -80,7 +80,7 @@ abstract class HttpTestClient implements AutoCloseable {
         return send(request(path).GET());
     }
 
-    /** @param headers names and values in turn */
+    /** @param headers alternating names and values */
     HttpResponse<String> put(String path, String body, String... headers) {
         HttpRequest.Builder request = request(path).PUT(BodyPublishers.ofString(body));
         return send(headers.length == 0 ? request : request.headers(headers));
@@ -101,7 +101,7 @@ abstract class HttpTestClient implements AutoCloseable {
         return new JsonObject(response.body());
     }
 
-    /** Publishes and gives the new version. */
+    /** Publishes a value and returns the new version. */
     int publish(String namespace, String key, String value) {
         HttpResponse<String> response = put("/api/v1/namespaces/" + namespace + "/keys/" + key, value);
         assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
@@ -112,10 +112,10 @@ abstract class HttpTestClient implements AutoCloseable {
         assertThat(put("/api/v1/namespaces/" + name, "").statusCode()).isIn(200, 201);
     }
 
-    /** As a plain client of the tree does it: without a note, and not through the API. */
+    /** Submits directly to the engine, like a ZooKeeper client: without a note and bypassing the API. */
     Result submit(Submission submission) {
         CompletableFuture<Committed> committed = new CompletableFuture<>();
-        Subscriber ear = new Subscriber() {
+        Subscriber listener = new Subscriber() {
             @Override
             public void onBatch(Batch batch) {
                 for (Committed one : batch.committed()) {
@@ -126,13 +126,13 @@ abstract class HttpTestClient implements AutoCloseable {
                 }
             }
         };
-        engine().subscribe(ear);
-        assertThat(engine().submit(submission, new ReplyTo(ear, "test"))).isTrue();
+        engine().subscribe(listener);
+        assertThat(engine().submit(submission, new ReplyTo(listener, "test"))).isTrue();
         Result result = committed
                 .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .result();
-        engine().unsubscribe(ear);
+        engine().unsubscribe(listener);
         return result;
     }
 
@@ -142,23 +142,23 @@ abstract class HttpTestClient implements AutoCloseable {
 
     DataTree tree() {
         CompletableFuture<DataTree> tree = new CompletableFuture<>();
-        Subscriber ear = batch -> tree.complete(batch.tree());
-        engine().subscribe(ear);
+        Subscriber listener = batch -> tree.complete(batch.tree());
+        engine().subscribe(listener);
         DataTree now = tree.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-        engine().unsubscribe(ear);
+        engine().unsubscribe(listener);
         return now;
     }
 
     /**
-     * What a server does now and then, done each time that the result is run.
+     * Returns a task that runs one of the server's periodic jobs once.
      *
-     * @param part makes it, for an event loop and its view
+     * @param factory creates the job for an event loop and its view
      */
-    Runnable onLoop(BiFunction<LocalTreeView, Context, Supplier<Future<?>>> part) {
+    Runnable onLoop(BiFunction<LocalTreeView, Context, Supplier<Future<?>>> factory) {
         Context loop = vertx().getOrCreateContext();
         LocalTreeView view = LocalTreeView.attach(loop, engine());
         join(view.started());
-        Supplier<Future<?>> step = part.apply(view, loop);
+        Supplier<Future<?>> step = factory.apply(view, loop);
         return () -> run(loop, step);
     }
 

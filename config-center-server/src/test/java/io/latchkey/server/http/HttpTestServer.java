@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** A whole server of one, without a disk; and a client for its HTTP API. */
+/** A complete single server with in-memory storage, and a client for its HTTP API. */
 final class HttpTestServer extends HttpTestClient {
     private final EmbeddedNodes nodes;
     private final int id;
@@ -18,7 +18,7 @@ final class HttpTestServer extends HttpTestClient {
         this(Map.of());
     }
 
-    /** @param more settings beside ports */
+    /** @param more settings in addition to the ports */
     HttpTestServer(Map<Setting<?>, String> more) {
         this(EmbeddedNodes.alone(), 1);
         Map<Setting<?>, String> settings = new HashMap<>(Map.of(Settings.ENGINE_EVENT_LOOPS, "2"));
@@ -30,7 +30,7 @@ final class HttpTestServer extends HttpTestClient {
         }
     }
 
-    /** One of several, which stop together. */
+    /** Wraps one server of a cluster. Closing it stops all of them. */
     HttpTestServer(EmbeddedNodes nodes, int id) {
         this.nodes = nodes;
         this.id = id;

@@ -29,24 +29,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** HTTP API and metrics by TLS. */
+/** The HTTP API and the metrics over TLS. */
 class HttpsTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN =
             "Basic " + Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 
-    /** So that somebody should replace the server's certificate soon. */
+    /** Short enough to raise the certificate expiry alert. */
     private static final int DAYS = 29;
 
     @TempDir
     private Path dir;
 
-    /** What browsers need for more than six streams: HTTP/2, which they speak by TLS alone. */
+    /** Browsers need HTTP/2 for more than six streams, and use it only over TLS. */
     @Test
     @Tag("access-38")
-    void http_speaks_its_second_version_by_tls() throws Exception {
+    void https_supports_http2_expiry_alerts_client_certificates_and_secure_cookies() throws Exception {
         TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost", DAYS);
-        TestCertificate robots = TestCertificate.make(dir, "robot", "dns:robot"); // a client, its own authority
+        TestCertificate robots = TestCertificate.make(dir, "robot", "dns:robot"); // a self-signed client
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
         settings.put(Settings.HTTP_TLS_AUTHORITY.file(), robots.certificate().toString());
         settings.put(Settings.HTTP_STRICT_SECONDS, "0");
@@ -61,28 +61,29 @@ class HttpsTest {
             assertThat(stream.statusCode()).isEqualTo(200);
             assertThat(stream.headers().firstValue("Strict-Transport-Security")).hasValue("max-age=0");
             stream.body().close();
-            Instant ends = ServerTls.load(new ServerTls.Config(certificate.inPem(), null, ClientAuth.NONE))
+            Instant expires = ServerTls.load(new ServerTls.Config(certificate.inPem(), null, ClientAuth.NONE))
                     .expires();
-            assertThat(ends)
+            assertThat(expires)
                     .isBetween(
                             Instant.now().plus(DAYS - 1, ChronoUnit.DAYS),
                             Instant.now().plus(DAYS, ChronoUnit.DAYS));
-            assertThat(answer(client, secure, "/readyz?verbose"))
-                    .contains("the certificate in " + certificate.certificate() + " expires at " + ends
+            assertThat(getBody(client, secure, "/readyz?verbose"))
+                    .contains("the certificate in " + certificate.certificate() + " expires at " + expires
                             + "; replace the file");
-            assertThat(answer(client, secure, "/metrics"))
-                    .containsPattern("latchkey_http_certificate_expiry_seconds " + ends.getEpochSecond() + "(\\.0)?\n")
-                    .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + ends.getEpochSecond() + "\n");
+            assertThat(getBody(client, secure, "/metrics"))
+                    .containsPattern(
+                            "latchkey_http_certificate_expiry_seconds " + expires.getEpochSecond() + "(\\.0)?\n")
+                    .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + expires.getEpochSecond() + "\n");
             String users = "https://127.0.0.1:" + secure.port() + "/api/v1/access/";
             JsonObject robot = new JsonObject().put("roles", new JsonArray(List.of("admin")));
             String administrator = robot.copy().put("password", PASSWORD).encode();
             for (String user : List.of("ann", "robot")) {
-                HttpRequest make = HttpRequest.newBuilder(URI.create(users + "users/" + user))
+                HttpRequest create = HttpRequest.newBuilder(URI.create(users + "users/" + user))
                         .header("Content-Type", "application/json")
                         .header("Authorization", ADMIN)
                         .PUT(BodyPublishers.ofString(user.equals("ann") ? administrator : robot.encode()))
                         .build();
-                assertThat(client.send(make, BodyHandlers.ofString()).statusCode())
+                assertThat(client.send(create, BodyHandlers.ofString()).statusCode())
                         .isEqualTo(200);
             }
             HttpRequest me = HttpRequest.newBuilder(URI.create(users + "me")).build();
@@ -104,13 +105,13 @@ class HttpsTest {
                     .build();
             assertThat(client.send(signIn, BodyHandlers.ofString()).headers().firstValue("Set-Cookie"))
                     .hasValueSatisfying(cookie -> assertThat(cookie).contains("; Secure;"));
-            HttpClient stranger = CheckedHttpClient.create(
+            HttpClient anonymous = CheckedHttpClient.create(
                     options -> options.sslContext(SslContextFactory.trusting(certificate.certificate())));
-            assertThat(stranger.send(me, BodyHandlers.ofString()).body()).contains("\"NOBODY\"");
+            assertThat(anonymous.send(me, BodyHandlers.ofString()).body()).contains("\"NOBODY\"");
         }
     }
 
-    private static String answer(HttpClient client, HttpTestServer secure, String path) throws Exception {
+    private static String getBody(HttpClient client, HttpTestServer secure, String path) throws Exception {
         URI at = URI.create("https://127.0.0.1:" + secure.port() + path);
         return client.send(HttpRequest.newBuilder(at).build(), BodyHandlers.ofString())
                 .body();

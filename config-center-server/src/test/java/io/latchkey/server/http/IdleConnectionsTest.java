@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that connect to the HTTP port and say nothing, neither a request nor the first word of TLS. */
+/** Clients that connect to the HTTP port and send neither a request nor a TLS handshake. */
 class IdleConnectionsTest {
     private static final int CONNECTIONS_MAX = 3;
 
@@ -29,12 +29,12 @@ class IdleConnectionsTest {
     Path dir;
 
     private final LogCapture log = new LogCapture(ConnectionGate.class);
-    private final List<Socket> silent = new ArrayList<>();
+    private final List<Socket> idle = new ArrayList<>();
 
     @AfterEach
     void close() throws IOException {
         log.close();
-        for (Socket socket : silent) {
+        for (Socket socket : idle) {
             socket.close();
         }
     }
@@ -53,11 +53,11 @@ class IdleConnectionsTest {
     private Socket connect(StandaloneHttpServer server) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
         socket.setSoTimeout((int) Waiting.BOUND.toMillis());
-        silent.add(socket);
+        idle.add(socket);
         return socket;
     }
 
-    /** The end of the stream, or a reset: the server has closed it. */
+    /** Returns whether the server has closed or reset the connection. */
     private static boolean isClosedByServer(Socket socket) {
         try {
             return socket.getInputStream().read() < 0;
@@ -108,7 +108,7 @@ class IdleConnectionsTest {
     }
 
     @Test
-    void the_server_closes_them_after_a_time() throws Exception {
+    void idle_connections_are_closed_after_the_idle_timeout() throws Exception {
         for (ServerTls tls : new ServerTls[] {null, tls()}) {
             try (StandaloneHttpServer server = serve(20, tls)) {
                 for (int i = 0; i < 2 * CONNECTIONS_MAX; i++) {

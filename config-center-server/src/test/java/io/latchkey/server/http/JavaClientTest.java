@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the Java client says of configuration keys is what the HTTP API says of them. */
+/** The Java client and the HTTP API agree on configuration keys. */
 class JavaClientTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -62,7 +62,7 @@ class JavaClientTest {
     }
 
     @Test
-    void versions_are_those_of_http_and_go_on_after_a_deletion() throws Exception {
+    void versions_match_the_http_api_and_continue_after_a_deletion() throws Exception {
         assertThat(get(client.publish("shop/url", "first"))).isEqualTo(1);
         assertThat(get(client.publish("shop/url", "second", 1))).isEqualTo(2);
         assertThat(overHttp("shop", "url").getInteger("version")).isEqualTo(2);
@@ -83,7 +83,7 @@ class JavaClientTest {
     }
 
     @Test
-    void a_view_knows_the_version_of_each_change() throws Exception {
+    void view_reports_the_version_of_each_change() throws Exception {
         try (ConfigView view = client.view("seen").ready(LONG)) {
             BlockingQueue<ConfigChange> changes = new LinkedBlockingQueue<>();
             view.onChange(changes::add);
@@ -98,7 +98,7 @@ class JavaClientTest {
     }
 
     @Test
-    void a_release_changes_all_of_its_keys_or_none() throws Exception {
+    void release_changes_its_keys_atomically() throws Exception {
         long first = get(client.release()
                 .put("rel/db/url", "a")
                 .put("rel/db", "a folder with a value")
@@ -148,7 +148,7 @@ class JavaClientTest {
     }
 
     @Test
-    void a_deletion_on_condition_of_an_old_version_deletes_nothing() throws Exception {
+    void conditional_delete_with_a_stale_version_deletes_nothing() throws Exception {
         get(client.publish("kept/key", "1"));
         get(client.publish("kept/key", "2"));
         assertThatThrownBy(() -> get(client.remove("kept/key", PublishOptions.ifVersion(1))))
@@ -166,7 +166,7 @@ class JavaClientTest {
     }
 
     @Test
-    void text_is_read_with_a_byte_order_mark_and_what_is_no_text_is_not_garbled() throws Exception {
+    void text_with_a_byte_order_mark_is_decoded_and_invalid_utf8_throws() throws Exception {
         byte[] latin1 = "owner=Müller".getBytes(StandardCharsets.ISO_8859_1);
         publishBytes("latin1", latin1);
         publishBytes("gbk", "店主=李雷".getBytes(Charset.forName("GBK")));
@@ -195,18 +195,18 @@ class JavaClientTest {
             assertThat(Optional.ofNullable(view.get("none", Integer.class, null)))
                     .isEmpty();
             var value = view.<Integer>value("none", Integer.class, null);
-            BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-            value.onChange((before, after) -> heard.add(before + " -> " + after));
+            BlockingQueue<String> changes = new LinkedBlockingQueue<>();
+            value.onChange((before, after) -> changes.add(before + " -> " + after));
             assertThat(value.get()).isNull();
             get(client.publish("nothing/none", "3"));
-            assertThat(heard.poll(LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo("null -> 3");
+            assertThat(changes.poll(LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo("null -> 3");
         }
     }
 
-    /** Both write it for themselves. */
+    /** The server and the client each implement this encoding. */
     @ParameterizedTest
     @ValueSource(strings = {"plain", "a/b/c", "with:colon", "tilde~", "~#", "a:b/c~d", "李/雷"})
-    void server_and_client_agree_on_where_versions_are_counted(String key) {
+    void server_and_client_agree_on_the_history_path_of_a_key(String key) {
         assertThat(KeyHistoryNode.of("/config/ns/" + key)).isEqualTo(new ConfigKey("ns", key).historyPath());
         String longKey = (key + "/").repeat(800) + "x";
         assertThat(KeyHistoryNode.of("/config/ns/" + longKey)).isEqualTo(new ConfigKey("ns", longKey).historyPath());

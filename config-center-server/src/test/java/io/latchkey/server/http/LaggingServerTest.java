@@ -14,19 +14,20 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A server that has not heard yet what the others have decided. */
+/** A server that has not yet received what the other servers have committed. */
 class LaggingServerTest {
     private static final String USERS = "/api/v1/access/users";
 
     @Test
-    void who_was_shut_out_elsewhere_administers_nothing_here() {
+    void token_revoked_on_another_server_cannot_administer_on_a_lagging_one() {
         ScriptedEngine engine = new ScriptedEngine();
         engine.serve();
         try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine)) {
             String root = AuthenticatedServerTestBase.basic("root", AuthenticatedServerTestBase.PASSWORD);
-            assertThat(makeRoot(server).statusCode()).isEqualTo(200);
-            JsonObject wish = new JsonObject().put("name", "robot").put("roles", new JsonArray(List.of("admin")));
-            JsonObject token = json(server.post("/api/v1/access/tokens", wish, "Authorization", root));
+            assertThat(createRoot(server).statusCode()).isEqualTo(200);
+            JsonObject requestBody =
+                    new JsonObject().put("name", "robot").put("roles", new JsonArray(List.of("admin")));
+            JsonObject token = json(server.post("/api/v1/access/tokens", requestBody, "Authorization", root));
             String robot = "Bearer " + token.getString("token");
             assertThat(status(server, USERS, robot)).isEqualTo(200);
 
@@ -41,26 +42,26 @@ class LaggingServerTest {
         }
     }
 
-    /** An earlier server would show the hashes of passwords, and take changes from everybody. */
+    /** A server of an earlier release would expose password hashes and accept writes from any client. */
     @Test
-    void no_user_is_made_before_all_servers_have_said_that_they_know_users() {
+    void user_creation_is_rejected_until_every_server_supports_users() {
         ClusterMembers both = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
-        ClusterCapacity room = new ClusterCapacity(MemoryBudget.ofProcess());
+        ClusterCapacity capacity = new ClusterCapacity(MemoryBudget.ofProcess());
         try (StandaloneHttpServer server =
-                new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving(), both, room)) {
+                new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving(), both, capacity)) {
             JsonObject older = new JsonObject().put("role", "FOLLOWING").put("serving", true);
             for (int i = 0; i < 2; i++) {
-                HttpResponse<String> early = makeRoot(server);
+                HttpResponse<String> early = createRoot(server);
                 assertThat(early.statusCode()).isEqualTo(409);
                 assertThat(json(early).getString("detail")).contains("start or upgrade server 2");
-                server.hears(2, older); // at first nothing was heard of it
+                server.hears(2, older); // the first attempt had no status from server 2
             }
             server.hears(2, older.copy().put("users", true));
-            assertThat(makeRoot(server).statusCode()).isEqualTo(200);
+            assertThat(createRoot(server).statusCode()).isEqualTo(200);
         }
     }
 
-    private static HttpResponse<String> makeRoot(StandaloneHttpServer server) {
+    private static HttpResponse<String> createRoot(StandaloneHttpServer server) {
         return server.put(
                 USERS + "/root",
                 AuthenticatedServerTestBase.user("admin").encode(),
@@ -68,7 +69,8 @@ class LaggingServerTest {
                 "application/json");
     }
 
-    private static int status(StandaloneHttpServer server, String path, String who) {
-        return server.send(server.request(path).header("Authorization", who)).statusCode();
+    private static int status(StandaloneHttpServer server, String path, String authorization) {
+        return server.send(server.request(path).header("Authorization", authorization))
+                .statusCode();
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told while the server has no leader, or can't answer. */
+/** HTTP responses while the server has no leader or cannot respond in time. */
 class LeaderlessTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/key";
 
@@ -27,10 +27,10 @@ class LeaderlessTest {
 
     @BeforeEach
     void start() {
-        server = answeringWithin(300_000);
+        server = withRequestTimeout(300_000);
     }
 
-    private StandaloneHttpServer answeringWithin(int ms) {
+    private StandaloneHttpServer withRequestTimeout(int ms) {
         HttpLimits limits = new HttpLimits(100, 10, 600_000, 1_000_000, ms, 1_000_000, 64 << 20);
         return new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(limits), engine);
     }
@@ -40,18 +40,18 @@ class LeaderlessTest {
         server.close();
     }
 
-    private static void unavailable(HttpResponse<String> response, int status, String type) {
+    private static void assertUnavailable(HttpResponse<String> response, int status, String type) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         assertThat(json(response).getString("type")).endsWith(type);
         assertThat(response.headers().firstValue("Retry-After").isPresent()).isEqualTo(status == 503);
     }
 
     @Test
-    void without_a_leader_only_health_and_cluster_are_answered() {
-        unavailable(server.get(KEY), 503, "not-serving");
-        unavailable(server.get("/api/v1/namespaces"), 503, "not-serving");
-        unavailable(server.get("/api/v1/locks"), 503, "not-serving");
-        unavailable(server.put(KEY, "x"), 503, "not-serving");
+    void without_a_leader_only_health_cluster_and_ui_requests_are_served() {
+        assertUnavailable(server.get(KEY), 503, "not-serving");
+        assertUnavailable(server.get("/api/v1/namespaces"), 503, "not-serving");
+        assertUnavailable(server.get("/api/v1/locks"), 503, "not-serving");
+        assertUnavailable(server.put(KEY, "x"), 503, "not-serving");
         assertThat(json(server.get("/api/v1/cluster")).getBoolean("serving")).isFalse();
         assertThat(server.get("/livez").statusCode()).isEqualTo(200);
         assertThat(server.get("/readyz").statusCode()).isEqualTo(503);
@@ -63,23 +63,23 @@ class LeaderlessTest {
     }
 
     @Test
-    void too_much_under_way_is_said_and_changes_nothing() {
+    void overloaded_engine_returns_503_and_changes_nothing() {
         engine.serve();
         server.namespace("app");
         engine.setCourse(Course.REFUSED);
-        unavailable(server.put(KEY, "x"), 503, "overloaded");
-        unavailable(server.get(KEY + "?consistency=linearizable"), 503, "overloaded");
+        assertUnavailable(server.put(KEY, "x"), 503, "overloaded");
+        assertUnavailable(server.get(KEY + "?consistency=linearizable"), 503, "overloaded");
         engine.setCourse(Course.COMMITTED);
         assertThat(server.get(KEY).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void with_a_disk_that_is_nearly_full_it_can_only_be_read() {
+    void nearly_full_disk_makes_the_api_read_only() {
         engine.serve();
         server.namespace("app");
         server.put(KEY, "x");
         engine.setDisk(new DiskStatus(1_000, true));
-        unavailable(server.put(KEY, "y"), 503, "read-only");
+        assertUnavailable(server.put(KEY, "y"), 503, "read-only");
         assertThat(server.get(KEY).statusCode()).isEqualTo(200);
         assertThat(server.get(KEY + "?consistency=linearizable").statusCode()).isEqualTo(200);
         JsonObject health = json(server.get("/readyz?verbose"));
@@ -92,18 +92,18 @@ class LeaderlessTest {
     }
 
     @Test
-    void an_answer_that_does_not_come_leaves_the_outcome_unknown() {
+    void request_timeout_returns_504_with_an_unknown_outcome_for_writes() {
         engine.serve();
         server.namespace("app");
         engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
         server.close();
-        server = answeringWithin(300);
-        unavailable(server.put(KEY, "x"), 504, "outcome-unknown");
-        unavailable(server.get(KEY + "?consistency=linearizable"), 504, "no-answer");
+        server = withRequestTimeout(300);
+        assertUnavailable(server.put(KEY, "x"), 504, "outcome-unknown");
+        assertUnavailable(server.get(KEY + "?consistency=linearizable"), 504, "no-answer");
     }
 
     @Test
-    void a_leader_lost_under_way_leaves_the_outcome_unknown() {
+    void leader_loss_during_a_write_returns_504_with_an_unknown_outcome() {
         engine.serve();
         server.namespace("app");
         engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
@@ -111,7 +111,7 @@ class LeaderlessTest {
                 .sendAsync(server.request(KEY).PUT(HttpTestServer.body("x")).build(), HttpTestServer.TEXT);
         engine.awaitSubmission();
         engine.lose();
-        unavailable(put.join(), 504, "outcome-unknown");
+        assertUnavailable(put.join(), 504, "outcome-unknown");
     }
 
     /** The failed request later deletes "its" queue entry, which the retry has created and holds. */
@@ -124,7 +124,7 @@ class LeaderlessTest {
         CompletableFuture<HttpResponse<String>> failed = post("/api/v1/locks/acquire/report", acquire);
         engine.awaitSubmission();
         engine.lose();
-        unavailable(failed.join(), 504, "outcome-unknown");
+        assertUnavailable(failed.join(), 504, "outcome-unknown");
         engine.setCourse(Course.COMMITTED);
         engine.serve();
 
@@ -154,7 +154,7 @@ class LeaderlessTest {
     }
 
     @Test
-    void a_stream_outlives_the_loss_of_the_leader_and_misses_nothing() {
+    void event_stream_survives_leader_loss_without_missing_changes() {
         engine.serve();
         server.namespace("app");
         server.publish("app", "key", "before");
@@ -181,7 +181,10 @@ class LeaderlessTest {
         }
     }
 
-    /** The client was told more by another server than this one has heard of: it waits, and is told the rest. */
+    /**
+     * The client has received more from another server than this one has applied. The stream waits, then delivers the
+     * rest.
+     */
     @Test
     void a_stream_resumed_ahead_of_this_server_waits_for_it() {
         engine.serve();
@@ -190,7 +193,7 @@ class LeaderlessTest {
         engine.commitElsewhere(new Request.SetData("/config/app/key", bytes("v2"), -1));
         long ahead = engine.status().committedZxid();
         try (EventStreamReader events = EventStreamReader.open(server, "app", Long.toString(ahead))) {
-            // the sync that the stream asks for brings what it has been told elsewhere
+            // The stream's sync applies the change that the client has already received.
             server.publish("app", "key", "v3");
             assertThat(events.next().data().getString("value")).isEqualTo("v3");
         }

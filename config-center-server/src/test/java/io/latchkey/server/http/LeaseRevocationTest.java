@@ -37,22 +37,22 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
         return Map.of(Settings.HTTP_PROXIES, "");
     }
 
-    private String lease(String who, int ttlMs) {
-        HttpResponse<String> created = post(LEASES, new JsonObject().put("ttlMs", ttlMs), who);
+    private String lease(String authorization, int ttlMs) {
+        HttpResponse<String> created = post(LEASES, new JsonObject().put("ttlMs", ttlMs), authorization);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
         return json(created).getString("lease");
     }
 
-    private int acquire(String who, String lease, String lock) {
+    private int acquire(String authorization, String lease, String lock) {
         return post(
                         "/api/v1/locks/acquire/" + lock,
                         new JsonObject().put("lease", lease).put("waitMs", 0),
-                        who)
+                        authorization)
                 .statusCode();
     }
 
-    private int keepAlive(String who, String lease) {
-        return call(HttpMethod.PUT, LEASES + "/" + lease + "/keep-alive", "", "Authorization", who)
+    private int keepAlive(String authorization, String lease) {
+        return call(HttpMethod.PUT, LEASES + "/" + lease + "/keep-alive", "", "Authorization", authorization)
                 .statusCode();
     }
 
@@ -67,12 +67,13 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     }
 
     /** Queues a request behind the administrator's lock, on a connection that the test controls. */
-    private Socket waitFor(String lock, String who, String lease) throws Exception {
+    private Socket waitFor(String lock, String authorization, String lease) throws Exception {
         assertThat(acquire(admin, lease(admin, LONG_MS), lock)).isEqualTo(200);
         String body = new JsonObject().put("lease", lease).put("waitMs", 45_000).encode();
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
         socket.getOutputStream()
-                .write(("POST /api/v1/locks/acquire/" + lock + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + who
+                .write(("POST /api/v1/locks/acquire/" + lock + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
+                                + authorization
                                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length()
                                 + "\r\n\r\n" + body)
                         .getBytes(UTF_8));

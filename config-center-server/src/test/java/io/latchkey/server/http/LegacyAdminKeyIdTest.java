@@ -38,8 +38,9 @@ class LegacyAdminKeyIdTest extends AuthenticatedServerTestBase {
 
     @Test
     void the_audit_log_is_searchable_with_either_identifier() {
-        for (String who : new String[] {"admin%20key", "administrator%27s%20key"}) {
-            assertThat(json(get("/api/v1/access/audit?who=" + who, admin)).getJsonArray("records"))
+        for (String identifier : new String[] {"admin%20key", "administrator%27s%20key"}) {
+            assertThat(json(get("/api/v1/access/audit?who=" + identifier, admin))
+                            .getJsonArray("records"))
                     .isNotEmpty();
         }
     }

@@ -36,12 +36,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Locks over HTTP: leases, waiting, giving back, and what goes wrong on the way. */
+/** Locks over HTTP: leases, waiting, release and failure handling. */
 class LockApiTest {
     private static final int LONG_MS = 40_000;
     private static final int SHORTEST_MS = 300;
 
-    /** For leases that are kept alive longer than that: what may pass while the machine stands still. */
+    /** The TTL of leases that a test keeps alive. It tolerates a pause of the machine. */
     private static final int SHORT_MS = 4_000;
 
     private static final String LEASES = "/api/v1/leases";
@@ -65,33 +65,35 @@ class LockApiTest {
     }
 
     private static String lease(int ttlMs) {
-        HttpResponse<String> answer = server.post(LEASES, new JsonObject().put("ttlMs", ttlMs));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-        return json(answer).getString("lease");
+        HttpResponse<String> response = server.post(LEASES, new JsonObject().put("ttlMs", ttlMs));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        return json(response).getString("lease");
     }
 
     private static String lease() {
         return lease(LONG_MS);
     }
 
-    private static JsonObject wish(String lease) {
+    private static JsonObject withLease(String lease) {
         return new JsonObject().put("lease", lease);
     }
 
-    private static HttpResponse<String> acquire(String lock, JsonObject wish) {
-        return acquire(server, lock, wish);
+    private static HttpResponse<String> acquire(String lock, JsonObject requestBody) {
+        return acquire(server, lock, requestBody);
     }
 
-    private static HttpResponse<String> acquire(HttpTestClient at, String lock, JsonObject wish) {
-        return at.post("/api/v1/locks/acquire/" + lock, wish);
+    private static HttpResponse<String> acquire(HttpTestClient target, String lock, JsonObject requestBody) {
+        return target.post("/api/v1/locks/acquire/" + lock, requestBody);
     }
 
-    private static CompletableFuture<HttpResponse<String>> acquiring(String lock, JsonObject wish) {
-        return acquiring(server, lock, wish);
+    private static CompletableFuture<HttpResponse<String>> acquiring(String lock, JsonObject requestBody) {
+        return acquiring(server, lock, requestBody);
     }
 
-    private static CompletableFuture<HttpResponse<String>> acquiring(HttpTestClient at, String lock, JsonObject wish) {
-        return CompletableFuture.supplyAsync(() -> acquire(at, lock, wish), task -> new Thread(task).start());
+    private static CompletableFuture<HttpResponse<String>> acquiring(
+            HttpTestClient target, String lock, JsonObject requestBody) {
+        return CompletableFuture.supplyAsync(
+                () -> acquire(target, lock, requestBody), task -> new Thread(task).start());
     }
 
     private static HttpResponse<String> release(String lock, String lease, String token) {
@@ -100,22 +102,22 @@ class LockApiTest {
                 new JsonObject().put("lease", lease).put("token", token));
     }
 
-    private static JsonObject held(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return json(answer);
+    private static JsonObject held(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return json(response);
     }
 
     private static long token(JsonObject hold) {
         return Long.parseLong(hold.getString("token"));
     }
 
-    private static JsonObject join(CompletableFuture<HttpResponse<String>> answer) {
-        return held(answer.orTimeout(5, TimeUnit.MINUTES).join());
+    private static JsonObject join(CompletableFuture<HttpResponse<String>> response) {
+        return held(response.orTimeout(5, TimeUnit.MINUTES).join());
     }
 
-    private static void refused(HttpResponse<String> answer, int status, String type) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        assertThat(json(answer).getString("type")).isEqualTo("urn:latchkey:problem:" + type);
+    private static void assertRejected(HttpResponse<String> response, int status, String type) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(json(response).getString("type")).isEqualTo("urn:latchkey:problem:" + type);
     }
 
     private static void awaitTree(Predicate<DataTree> condition) throws TimeoutException {
@@ -127,9 +129,9 @@ class LockApiTest {
     }
 
     @Test
-    void a_lock_is_taken_seen_and_given_back() {
+    void lock_is_acquired_listed_and_released() {
         String lease = lease();
-        JsonObject hold = held(acquire("orders/42", wish(lease).put("owner", "billing")));
+        JsonObject hold = held(acquire("orders/42", withLease(lease).put("owner", "billing")));
         assertThat(hold.getString("name")).isEqualTo("orders/42");
         assertThat(hold.getString("mode")).isEqualTo("MUTEX");
         assertThat(hold.getInteger("ttlMs")).isEqualTo(LONG_MS);
@@ -154,49 +156,49 @@ class LockApiTest {
     }
 
     @Test
-    void its_name_may_stand_in_the_query() {
+    void lock_name_can_be_a_query_parameter() {
         String lease = lease();
-        JsonObject hold = held(server.post("/api/v1/locks/acquire?lock=by/query", wish(lease)));
+        JsonObject hold = held(server.post("/api/v1/locks/acquire?lock=by/query", withLease(lease)));
         assertThat(hold.getString("name")).isEqualTo("by/query");
         JsonObject release = new JsonObject().put("lease", lease).put("token", hold.getString("token"));
         assertThat(held(server.post("/api/v1/locks/release?lock=by%2Fquery", release))
                         .getBoolean("released"))
                 .isTrue();
-        refused(server.post("/api/v1/locks/acquire", wish(lease)), 400, "bad-request");
+        assertRejected(server.post("/api/v1/locks/acquire", withLease(lease)), 400, "bad-request");
     }
 
     @Test
     @Tag("trap-33")
-    void trying_a_held_lock_costs_no_transaction_and_tells_the_holder() {
+    void try_acquire_of_a_held_lock_reports_the_holder_without_a_transaction() {
         String holder = lease();
-        held(acquire("tried", wish(holder).put("owner", "first")));
+        held(acquire("tried", withLease(holder).put("owner", "first")));
         String other = lease();
         long before = server.tree().zxid();
-        HttpResponse<String> answer = acquire("tried", wish(other));
-        refused(answer, 409, "held");
-        assertThat(json(answer).getJsonObject("holder").getString("owner")).isEqualTo("first");
-        assertThat(json(answer).getInteger("waiting")).isZero();
+        HttpResponse<String> response = acquire("tried", withLease(other));
+        assertRejected(response, 409, "held");
+        assertThat(json(response).getJsonObject("holder").getString("owner")).isEqualTo("first");
+        assertThat(json(response).getInteger("waiting")).isZero();
         assertThat(server.tree().zxid()).isEqualTo(before);
     }
 
     @Test
     @Tag("trap-06")
-    void a_wait_that_is_over_leaves_no_place() {
-        held(acquire("late", wish(lease())));
-        HttpResponse<String> answer = acquire("late", wish(lease()).put("waitMs", 50));
-        refused(answer, 409, "held");
+    void timed_out_wait_leaves_no_queue_entry() {
+        held(acquire("late", withLease(lease())));
+        HttpResponse<String> response = acquire("late", withLease(lease()).put("waitMs", 50));
+        assertRejected(response, 409, "held");
         assertThat(queued(server.tree(), "late")).isEqualTo(1);
     }
 
     @Test
-    void who_waits_is_kept_alive_and_gets_the_lock_with_a_greater_token() throws Exception {
+    void waiting_request_keeps_its_lease_alive_and_gets_a_higher_fencing_token() throws Exception {
         String first = lease();
-        JsonObject hold = held(acquire("handed", wish(first)));
+        JsonObject hold = held(acquire("handed", withLease(first)));
         CompletableFuture<HttpResponse<String>> second =
-                acquiring("handed", wish(lease(SHORT_MS)).put("waitMs", LONG_MS));
+                acquiring("handed", withLease(lease(SHORT_MS)).put("waitMs", LONG_MS));
         awaitTree(tree -> queued(tree, "handed") == 2);
-        // longer than the lease that waits may be silent
-        refused(acquire("handed", wish(lease()).put("waitMs", SHORT_MS * 3 / 2)), 409, "held");
+        // Waits longer than the TTL of the waiting lease.
+        assertRejected(acquire("handed", withLease(lease()).put("waitMs", SHORT_MS * 3 / 2)), 409, "held");
         assertThat(second).isNotDone();
         held(release("handed", first, hold.getString("token")));
         assertThat(token(join(second))).isGreaterThan(token(hold));
@@ -204,21 +206,21 @@ class LockApiTest {
 
     @Test
     @Tag("trap-11")
-    void a_lease_that_is_not_kept_alive_ends_and_its_locks_go_to_the_next() {
-        String dying = lease(SHORTEST_MS);
-        JsonObject hold = held(acquire("expiring", wish(dying)));
-        JsonObject next = held(acquire("expiring", wish(lease()).put("waitMs", LONG_MS)));
+    void expired_lease_passes_its_lock_to_the_next_waiter() {
+        String expiring = lease(SHORTEST_MS);
+        JsonObject hold = held(acquire("expiring", withLease(expiring)));
+        JsonObject next = held(acquire("expiring", withLease(lease()).put("waitMs", LONG_MS)));
         assertThat(token(next)).isGreaterThan(token(hold));
-        refused(server.put(LEASES + "/" + dying + "/keep-alive", ""), 410, "lease-gone");
-        refused(server.get(LEASES + "/" + dying), 410, "lease-gone");
-        refused(acquire("other", wish(dying)), 410, "lease-gone");
-        refused(release("expiring", dying, hold.getString("token")), 410, "lease-gone");
+        assertRejected(server.put(LEASES + "/" + expiring + "/keep-alive", ""), 410, "lease-gone");
+        assertRejected(server.get(LEASES + "/" + expiring), 410, "lease-gone");
+        assertRejected(acquire("other", withLease(expiring)), 410, "lease-gone");
+        assertRejected(release("expiring", expiring, hold.getString("token")), 410, "lease-gone");
     }
 
     @Test
-    void a_lease_that_is_kept_alive_outlives_its_time() {
+    void keep_alive_extends_a_lease_beyond_its_ttl() {
         String lease = lease(SHORT_MS);
-        JsonObject hold = held(acquire("kept", wish(lease)));
+        JsonObject hold = held(acquire("kept", withLease(lease)));
         long end = System.nanoTime() + Duration.ofMillis(SHORT_MS * 3 / 2).toNanos();
         while (System.nanoTime() < end) {
             assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
@@ -231,15 +233,15 @@ class LockApiTest {
 
     @Test
     @Tag("trap-20")
-    void the_answer_to_a_keep_alive_misses_a_lock_that_was_taken_away() {
+    void keep_alive_response_omits_a_force_released_lock() {
         String lease = lease();
-        JsonObject hold = held(acquire("taken", wish(lease)));
+        JsonObject hold = held(acquire("taken", withLease(lease)));
         assertThat(leased(lease)).containsExactly(hold.getString("token"));
         server.submit(new Request.Delete(hold.getString("path") + "/" + hold.getString("entry"), Request.ANY_VERSION));
         assertThat(leased(lease)).isEmpty();
     }
 
-    /** The tokens of a lease that is kept alive. */
+    /** Renews the lease and returns the fencing tokens of its locks. */
     private static List<String> leased(String lease) {
         return held(server.put(LEASES + "/" + lease + "/keep-alive", "")).getJsonArray("locks").stream()
                 .map(lock -> ((JsonObject) lock).getString("token"))
@@ -248,30 +250,31 @@ class LockApiTest {
 
     @Test
     @Tag("trap-01")
-    void an_attempt_that_is_repeated_has_its_effect_once() {
+    void acquire_with_the_same_attempt_id_is_idempotent() {
         String lease = lease();
-        JsonObject wish = wish(lease).put("attempt", "job-7/1");
-        JsonObject hold = held(acquire("once", wish));
-        assertThat(held(acquire("once", wish)).getString("token")).isEqualTo(hold.getString("token"));
-        assertThat(held(acquire("once", wish.copy().put("waitMs", 1_000))).getString("token"))
+        JsonObject requestBody = withLease(lease).put("attempt", "job-7/1");
+        JsonObject hold = held(acquire("once", requestBody));
+        assertThat(held(acquire("once", requestBody)).getString("token")).isEqualTo(hold.getString("token"));
+        assertThat(held(acquire("once", requestBody.copy().put("waitMs", 1_000)))
+                        .getString("token"))
                 .isEqualTo(hold.getString("token"));
         assertThat(queued(server.tree(), "once")).isEqualTo(1);
-        // the same words of another lease are another attempt
-        refused(acquire("once", wish(lease()).put("attempt", "job-7/1")), 409, "held");
-        refused(acquire("once", wish.copy().put("attempt", "job-7/2")), 409, "held");
+        // The same attempt ID with another lease is a different attempt.
+        assertRejected(acquire("once", withLease(lease()).put("attempt", "job-7/1")), 409, "held");
+        assertRejected(acquire("once", requestBody.copy().put("attempt", "job-7/2")), 409, "held");
     }
 
     @Test
     @Tag("trap-20")
-    void a_release_hits_its_own_hold_alone_and_may_be_repeated() {
+    void release_is_idempotent_and_requires_the_holders_fencing_token() {
         String lease = lease();
-        String first = held(acquire("given", wish(lease))).getString("token");
+        String first = held(acquire("given", withLease(lease))).getString("token");
         assertThat(held(release("given", lease, first)).getBoolean("released")).isTrue();
         assertThat(held(release("given", lease, first)).getBoolean("released")).isFalse();
-        String second = held(acquire("given", wish(lease))).getString("token");
-        refused(release("given", lease, first), 409, "wrong-token");
-        refused(release("given", lease(), second), 409, "wrong-token");
-        refused(release("given", lease, Long.toString(Long.MAX_VALUE)), 409, "wrong-token");
+        String second = held(acquire("given", withLease(lease))).getString("token");
+        assertRejected(release("given", lease, first), 409, "wrong-token");
+        assertRejected(release("given", lease(), second), 409, "wrong-token");
+        assertRejected(release("given", lease, Long.toString(Long.MAX_VALUE)), 409, "wrong-token");
         assertThat(held(release("elsewhere", lease, second)).getBoolean("released"))
                 .isFalse();
         assertThat(queued(server.tree(), "given")).isEqualTo(1);
@@ -279,22 +282,22 @@ class LockApiTest {
     }
 
     @Test
-    void ending_a_lease_gives_all_back() {
+    void deleting_a_lease_releases_all_its_locks() {
         String lease = lease();
-        held(acquire("all/1", wish(lease)));
-        held(acquire("all/2", wish(lease)));
+        held(acquire("all/1", withLease(lease)));
+        held(acquire("all/2", withLease(lease)));
         assertThat(server.delete(LEASES + "/" + lease).statusCode()).isEqualTo(204);
-        held(acquire("all/1", wish(lease())));
-        held(acquire("all/2", wish(lease())));
-        refused(server.delete(LEASES + "/" + lease), 410, "lease-gone");
+        held(acquire("all/1", withLease(lease())));
+        held(acquire("all/2", withLease(lease())));
+        assertRejected(server.delete(LEASES + "/" + lease), 410, "lease-gone");
     }
 
     @Test
-    void a_lease_with_another_password_is_none() {
+    void lease_id_with_a_wrong_password_gets_410() {
         String lease = lease();
         String forged = lease.substring(0, 20) + (lease.charAt(20) == 'A' ? 'B' : 'A') + lease.substring(21);
-        refused(acquire("forged", wish(forged)), 410, "lease-gone");
-        refused(server.delete(LEASES + "/" + forged), 410, "lease-gone");
+        assertRejected(acquire("forged", withLease(forged)), 410, "lease-gone");
+        assertRejected(server.delete(LEASES + "/" + forged), 410, "lease-gone");
         assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
                 .isEqualTo(200);
     }
@@ -304,22 +307,22 @@ class LockApiTest {
     void readers_share_and_a_writer_waits_for_them() throws Exception {
         String a = lease();
         String b = lease();
-        JsonObject first = held(acquire("shared", wish(a).put("shared", true)));
-        JsonObject second = held(acquire("shared", wish(b).put("shared", true)));
+        JsonObject first = held(acquire("shared", withLease(a).put("shared", true)));
+        JsonObject second = held(acquire("shared", withLease(b).put("shared", true)));
         CompletableFuture<HttpResponse<String>> writer =
-                acquiring("shared", wish(lease()).put("waitMs", LONG_MS));
+                acquiring("shared", withLease(lease()).put("waitMs", LONG_MS));
         awaitTree(tree -> queued(tree, "shared") == 3);
-        refused(acquire("shared", wish(lease()).put("shared", true)), 409, "held");
+        assertRejected(acquire("shared", withLease(lease()).put("shared", true)), 409, "held");
         held(release("shared", a, first.getString("token")));
         assertThat(writer).isNotDone();
         held(release("shared", b, second.getString("token")));
         join(writer);
     }
 
-    /** Sends a request as a client does that hangs up as soon as its place is there. */
-    private static String hangUp(String lock, JsonObject wish) throws Exception {
+    /** Sends an acquire request and disconnects as soon as its entry is queued. */
+    private static String queueAndDisconnect(String lock, JsonObject requestBody) throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            byte[] body = wish.encode().getBytes(StandardCharsets.UTF_8);
+            byte[] body = requestBody.encode().getBytes(StandardCharsets.UTF_8);
             String head = "POST /api/v1/locks/acquire/" + lock + " HTTP/1.1\r\nHost: localhost\r\n"
                     + "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n\r\n";
             int before = queued(server.tree(), lock);
@@ -334,33 +337,33 @@ class LockApiTest {
 
     @Test
     @Tag("trap-06")
-    void the_place_of_a_client_that_hung_up_is_withdrawn() throws Exception {
+    void entry_of_a_disconnected_waiter_is_withdrawn() throws Exception {
         String first = lease();
-        JsonObject hold = held(acquire("left", wish(first)));
-        hangUp("left", wish(lease()).put("waitMs", LONG_MS));
+        JsonObject hold = held(acquire("left", withLease(first)));
+        queueAndDisconnect("left", withLease(lease()).put("waitMs", LONG_MS));
         CompletableFuture<HttpResponse<String>> third =
-                acquiring("left", wish(lease()).put("waitMs", LONG_MS));
+                acquiring("left", withLease(lease()).put("waitMs", LONG_MS));
         awaitTree(tree -> queued(tree, "left") == 3);
         held(release("left", first, hold.getString("token")));
-        join(third); // granted to the one who has gone, kept for it for a while, then given up
+        join(third); // the disconnected waiter's entry is removed after the grace period
         assertThat(queued(server.tree(), "left")).isEqualTo(1);
     }
 
     @Test
     @Tag("trap-01")
-    void a_client_that_hung_up_finds_its_place_again_and_keeps_it() throws Exception {
+    void reconnecting_waiter_keeps_its_queue_position() throws Exception {
         String first = lease();
-        JsonObject hold = held(acquire("back", wish(first)));
-        JsonObject wish = wish(lease()).put("waitMs", LONG_MS).put("attempt", "a");
-        String entry = hangUp("back", wish);
-        CompletableFuture<HttpResponse<String>> again = acquiring("back", wish);
+        JsonObject hold = held(acquire("back", withLease(first)));
+        JsonObject requestBody = withLease(lease()).put("waitMs", LONG_MS).put("attempt", "a");
+        String entry = queueAndDisconnect("back", requestBody);
+        CompletableFuture<HttpResponse<String>> again = acquiring("back", requestBody);
         awaitTree(tree -> {
             var node = tree.node("/locks/back/" + entry);
-            return node != null && node.stat().version() == 1; // taken over
+            return node != null && node.stat().version() == 1; // adopted by the retry
         });
-        // longer than the place of the one who hung up is kept
-        refused(
-                acquire("back", wish(lease()).put("waitMs", PendingLockRequest.RECONNECT_GRACE_MS + 2_000)),
+        // Waits longer than the grace period of the disconnected request.
+        assertRejected(
+                acquire("back", withLease(lease()).put("waitMs", PendingLockRequest.RECONNECT_GRACE_MS + 2_000)),
                 409,
                 "held");
         held(release("back", first, hold.getString("token")));
@@ -376,19 +379,19 @@ class LockApiTest {
             try (LeaderLatch latch = new LeaderLatch(curator, "/elections/migrating")) {
                 latch.start();
                 latch.await();
-                HttpResponse<String> response = server.post(campaign, wish(lease()));
-                refused(response, 409, "conflict");
+                HttpResponse<String> response = server.post(campaign, withLease(lease()));
+                assertRejected(response, 409, "conflict");
                 assertThat(response.body()).contains("Curator LeaderLatch");
             }
         }
-        held(server.post(campaign, wish(lease())));
+        held(server.post(campaign, withLease(lease())));
     }
 
     @Test
-    void it_leads_in_turn_with_candidates_in_java() throws Exception {
+    void http_and_java_candidates_share_an_election() throws Exception {
         String lease = lease();
         String campaign = "/api/v1/elections/campaign/scheduler";
-        JsonObject http = held(server.post(campaign, wish(lease).put("owner", "worker.py")));
+        JsonObject http = held(server.post(campaign, withLease(lease).put("owner", "worker.py")));
         try (LockClient client = LockClient.connect("127.0.0.1:" + clientPort);
                 LeaderElection java = client.election("scheduler")) {
             CompletableFuture<Leadership> next = java.campaign().toCompletableFuture();
@@ -403,7 +406,7 @@ class LockApiTest {
             held(server.post("/api/v1/elections/resign?election=scheduler", resign));
             Leadership term = next.get(5, TimeUnit.MINUTES);
             assertThat(term.epoch().zxid()).isGreaterThan(token(http));
-            refused(server.post(campaign, wish(lease)), 409, "held");
+            assertRejected(server.post(campaign, withLease(lease)), 409, "held");
         }
         assertThat(queued(server.tree(), "scheduler"))
                 .as("no lock of that name")
@@ -411,12 +414,12 @@ class LockApiTest {
     }
 
     @Test
-    void it_stands_in_one_queue_with_the_lock_client() throws Exception {
+    void http_and_java_waiters_share_a_lock_queue() throws Exception {
         try (LockClient client = LockClient.connect("127.0.0.1:" + clientPort)) {
             LockLease java = client.lock("mixed").acquire();
             String lease = lease();
             CompletableFuture<HttpResponse<String>> http =
-                    acquiring("mixed", wish(lease).put("waitMs", LONG_MS));
+                    acquiring("mixed", withLease(lease).put("waitMs", LONG_MS));
             awaitTree(tree -> queued(tree, "mixed") == 2);
             CompletableFuture<LockLease> next = CompletableFuture.supplyAsync(
                     () -> {
@@ -440,34 +443,34 @@ class LockApiTest {
     }
 
     @Test
-    void more_than_the_server_bears_are_turned_away() throws Exception {
+    void waiting_requests_above_the_limit_get_503() throws Exception {
         String holder = lease();
-        String token = held(acquire("crowd", wish(holder))).getString("token");
-        try (StandaloneHttpServer narrow = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
-            List<CompletableFuture<HttpResponse<String>>> crowd = new ArrayList<>();
+        String token = held(acquire("crowd", withLease(holder))).getString("token");
+        try (StandaloneHttpServer limited = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
+            List<CompletableFuture<HttpResponse<String>>> waiters = new ArrayList<>();
             List<String> leases = new ArrayList<>();
             for (int i = 0; i < StandaloneHttpServer.WAITS_MAX; i++) {
                 leases.add(lease());
-                crowd.add(acquiring(narrow, "crowd", wish(leases.get(i)).put("waitMs", LONG_MS)));
+                waiters.add(acquiring(limited, "crowd", withLease(leases.get(i)).put("waitMs", LONG_MS)));
             }
             awaitTree(tree -> queued(tree, "crowd") == StandaloneHttpServer.WAITS_MAX + 1);
-            HttpResponse<String> answer = acquire(narrow, "another", wish(holder));
-            refused(answer, 503, "overloaded");
-            assertThat(answer.headers().firstValue("Retry-After")).isPresent();
+            HttpResponse<String> response = acquire(limited, "another", withLease(holder));
+            assertRejected(response, 503, "overloaded");
+            assertThat(response.headers().firstValue("Retry-After")).isPresent();
             held(release("crowd", holder, token));
             for (String lease : leases) {
                 assertThat(server.delete(LEASES + "/" + lease).statusCode()).isEqualTo(204);
             }
-            for (CompletableFuture<HttpResponse<String>> one : crowd) {
+            for (CompletableFuture<HttpResponse<String>> one : waiters) {
                 assertThat(one.orTimeout(5, TimeUnit.MINUTES).join().statusCode())
                         .isIn(200, 410);
             }
-            held(acquire(narrow, "another", wish(holder)));
+            held(acquire(limited, "another", withLease(holder)));
         }
     }
 
     @Test
-    void wrong_input_is_refused_with_a_word_on_what_is_right() {
+    void invalid_lease_and_lock_requests_are_rejected_with_the_rule() {
         String lease = lease();
         Map<JsonObject, String> opens = Map.of(
                 new JsonObject(),
@@ -480,46 +483,47 @@ class LockApiTest {
                 "from 300 to 40000",
                 new JsonObject().put("ttlMs", 1_000).put("ttl", 1),
                 "unknown field \"ttl\"");
-        opens.forEach((body, word) -> badRequest(server.post(LEASES, body), word));
-        Map<JsonObject, String> wishes = Map.of(
+        opens.forEach((body, message) -> assertBadRequest(server.post(LEASES, body), message));
+        Map<JsonObject, String> acquires = Map.of(
                 new JsonObject(),
                 "\"lease\" is required",
-                wish("x"),
+                withLease("x"),
                 "invalid lease ID",
-                wish("%%%"),
+                withLease("%%%"),
                 "invalid lease ID",
-                wish(lease).put("waitMs", -1),
+                withLease(lease).put("waitMs", -1),
                 "from 0 to 50000",
-                wish(lease).put("waitMs", 50_001),
+                withLease(lease).put("waitMs", 50_001),
                 "from 0 to 50000",
-                wish(lease).put("shared", 1),
+                withLease(lease).put("shared", 1),
                 "true or false",
-                wish(lease).put("attempt", "a b"),
+                withLease(lease).put("attempt", "a b"),
                 "printable",
-                wish(lease).put("attempt", "a".repeat(101)),
+                withLease(lease).put("attempt", "a".repeat(101)),
                 "1 to 100",
-                wish(lease).put("owner", "ä".repeat(101)),
+                withLease(lease).put("owner", "ä".repeat(101)),
                 "must not exceed 200 bytes",
-                wish(lease).put("wait", 1),
+                withLease(lease).put("wait", 1),
                 "unknown field \"wait\"");
-        wishes.forEach((body, word) -> badRequest(acquire("wrong", body), word));
-        badRequest(release("wrong", lease, "0x12"), "the fencing token as a string");
-        badRequest(release("wrong", lease, "0"), "the fencing token as a string");
-        badRequest(server.get(LEASES + "/x"), "invalid lease ID");
+        acquires.forEach((body, message) -> assertBadRequest(acquire("wrong", body), message));
+        assertBadRequest(release("wrong", lease, "0x12"), "the fencing token as a string");
+        assertBadRequest(release("wrong", lease, "0"), "the fencing token as a string");
+        assertBadRequest(server.get(LEASES + "/x"), "invalid lease ID");
         for (String name :
                 List.of("a%2F..%2Fb", "lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {
-            refused(acquire(name, wish(lease)), 400, "bad-name");
+            assertRejected(acquire(name, withLease(lease)), 400, "bad-name");
         }
-        refused(acquire("wrong", wish(lease).put("owner", "x".repeat(5_000))), 413, "too-large");
+        assertRejected(acquire("wrong", withLease(lease).put("owner", "x".repeat(5_000))), 413, "too-large");
         assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
                 .isEqualTo(200);
-        refused(server.send(server.request(LEASES).POST(HttpTestServer.body("{}"))), 415, "unsupported-media-type");
+        assertRejected(
+                server.send(server.request(LEASES).POST(HttpTestServer.body("{}"))), 415, "unsupported-media-type");
         assertThat(server.put("/api/v1/locks/acquire/wrong", "").statusCode()).isEqualTo(405);
         assertThat(queued(server.tree(), "wrong")).isZero();
     }
 
-    private static void badRequest(HttpResponse<String> answer, String word) {
-        refused(answer, 400, "bad-request");
-        assertThat(json(answer).getString("detail")).contains(word);
+    private static void assertBadRequest(HttpResponse<String> response, String message) {
+        assertRejected(response, 400, "bad-request");
+        assertThat(json(response).getString("detail")).contains(message);
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Servers that let no new token live for ever. */
+/** Servers that limit the lifetime of new access tokens. */
 class MaxTokenLifetimeTest extends AuthenticatedServerTestBase {
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
@@ -23,35 +23,37 @@ class MaxTokenLifetimeTest extends AuthenticatedServerTestBase {
         return Map.of(Settings.HTTP_TOKEN_DAYS_MAX, "60");
     }
 
-    private HttpResponse<String> make(JsonObject wish) {
-        return post("/api/v1/access/tokens", wish.put("name", "app"), admin);
+    private HttpResponse<String> createToken(JsonObject requestBody) {
+        return post("/api/v1/access/tokens", requestBody.put("name", "app"), admin);
     }
 
     private static JsonObject viewer() {
         return new JsonObject().put("roles", new JsonArray(List.of("viewer")));
     }
 
-    private static long life(HttpResponse<String> made) {
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        return json(made).getLong("expiresMs") - json(made).getLong("madeMs");
+    private static long lifetimeMs(HttpResponse<String> created) {
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        return json(created).getLong("expiresMs") - json(created).getLong("madeMs");
     }
 
     @Test
     @Tag("access-56")
-    void nobody_makes_a_token_that_lives_longer() {
-        assertThat(life(make(viewer()))).isEqualTo(60 * DAY_MS);
-        assertThat(life(make(viewer().put("expiresInMs", 60 * DAY_MS)))).isEqualTo(60 * DAY_MS);
-        for (JsonObject wish : List.of(viewer().put("expiresInMs", 61 * DAY_MS), viewer().put("neverExpires", true))) {
-            HttpResponse<String> refused = make(wish);
-            assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail")).contains("must not exceed 60 days", "http.tokenDaysMax");
+    void token_lifetime_above_the_maximum_is_rejected() {
+        assertThat(lifetimeMs(createToken(viewer()))).isEqualTo(60 * DAY_MS);
+        assertThat(lifetimeMs(createToken(viewer().put("expiresInMs", 60 * DAY_MS))))
+                .isEqualTo(60 * DAY_MS);
+        for (JsonObject requestBody :
+                List.of(viewer().put("expiresInMs", 61 * DAY_MS), viewer().put("neverExpires", true))) {
+            HttpResponse<String> rejected = createToken(requestBody);
+            assertThat(rejected.statusCode()).isEqualTo(409);
+            assertThat(json(rejected).getString("detail")).contains("must not exceed 60 days", "http.tokenDaysMax");
         }
     }
 
-    /** The command asks for the same time everywhere. */
+    /** The CLI requests the same lifetime from every cluster. */
     @Test
-    void a_login_is_cut() {
+    void personal_token_lifetime_is_capped_at_the_maximum() {
         JsonObject login = new JsonObject().put("personal", true).put("expiresInMs", 90 * DAY_MS);
-        assertThat(life(make(login))).isEqualTo(60 * DAY_MS);
+        assertThat(lifetimeMs(createToken(login))).isEqualTo(60 * DAY_MS);
     }
 }

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members of an ensemble of one, which needs nobody else to change; real ensembles are in the integration tests. */
+/**
+ * Membership of a single-server cluster, which can reconfigure without other servers. The integration tests cover
+ * larger clusters.
+ */
 class MembersApiTest {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final JsonObject ONE =
@@ -45,17 +48,17 @@ class MembersApiTest {
     }
 
     @Test
-    void at_first_they_are_what_the_server_was_started_with() {
-        HttpResponse<String> answer = server.get(MEMBERS + "?consistency=linearizable");
-        assertThat(answer.headers().firstValue("ETag")).contains("\"0\"");
-        JsonObject members = json(answer);
+    void initial_membership_is_the_startup_configuration_at_version_0() {
+        HttpResponse<String> response = server.get(MEMBERS + "?consistency=linearizable");
+        assertThat(response.headers().firstValue("ETag")).contains("\"0\"");
+        JsonObject members = json(response);
         assertThat(members.getInteger("version")).isZero();
         assertThat(members.getBoolean("changing")).isFalse();
         assertThat(members.getJsonArray("members")).hasSize(1);
     }
 
     @Test
-    void a_change_is_answered_when_it_is_settled() {
+    void membership_change_responds_after_it_is_committed() {
         JsonObject members = json(set(ONE, observer(7)));
         assertThat(members.getBoolean("changing")).isFalse();
         assertThat(members.getInteger("version")).isEqualTo(2);
@@ -71,7 +74,7 @@ class MembersApiTest {
     }
 
     @Test
-    void one_at_a_time_comes_and_goes() {
+    void single_member_can_be_added_and_removed() {
         set(ONE);
         JsonObject body = new JsonObject().put("address", "c.example:2888").put("kind", "OBSERVER");
         assertThat(json(server.put(MEMBERS + "/9", body.encode(), "Content-Type", "application/json"))
@@ -84,7 +87,7 @@ class MembersApiTest {
     }
 
     @Test
-    void several_come_and_go_in_one_step() {
+    void several_members_are_added_and_removed_in_one_change() {
         set(ONE, observer(7), observer(8));
         JsonObject change = new JsonObject()
                 .put("add", new JsonArray().add(observer(9)))
@@ -95,7 +98,7 @@ class MembersApiTest {
     }
 
     @Test
-    void a_condition_keeps_two_from_overrunning_each_other() {
+    void membership_change_with_a_stale_if_match_gets_412() {
         set(ONE);
         HttpResponse<String> late = server.delete(MEMBERS + "/1", "If-Match", "\"0\"");
         assertThat(late.statusCode()).isEqualTo(412);
@@ -112,18 +115,18 @@ class MembersApiTest {
     }
 
     @Test
-    void a_server_that_does_not_run_gets_no_vote() {
+    void adding_a_voter_that_is_not_running_gets_409() {
         set(ONE);
-        HttpResponse<String> refused = server.post(
+        HttpResponse<String> rejected = server.post(
                 MEMBERS,
                 new JsonObject()
                         .put(
                                 "add",
                                 new JsonArray()
                                         .add(new JsonObject().put("serverId", 4).put("address", "d.example:2888"))));
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("type")).isEqualTo("urn:latchkey:problem:members-not-ready");
-        assertThat(json(refused).getString("detail")).contains("server 4 is not running or not synchronized");
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(json(rejected).getString("type")).isEqualTo("urn:latchkey:problem:members-not-ready");
+        assertThat(json(rejected).getString("detail")).contains("server 4 is not running or not synchronized");
         assertThat(json(server.get(MEMBERS)).getJsonArray("members")).hasSize(1);
     }
 
@@ -146,21 +149,21 @@ class MembersApiTest {
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"kind\": \"JUDGE\"}]} | VOTER or OBSERVER",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"port\": 3}]} | unknown field \"port\"",
             })
-    void what_is_wrong_is_refused_with_a_word_on_what_is_right(String body, String detail) {
+    void invalid_membership_change_gets_400_with_the_rule(String body, String detail) {
         set(ONE);
-        HttpResponse<String> refused = server.post(MEMBERS, new JsonObject(body));
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(json(refused).getString("detail")).contains(detail);
+        HttpResponse<String> rejected = server.post(MEMBERS, new JsonObject(body));
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(json(rejected).getString("detail")).contains(detail);
     }
 
     @Test
-    void leadership_goes_only_to_a_server_that_can_lead() {
+    void leadership_transfer_requires_an_eligible_member() {
         assertThat(json(server.post("/api/v1/cluster/leader", new JsonObject().put("serverId", 1)))
                         .getInteger("leader"))
                 .isEqualTo(1);
-        HttpResponse<String> refused = server.post("/api/v1/cluster/leader", new JsonObject().put("serverId", 2));
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).isEqualTo("server 2 is not a member; current members: [1]");
+        HttpResponse<String> rejected = server.post("/api/v1/cluster/leader", new JsonObject().put("serverId", 2));
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(json(rejected).getString("detail")).isEqualTo("server 2 is not a member; current members: [1]");
         assertThat(json(server.post("/api/v1/cluster/leader", new JsonObject())).getString("detail"))
                 .isEqualTo("cannot transfer leadership: server 1 is the only member");
     }

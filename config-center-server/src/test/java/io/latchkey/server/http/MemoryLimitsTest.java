@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Requests and answers of a server whose heap has room for 400 kB of them, four times each. */
+/** A server with a 400 kB memory budget for requests and responses, which is four times the limit of each account. */
 class MemoryLimitsTest {
     private static final int BYTES_MAX = 100_000;
 
@@ -18,7 +18,7 @@ class MemoryLimitsTest {
             new StandaloneHttpServer(StandaloneHttpServer.USUAL.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
 
     @Test
-    void bodies_that_are_under_way_together_are_bounded() throws IOException {
+    void total_size_of_in_flight_request_bodies_is_bounded() throws IOException {
         try (server) {
             server.namespace("app");
             String key = "/api/v1/namespaces/app/keys/a";
@@ -42,7 +42,7 @@ class MemoryLimitsTest {
         }
     }
 
-    /** The server may hear a moment later that the other one has gone. */
+    /** Retries, because the server may detect the other client's disconnection a moment later. */
     private void awaitPut(String key) {
         int status = 503;
         while (status == 503) {
@@ -52,7 +52,7 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void an_answer_ends_before_it_is_too_long_and_says_how_to_go_on() {
+    void listing_is_paginated_at_the_response_size_limit() {
         try (server) {
             server.namespace("app");
             for (String key : List.of("a", "b", "c")) {

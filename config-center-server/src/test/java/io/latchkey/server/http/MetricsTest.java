@@ -38,14 +38,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The metrics, read as strictly as Prometheus reads them. */
+/** The metrics endpoint, parsed as strictly as Prometheus does. */
 class MetricsTest {
     private static final Pattern SAMPLE = Pattern.compile(
             "([a-zA-Z_:][a-zA-Z0-9_:]*)(\\{[a-z]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\"\\})? (-?[0-9.E+-]+|NaN|\\+Inf)");
 
     private static final Pattern NAME = Pattern.compile("\\b(latchkey|jvm|process)_[a-z_]+\\b");
 
-    /** Its help, name and kind. */
+    /** Matches the help text, name and type of a Latchkey metric. */
     private static final Pattern OWN = Pattern.compile("# HELP latchkey_\\w+ (.*)\n# TYPE (latchkey_\\w+) (\\w+)");
 
     private HttpTestClient server;
@@ -63,7 +63,7 @@ class MetricsTest {
         server.close();
     }
 
-    /** Samples by name and labels; checks the form. */
+    /** Validates the format and returns the samples by name and labels. */
     private static Map<String, Double> samples(String text) {
         Map<String, Double> samples = new HashMap<>();
         Set<String> types = new HashSet<>();
@@ -96,7 +96,7 @@ class MetricsTest {
         return samples(response.body());
     }
 
-    /** The watch over locks looks some times a second. */
+    /** Polls, because the lock monitor updates only a few times per second. */
     private Map<String, Double> await(String sample, double value) throws TimeoutException {
         AtomicReference<Map<String, Double>> metrics = new AtomicReference<>(Map.of());
         Waiting.until(
@@ -110,7 +110,7 @@ class MetricsTest {
     }
 
     @Test
-    void locks_are_counted_where_they_are_held() throws Exception {
+    void lock_metrics_count_holders_waiters_and_grants() throws Exception {
         String lock = "/locks/quote\"and\\slash";
         server.submit(new Request.Create(lock, null, Acl.OPEN, CreateMode.PERSISTENT));
         for (int i = 0; i < 3; i++) {
@@ -130,14 +130,14 @@ class MetricsTest {
                 .containsEntry("latchkey_lock_top_waiting{lock=\"/locks/quote\\\"and\\\\slash\"}", 2.0)
                 .containsEntry("latchkey_lock_grants_total{after=\"nothing\"}", 1.0);
         server.submit(new Request.Delete(lock + "/lock-0000000000", -1));
-        Map<String, Double> handedOver = await("latchkey_locks_waiting", 1);
-        assertThat(handedOver)
+        Map<String, Double> afterHandoff = await("latchkey_locks_waiting", 1);
+        assertThat(afterHandoff)
                 .containsEntry("latchkey_lock_grants_total{after=\"wait\"}", 1.0)
                 .containsEntry("latchkey_lock_holds_ended_total{how=\"session_expired\"}", 0.0)
                 .containsEntry("latchkey_lock_wait_seconds_count", 2.0)
                 .containsEntry("latchkey_lock_wait_seconds_bucket{le=\"+Inf\"}", 2.0)
                 .containsEntry("latchkey_lock_hold_seconds_bucket{le=\"3600.0\"}", 1.0);
-        assertThat(handedOver.get("latchkey_lock_wait_seconds_bucket{le=\"0.001\"}"))
+        assertThat(afterHandoff.get("latchkey_lock_wait_seconds_bucket{le=\"0.001\"}"))
                 .isBetween(1.0, 2.0);
     }
 
@@ -149,7 +149,7 @@ class MetricsTest {
     }
 
     @Test
-    void a_hold_that_lasted_as_long_as_its_owner_allowed_is_a_loss() throws Exception {
+    void max_hold_expiry_is_counted_separately_from_releases() throws Exception {
         String ended = "latchkey_lock_holds_ended_total{how=\"%s\"}";
         AcquireOptions limited = AcquireOptions.waitForever().withMaxHold(Duration.ofMillis(50));
         try (LockClient client = LockClient.connect("127.0.0.1:" + clientPort)) {
@@ -163,7 +163,7 @@ class MetricsTest {
     }
 
     @Test
-    void each_figure_is_told_once_with_a_disk_too() {
+    void disk_metrics_are_reported_without_duplicate_samples() {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
@@ -174,7 +174,7 @@ class MetricsTest {
     }
 
     @Test
-    void a_disk_that_hangs_is_told_everywhere() {
+    void stalled_disk_is_reported_in_metrics_readyz_and_cluster_status() {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, false, 17_000, true));
@@ -190,7 +190,7 @@ class MetricsTest {
     }
 
     @Test
-    void the_engine_tells_of_its_work_by_the_names_that_etcd_has() {
+    void engine_metrics_use_etcd_style_names() {
         server.submit(new Request.Create("/a", null, Acl.OPEN, CreateMode.PERSISTENT));
         Map<String, Double> metrics = metrics();
         assertThat(metrics)
@@ -205,28 +205,30 @@ class MetricsTest {
         }
     }
 
-    /** A rule about a metric that is not there never says a word. */
+    /** An alert on a missing metric never fires. */
     @Test
-    void what_the_dashboard_draws_and_the_alerts_watch_is_there() throws Exception {
+    void every_metric_in_the_dashboard_and_alert_rules_exists() throws Exception {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
         server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
         String text = server.get("/metrics").body();
-        Set<String> there = new HashSet<>(Set.of(
-                "latchkey_http_certificate_expiry_seconds", "latchkey_certificate_expiry_seconds")); // by TLS alone
-        samples(text).keySet().forEach(sample -> there.add(sample.replaceFirst("\\{.*", "")));
-        Path folder = Path.of("../distribution/monitoring");
+        Set<String> available = new HashSet<>(Set.of(
+                "latchkey_http_certificate_expiry_seconds", "latchkey_certificate_expiry_seconds")); // only with TLS
+        samples(text).keySet().forEach(sample -> available.add(sample.replaceFirst("\\{.*", "")));
+        Path dir = Path.of("../distribution/monitoring");
         for (String file : List.of("alerts.yaml", "grafana-dashboard.json")) {
-            Set<String> named = NAME.matcher(Files.readString(folder.resolve(file)))
+            Set<String> named = NAME.matcher(Files.readString(dir.resolve(file)))
                     .results()
                     .map(MatchResult::group)
                     .collect(Collectors.toSet());
             assertThat(named).as(file).hasSizeGreaterThan(8);
             // the metric of the ten busiest locks has no sample without locks
-            assertThat(named).as(file).allMatch(name -> there.contains(name) || text.contains("# TYPE " + name + " "));
+            assertThat(named)
+                    .as(file)
+                    .allMatch(name -> available.contains(name) || text.contains("# TYPE " + name + " "));
         }
-        String listed = Files.readString(folder.resolve("metrics.txt"));
+        String listed = Files.readString(dir.resolve("metrics.txt"));
         assertThat(OWN.matcher(text).results().map(own -> own.group(2) + " " + own.group(3) + " " + own.group(1)))
                 .as("lines of metrics.txt")
                 .hasSizeGreaterThan(40)
@@ -235,7 +237,7 @@ class MetricsTest {
 
     @Test
     @Tag("e2e")
-    void prometheus_own_tool_finds_no_fault_and_the_alerts_come_when_they_should() throws Exception {
+    void promtool_accepts_the_metrics_and_the_alert_rule_tests_pass() throws Exception {
         String tool = Tools.require("promtool").toString();
         String text = server.get("/metrics").body();
         promtool(tool + " check metrics", text);
@@ -249,13 +251,13 @@ class MetricsTest {
         try (OutputStream in = tool.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         }
-        String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(tool.waitFor()).as(said).isZero();
+        String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(tool.waitFor()).as(output).isZero();
     }
 
-    /** Micrometer warns where a filter comes after a figure. */
+    /** Micrometer warns if a filter is registered after a meter. */
     @Test
-    void the_first_question_leaves_no_warning_in_the_log() {
+    void first_scrape_logs_no_micrometer_warning() {
         try (LogCapture log = new LogCapture(PrometheusMeterRegistry.class)) {
             server.get("/metrics");
             assertThat(log.messages()).isEmpty();
@@ -263,7 +265,7 @@ class MetricsTest {
     }
 
     @Test
-    void text_is_escaped_as_the_format_has_it() throws Exception {
+    void help_text_is_escaped_in_the_prometheus_format() throws Exception {
         assertThat(new MetricsReport()
                         .gauge("a", "two\nlines \\ and \"quotes\"", 1)
                         .text())

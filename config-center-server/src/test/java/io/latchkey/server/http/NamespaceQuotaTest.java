@@ -24,24 +24,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A namespace that grows without end, where another server's heap has room for 4 MB. */
+/** A namespace that keeps growing, in a cluster where another server's heap limits the data to 4 MB. */
 class NamespaceQuotaTest {
     private static final String NS = "/api/v1/namespaces/";
     private static final String VALUE = "x".repeat(50_000);
-    /** Twice what there is room for. */
+    /** Twice the number of keys that fit. */
     private static final int KEYS_MAX = 38;
 
     private final ClusterMembers members = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
-    private final ClusterCapacity room = new ClusterCapacity(MemoryBudget.ofProcess());
+    private final ClusterCapacity capacity = new ClusterCapacity(MemoryBudget.ofProcess());
     private final ScriptedEngine engine = new ScriptedEngine(
             HistoryLimits.DEFAULT,
             new QuotaRule(true),
-            new NamespacePolicyRule(tree -> room.bytesMax(members.of(tree)), new PendingStores()));
+            new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), new PendingStores()));
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine, members, room);
+            new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine, members, capacity);
 
     @BeforeEach
-    void hearOfSmallHeap() {
+    void reportSmallHeap() {
         engine.serve();
         server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 4_000_000));
     }
@@ -55,7 +55,7 @@ class NamespaceQuotaTest {
         return server.put(NS + "wild/keys/k" + key, VALUE);
     }
 
-    /** Each value is there twice: as what it is now, and as a version of its key. */
+    /** Each value is stored twice: as the current value and as a revision. */
     private int fill(int from) {
         int keys = from;
         while (keys < KEYS_MAX && put(keys).statusCode() == 201) {
@@ -64,28 +64,28 @@ class NamespaceQuotaTest {
         return keys;
     }
 
-    private String attention() {
+    private String alerts() {
         return HttpTestServer.json(server.get("/readyz?verbose"))
                 .getJsonArray("attention")
                 .encode();
     }
 
     @Test
-    void it_is_refused_more_than_half_of_the_room_and_all_others_go_on() {
+    void namespace_is_limited_to_half_the_data_limit_without_affecting_others() {
         for (int i = 0; i < 13; i++) {
             put(i);
         }
-        assertThat(attention()).isEqualTo("[]");
+        assertThat(alerts()).isEqualTo("[]");
         put(13);
-        assertThat(attention()).contains("'wild' uses 7", "at 100 percent", "latchkey namespace wild --bytes N");
+        assertThat(alerts()).contains("'wild' uses 7", "at 100 percent", "latchkey namespace wild --bytes N");
         assertThat(server.get("/metrics").body())
                 .contains("latchkey_namespace_bytes{config_namespace=\"wild\",namespace=\"wild\"} 700000")
                 .contains("latchkey_namespace_memory_ratio{config_namespace=\"wild\",namespace=\"wild\"} 0.7");
         int keys = fill(14);
         assertThat(keys).isEqualTo(19);
-        HttpResponse<String> refused = put(keys);
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("half of the data limit", "latchkey namespace");
+        HttpResponse<String> rejected = put(keys);
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(rejected.body()).contains("half of the data limit", "latchkey namespace");
         Request.Create create =
                 new Request.Create("/config/wild/z", HttpTestServer.bytes(VALUE), Acl.OPEN, CreateMode.PERSISTENT);
         assertThat(server.submit(Submission.ofServer(create))).isEqualTo(new Result.Failed(ErrorCode.QUOTA_EXCEEDED));
@@ -98,7 +98,7 @@ class NamespaceQuotaTest {
     }
 
     @Test
-    void a_limit_of_its_own_takes_the_place_of_that() {
+    void explicit_namespace_limit_replaces_the_default() {
         int keys = fill(0);
         assertThat(put(keys).statusCode()).isEqualTo(409);
         JsonObject more = new JsonObject().put("bytes", VALUE.length() * (keys + 1));
@@ -107,7 +107,7 @@ class NamespaceQuotaTest {
                 .isEqualTo(200);
         assertThat(put(keys).statusCode()).isEqualTo(201);
         assertThat(put(keys + 1).statusCode()).isEqualTo(409);
-        assertThat(attention()).isEqualTo("[]");
+        assertThat(alerts()).isEqualTo("[]");
     }
 
     @Test
@@ -143,7 +143,7 @@ class NamespaceQuotaTest {
     }
 
     @Test
-    void so_does_a_quota_of_its_bytes_but_not_one_of_its_nodes() {
+    void zookeeper_byte_quota_replaces_the_default_limit_but_a_count_quota_does_not() {
         int keys = fill(0);
         for (String path : List.of("/zookeeper/quota/config", "/zookeeper/quota/config/wild")) {
             server.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
@@ -156,14 +156,14 @@ class NamespaceQuotaTest {
         assertThat(put(keys).statusCode()).isEqualTo(201);
     }
 
-    /** Where a key with others below it is deleted, its znode stays without data, and the history gets longer. */
+    /** Deleting a key with children keeps its znode without data, and adds a revision. */
     @Test
-    void deletions_go_on_even_where_they_take_room() {
+    void deletion_is_allowed_above_the_limit_even_if_it_uses_memory() {
         server.publish("wild", "folder", "1");
         server.publish("wild", "folder/a", "1");
         fill(0);
         server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 3_000_000));
-        assertThat(attention()).contains("drafts: writes that add data to it are rejected");
+        assertThat(alerts()).contains("drafts: writes that add data to it are rejected");
         assertThat(server.put(NS + "wild/keys/folder/a", "2").statusCode()).isEqualTo(409);
         assertThat(server.delete(NS + "wild/keys/folder").statusCode()).isEqualTo(200);
     }

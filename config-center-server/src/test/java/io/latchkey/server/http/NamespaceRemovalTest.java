@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A namespace goes with its settings, drafts and gray releases, and comes back with them. */
+/** A namespace is removed and restored together with its settings, drafts and gray releases. */
 class NamespaceRemovalTest {
     private static final String API = "/api/v1/namespaces/";
     private static final String WITH_SETTINGS = "?withSettings=true";
@@ -45,14 +45,14 @@ class NamespaceRemovalTest {
         return ok(server.get(API + path));
     }
 
-    private static JsonObject settle(String namespace, String what, String body) {
-        return ok(server.put(API + namespace + what, body, "Content-Type", "application/json"));
+    private static JsonObject putSettings(String namespace, String path, String body) {
+        return ok(server.put(API + namespace + path, body, "Content-Type", "application/json"));
     }
 
-    private static void furnish(String namespace) {
+    private static void populate(String namespace) {
         server.publish(namespace, "pool.max", "10");
-        settle(namespace, "/settings", "{\"description\": \"ours\"}");
-        settle(namespace, "/formats", "{\"check\": \"refuse\"}");
+        putSettings(namespace, "/settings", "{\"description\": \"ours\"}");
+        putSettings(namespace, "/formats", "{\"check\": \"refuse\"}");
         ok(server.put(API + namespace + "/drafts/pool.max", "20"));
         ok(server.post(
                 API + namespace + "/gray",
@@ -60,7 +60,7 @@ class NamespaceRemovalTest {
                         "{\"changes\": [{\"key\": \"pool.max\", \"value\": \"50\"}], \"labels\": {\"zone\": \"a\"}}")));
     }
 
-    private static String furniture(String namespace) {
+    private static String summary(String namespace) {
         return get(namespace + "/settings").getString("description") + " "
                 + get(namespace + "/formats").getString("check") + " "
                 + get(namespace + "/drafts").getJsonArray("drafts").size() + " "
@@ -73,8 +73,8 @@ class NamespaceRemovalTest {
     }
 
     @Test
-    void all_goes_and_all_comes_back() throws Exception {
-        furnish("shop");
+    void delete_and_restore_with_settings_includes_drafts_and_gray_releases() throws Exception {
+        populate("shop");
         ClientOptions options = ClientOptions.builder("127.0.0.1:" + server.clientPort())
                 .connectTimeout(LONG)
                 .sessionTimeout(Duration.ofSeconds(40))
@@ -90,47 +90,47 @@ class NamespaceRemovalTest {
             assertThat(early.statusCode()).isEqualTo(409);
             assertThat(early.body()).contains("contains key 'pool.max'");
             ok(server.delete(API + "shop/keys/pool.max"));
-            assertThat(furniture("shop")).isEqualTo("ours refuse 1 1");
+            assertThat(summary("shop")).isEqualTo("ours refuse 1 1");
 
             ok(server.delete(API + "shop" + WITH_SETTINGS));
             await(view, "gone");
             assertThat(server.get(API + "shop/settings").statusCode()).isEqualTo(404);
             server.publish("shop", "pool.max", "11");
             await(view, "11");
-            assertThat(furniture("shop")).as("of another of that name").isEqualTo(" warn 0 0");
+            assertThat(summary("shop")).as("of another of that name").isEqualTo(" warn 0 0");
 
             ok(server.put(API + "shop" + WITH_SETTINGS, ""));
             await(view, "50");
-            assertThat(furniture("shop")).isEqualTo("ours refuse 1 1");
+            assertThat(summary("shop")).isEqualTo("ours refuse 1 1");
             assertThat(server.tree().node("/latchkey/removed/shop")).isNull();
         }
     }
 
     @Test
-    void what_a_namespace_has_got_since_stays() {
-        furnish("bank");
+    void restore_keeps_the_settings_of_a_recreated_namespace() {
+        populate("bank");
         ok(server.delete(API + "bank/keys/pool.max"));
         ok(server.delete(API + "bank" + WITH_SETTINGS));
         ok(server.put(API + "bank", ""));
-        settle("bank", "/settings", "{\"description\": \"theirs\"}");
+        putSettings("bank", "/settings", "{\"description\": \"theirs\"}");
         ok(server.put(API + "bank" + WITH_SETTINGS, ""));
-        assertThat(furniture("bank")).isEqualTo("theirs warn 1 1");
+        assertThat(summary("bank")).isEqualTo("theirs warn 1 1");
     }
 
     @Test
-    void without_the_word_a_namespace_goes_as_ever() {
-        furnish("old");
+    void delete_without_with_settings_leaves_settings_drafts_and_gray_releases() {
+        populate("old");
         ok(server.delete(API + "old/keys/pool.max"));
         ok(server.delete(API + "old"));
         ok(server.put(API + "old", ""));
-        assertThat(furniture("old")).isEqualTo("ours refuse 1 1");
+        assertThat(summary("old")).isEqualTo("ours refuse 1 1");
         assertThat(server.delete(API + "old?dryRun=true").body()).contains("dryRun requires");
         assertThat(server.delete(API + "old?withSettings=1").body()).contains("true or false");
     }
 
-    /** Its keys inherit from it who may read them at the client port. */
+    /** Keys inherit the namespace's ACL, which applies on the client port. */
     @Test
-    void a_closed_namespace_comes_back_closed() {
+    void restored_namespace_keeps_its_acl() {
         List<Acl> acl = List.of(new Acl(Acl.ALL, new Id("digest", "ann:x")));
         server.namespace("closed");
         server.submit(new Request.SetAcl("/config/closed", acl, Request.ANY_VERSION));

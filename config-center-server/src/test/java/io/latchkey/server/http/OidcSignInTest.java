@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** People sign in with a provider, which runs in the test; the test is the browser. */
+/** OIDC sign-in against an in-process provider. The test acts as the browser. */
 class OidcSignInTest {
     private static final String CLIENT = "latchkey";
     private static final String PASSWORD = "correct horse";
@@ -58,7 +58,7 @@ class OidcSignInTest {
     private static volatile RSAKey key;
     private static RSAKey foreign;
     private static HttpTestServer server;
-    /** What the next token says. */
+    /** The claims of the next ID token. */
     private static JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder();
 
     private static RSAKey signing;
@@ -72,7 +72,7 @@ class OidcSignInTest {
         issuer = "http://127.0.0.1:" + provider.getAddress().getPort();
         provider.createContext(
                 "/.well-known/openid-configuration",
-                exchange -> answer(
+                exchange -> respond(
                         exchange,
                         new JsonObject()
                                 .put("issuer", issuer)
@@ -80,13 +80,13 @@ class OidcSignInTest {
                                 .put("token_endpoint", issuer + "/token")
                                 .put("jwks_uri", issuer + "/keys")
                                 .encode()));
-        provider.createContext("/keys", exchange -> answer(exchange, new JWKSet(key.toPublicJWK()).toString()));
+        provider.createContext("/keys", exchange -> respond(exchange, new JWKSet(key.toPublicJWK()).toString()));
         provider.createContext("/token", OidcSignInTest::token);
         provider.start();
-        server = servedWith(issuer);
+        server = startServer(issuer);
     }
 
-    private static HttpTestServer servedWith(String provider) {
+    private static HttpTestServer startServer(String provider) {
         HttpTestServer at = new HttpTestServer(Map.of(
                 Settings.HTTP_URL,
                 "https://config.example",
@@ -113,7 +113,7 @@ class OidcSignInTest {
         provider.stop(0);
     }
 
-    private static void answer(HttpExchange exchange, String json) throws IOException {
+    private static void respond(HttpExchange exchange, String json) throws IOException {
         byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, bytes.length);
@@ -121,7 +121,7 @@ class OidcSignInTest {
         exchange.close();
     }
 
-    /** Gives a token only to who knows what the challenge was made of. */
+    /** Issues a token only if the PKCE verifier matches the challenge. */
     private static void token(HttpExchange exchange) throws IOException {
         Map<String, String> form = form(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         try {
@@ -137,7 +137,7 @@ class OidcSignInTest {
                             .build(),
                     claims.build());
             token.sign(new RSASSASigner(signing));
-            answer(
+            respond(
                     exchange,
                     proved ? new JsonObject().put("id_token", token.serialize()).encode() : "{}");
         } catch (Exception e) {
@@ -162,31 +162,31 @@ class OidcSignInTest {
                 .orElseThrow();
     }
 
-    /** Goes to the provider and comes back, as somebody with these claims. */
+    /** Completes the authorization code flow as a user with these claims. */
     private static HttpResponse<String> signIn(String name, String group, String forClient, RSAKey signedBy) {
-        return signIn(name, group, forClient, signedBy, said -> {});
+        return signIn(name, group, forClient, signedBy, builder -> {});
     }
 
     private static HttpResponse<String> signIn(
-            String name, String group, String forClient, RSAKey signedBy, Consumer<JWTClaimsSet.Builder> otherwise) {
-        return signIn(server, name, group, forClient, signedBy, otherwise);
+            String name, String group, String forClient, RSAKey signedBy, Consumer<JWTClaimsSet.Builder> customizer) {
+        return signIn(server, name, group, forClient, signedBy, customizer);
     }
 
-    /** @param end the server that the browser comes back to */
+    /** @param callbackServer the server that receives the callback */
     private static HttpResponse<String> signIn(
-            HttpTestServer end,
+            HttpTestServer callbackServer,
             String name,
             String group,
             String forClient,
             RSAKey signedBy,
-            Consumer<JWTClaimsSet.Builder> otherwise) {
-        HttpResponse<String> begun = server.get("/api/v1/access/provider");
-        assertThat(begun.statusCode()).as(begun.body()).isEqualTo(302);
-        String address = begun.headers().firstValue("Location").orElseThrow();
+            Consumer<JWTClaimsSet.Builder> customizer) {
+        HttpResponse<String> redirect = server.get("/api/v1/access/provider");
+        assertThat(redirect.statusCode()).as(redirect.body()).isEqualTo(302);
+        String address = redirect.headers().firstValue("Location").orElseThrow();
         assertThat(address).startsWith(issuer + "/authorize?");
-        Map<String, String> asked = form(address.substring(address.indexOf('?') + 1));
-        assertThat(asked).containsEntry("redirect_uri", CALLBACK).containsEntry("code_challenge_method", "S256");
-        challenge = asked.get("code_challenge");
+        Map<String, String> parameters = form(address.substring(address.indexOf('?') + 1));
+        assertThat(parameters).containsEntry("redirect_uri", CALLBACK).containsEntry("code_challenge_method", "S256");
+        challenge = parameters.get("code_challenge");
         signing = signedBy;
         claims = new JWTClaimsSet.Builder()
                 .issuer(issuer)
@@ -194,50 +194,51 @@ class OidcSignInTest {
                 .subject("of " + name)
                 .issueTime(new Date())
                 .expirationTime(Date.from(Instant.now().plusSeconds(600)))
-                .claim("nonce", asked.get("nonce"))
+                .claim("nonce", parameters.get("nonce"))
                 .claim("preferred_username", name)
                 .claim("groups", List.of(group));
-        otherwise.accept(claims);
-        return end.send(end.request(OidcConfig.CALLBACK + "?code=1&state=" + asked.get("state"))
-                .header("Cookie", cookie(begun, "latchkey-sign-in")));
+        customizer.accept(claims);
+        return callbackServer.send(callbackServer
+                .request(OidcConfig.CALLBACK + "?code=1&state=" + parameters.get("state"))
+                .header("Cookie", cookie(redirect, "latchkey-sign-in")));
     }
 
     @Test
-    void who_is_in_a_group_with_a_role_is_let_in_with_it() {
-        HttpResponse<String> back = signIn("ben", "dev", CLIENT, key);
-        assertThat(back.statusCode()).as(back.body()).isEqualTo(200);
-        JsonObject me = me(cookie(back, "latchkey-session"));
+    void user_in_a_mapped_group_signs_in_with_its_role() {
+        HttpResponse<String> callback = signIn("ben", "dev", CLIENT, key);
+        assertThat(callback.statusCode()).as(callback.body()).isEqualTo(200);
+        JsonObject me = me(cookie(callback, "latchkey-session"));
         assertThat(me.getString("name")).isEqualTo("ben");
         assertThat(me.getJsonArray("roles")).containsExactly("editor");
     }
 
-    /** The roles follow the groups at each sign-in, also in browsers that signed in before. */
+    /** Each sign-in updates the roles from the groups, including for existing browser sessions. */
     @Test
     @Tag("access-18")
-    void who_has_left_a_group_loses_its_role_and_his_sign_in_ends_by_itself() {
+    void group_change_updates_roles_of_existing_sessions_which_later_expire() {
         AtomicLong elapsedMs = new AtomicLong();
-        long beganMs = System.currentTimeMillis();
-        Runnable overdue = AuthenticatedServerTestBase.overdue(
-                server, 0, () -> beganMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
+        long startMs = System.currentTimeMillis();
+        Runnable reaper = AuthenticatedServerTestBase.overdue(
+                server, 0, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
         String before = cookie(signIn("eda", "dev", CLIENT, key), "latchkey-session");
         assertThat(me(before).getJsonArray("roles")).containsExactly("editor");
         assertThat(signIn("eda", "support", CLIENT, key).statusCode()).isEqualTo(200);
         assertThat(me(before).getJsonArray("roles")).containsExactly("viewer");
         assertThat(signIn("eda", "sales", CLIENT, key).statusCode()).isEqualTo(401);
         elapsedMs.set(TimeUnit.HOURS.toMillis(13));
-        overdue.run();
+        reaper.run();
         assertThat(me(before).getString("kind")).isEqualTo("NOBODY");
     }
 
     @Test
     @Tag("access-18")
-    void who_is_let_in_no_more_loses_at_once_what_he_has_from_before() {
+    void denied_sign_in_immediately_revokes_sessions_and_personal_tokens() {
         String session = cookie(signIn("olga", "dev", CLIENT, key), "latchkey-session");
-        HttpResponse<String> made = server.send(server.request("/api/v1/access/tokens")
+        HttpResponse<String> created = server.send(server.request("/api/v1/access/tokens")
                 .header("Cookie", session)
                 .header("Content-Type", "application/json")
                 .POST(HttpTestServer.body("{\"name\": \"login\", \"personal\": true}")));
-        String token = "Bearer " + json(made).getString("token");
+        String token = "Bearer " + json(created).getString("token");
         assertThat(server.send(server.request("/api/v1/access/tokens").header("Authorization", token))
                         .statusCode())
                 .isEqualTo(200);
@@ -257,7 +258,7 @@ class OidcSignInTest {
 
     @Test
     @Tag("access-16")
-    void others_are_not() {
+    void unmapped_group_wrong_audience_and_wrong_signature_are_rejected() {
         assertThat(json(signIn("cem", "sales", CLIENT, key)).getString("detail"))
                 .contains("not in any group");
         assertThat(json(signIn("ben", "dev", "another", key)).getString("detail"))
@@ -267,9 +268,9 @@ class OidcSignInTest {
     }
 
     private static String name(String subject, String preferred) {
-        HttpResponse<String> back = signIn(preferred, "dev", CLIENT, key, said -> said.subject(subject));
-        assertThat(back.statusCode()).as(back.body()).isEqualTo(200);
-        return me(cookie(back, "latchkey-session")).getString("name");
+        HttpResponse<String> callback = signIn(preferred, "dev", CLIENT, key, builder -> builder.subject(subject));
+        assertThat(callback.statusCode()).as(callback.body()).isEqualTo(200);
+        return me(cookie(callback, "latchkey-session")).getString("name");
     }
 
     private static HttpResponse<String> put(String user, JsonObject body) {
@@ -287,7 +288,7 @@ class OidcSignInTest {
     }
 
     @Test
-    void who_is_called_like_somebody_else_gets_another_name_and_keeps_it() {
+    void colliding_username_gets_a_stable_suffixed_name() {
         assertThat(name("ann at the provider", "ann")).isEqualTo("ann@127.0.0.1");
         String records = server.send(server.request("/api/v1/access/audit").header("Authorization", ANN))
                 .body();
@@ -301,30 +302,30 @@ class OidcSignInTest {
         assertThat(name("who came later", "fay")).isEqualTo("fay@127.0.0.1");
     }
 
-    /** Such a user signs in by a certificate. A record of the release before looks the same if it is of a person. */
+    /** Such a user authenticates with a certificate. An OIDC user's record from the previous release looks the same. */
     @Test
-    void nobody_takes_over_the_user_of_a_program() {
+    void oidc_user_cannot_take_over_a_service_account() {
         assertThat(put("billing", roles("admin")).statusCode()).isEqualTo(200);
         assertThat(name("a person", "billing")).isEqualTo("billing@127.0.0.1");
         assertThat(json(put("billing", new JsonObject())).getJsonArray("roles")).containsExactly("admin");
         assertThat(put("off", roles("viewer").put("disabled", true)).statusCode())
                 .isEqualTo(200);
-        HttpResponse<String> refused = signIn("off", "dev", CLIENT, key);
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("the disabled user 'off' may be the same person");
+        HttpResponse<String> rejected = signIn("off", "dev", CLIENT, key);
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(json(rejected).getString("detail")).contains("the disabled user 'off' may be the same person");
     }
 
     @Test
-    void an_administrator_is_told_that_a_person_has_the_name() {
+    void oidc_user_can_be_disabled_or_deleted_but_not_given_roles_or_a_password() {
         assertThat(name("gia", "gia")).isEqualTo("gia");
-        for (JsonObject wish : List.of(roles("admin"), new JsonObject().put("password", PASSWORD))) {
-            HttpResponse<String> refused = put("gia", wish);
-            assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail")).contains("'gia' is an SSO user of " + issuer);
+        for (JsonObject requestBody : List.of(roles("admin"), new JsonObject().put("password", PASSWORD))) {
+            HttpResponse<String> rejected = put("gia", requestBody);
+            assertThat(rejected.statusCode()).isEqualTo(409);
+            assertThat(json(rejected).getString("detail")).contains("'gia' is an SSO user of " + issuer);
         }
         JsonObject disabled = json(put("gia", roles("editor").put("disabled", true)));
         assertThat(disabled.getString("provider")).isEqualTo(issuer);
-        assertThat(signIn("gia", "dev", CLIENT, key, said -> said.subject("gia"))
+        assertThat(signIn("gia", "dev", CLIENT, key, builder -> builder.subject("gia"))
                         .statusCode())
                 .isEqualTo(409);
         ZNode accounts = Objects.requireNonNull(server.tree().node("/latchkey/access/accounts"));
@@ -338,9 +339,9 @@ class OidcSignInTest {
         assertThat(name("gia", "gia")).isEqualTo("gia");
     }
 
-    /** The provider seems to be another one then. */
+    /** The provider then looks like a different issuer. */
     @Test
-    void who_is_disabled_stays_out_when_the_providers_address_is_corrected() {
+    void disabled_user_stays_disabled_when_the_issuer_url_changes() {
         assertThat(name("kim", "kim")).isEqualTo("kim");
         assertThat(put("kim", roles("editor").put("disabled", true)).statusCode())
                 .isEqualTo(200);
@@ -355,14 +356,14 @@ class OidcSignInTest {
                 server.submit(new Request.SetData(path + "/" + account, before, Request.ANY_VERSION));
             }
         }
-        HttpResponse<String> refused = signIn("kim", "dev", CLIENT, key, said -> said.subject("kim"));
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("the disabled user 'kim' may be the same person");
+        HttpResponse<String> rejected = signIn("kim", "dev", CLIENT, key, builder -> builder.subject("kim"));
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(json(rejected).getString("detail")).contains("the disabled user 'kim' may be the same person");
     }
 
-    /** A server of the release before writes a user without what it does not know. */
+    /** A server of the previous release drops the fields that it does not support when it writes a user. */
     @Test
-    void a_person_stays_the_same_when_an_earlier_server_changes_or_removes_the_user() {
+    void oidc_account_mapping_tolerates_user_changes_by_an_older_server() {
         assertThat(name("ida", "ida")).isEqualTo("ida");
         String path = "/latchkey/access/users/ida";
         byte[] old = new JsonObject().put("roles", new JsonArray()).toBuffer().getBytes();
@@ -376,21 +377,21 @@ class OidcSignInTest {
 
     @Test
     @Tag("access-16")
-    void a_token_of_another_provider_or_sign_in_or_day_does_not_count() {
-        List<Consumer<JWTClaimsSet.Builder>> lies = List.of(
-                said -> said.issuer("https://another.example"),
-                said -> said.claim("nonce", "of another sign-in"),
-                said -> said.expirationTime(Date.from(Instant.now().minusSeconds(3_600))));
-        for (Consumer<JWTClaimsSet.Builder> lie : lies) {
-            HttpResponse<String> refused = signIn("ben", "dev", CLIENT, key, lie);
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(json(refused).getString("detail")).contains("failed validation");
+    void id_token_with_a_wrong_issuer_nonce_or_expiry_is_rejected() {
+        List<Consumer<JWTClaimsSet.Builder>> invalidClaims = List.of(
+                builder -> builder.issuer("https://another.example"),
+                builder -> builder.claim("nonce", "of another sign-in"),
+                builder -> builder.expirationTime(Date.from(Instant.now().minusSeconds(3_600))));
+        for (Consumer<JWTClaimsSet.Builder> invalid : invalidClaims) {
+            HttpResponse<String> rejected = signIn("ben", "dev", CLIENT, key, invalid);
+            assertThat(rejected.statusCode()).isEqualTo(401);
+            assertThat(json(rejected).getString("detail")).contains("failed validation");
         }
     }
 
     @Test
     @Tag("access-17")
-    void a_provider_may_change_its_key() throws JOSEException {
+    void provider_can_rotate_its_signing_key() throws JOSEException {
         assertThat(signIn("ben", "dev", CLIENT, key).statusCode()).isEqualTo(200);
         key = new RSAKeyGenerator(2048).keyID("two").generate();
         HttpResponse<String> next = signIn("ben", "dev", CLIENT, key);
@@ -399,10 +400,10 @@ class OidcSignInTest {
 
     @Test
     @Tag("access-14")
-    void a_password_counts_while_the_provider_is_down() throws IOException {
-        try (HttpTestServer alone = servedWith("http://127.0.0.1:" + Ports.free())) {
-            HttpResponse<String> refused = alone.get("/api/v1/access/provider");
-            assertThat(json(refused).getString("detail")).contains("passwords and access tokens still work");
+    void password_sign_in_works_while_the_provider_is_down() throws IOException {
+        try (HttpTestServer alone = startServer("http://127.0.0.1:" + Ports.free())) {
+            HttpResponse<String> rejected = alone.get("/api/v1/access/provider");
+            assertThat(json(rejected).getString("detail")).contains("passwords and access tokens still work");
             String basic = Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
             HttpResponse<String> me =
                     alone.send(alone.request("/api/v1/access/me").header("Authorization", "Basic " + basic));
@@ -412,11 +413,11 @@ class OidcSignInTest {
 
     @Test
     @Tag("access-15")
-    void a_sign_in_that_began_at_one_server_may_end_at_another() {
-        try (HttpTestServer other = servedWith(issuer)) {
-            HttpResponse<String> back = signIn(other, "flo", "dev", CLIENT, key, said -> {});
-            assertThat(back.statusCode()).as(back.body()).isEqualTo(200);
-            assertThat(cookie(back, "latchkey-sign-in"))
+    void sign_in_started_on_one_server_can_complete_on_another() {
+        try (HttpTestServer other = startServer(issuer)) {
+            HttpResponse<String> callback = signIn(other, "flo", "dev", CLIENT, key, builder -> {});
+            assertThat(callback.statusCode()).as(callback.body()).isEqualTo(200);
+            assertThat(cookie(callback, "latchkey-sign-in"))
                     .as("what the browser would need to do it twice")
                     .isEqualTo("latchkey-sign-in=");
         }
@@ -424,17 +425,17 @@ class OidcSignInTest {
 
     @Test
     @Tag("access-15")
-    void an_answer_counts_in_the_browser_that_asked_and_once() {
+    void callback_without_the_matching_state_cookie_gets_401() {
         HttpResponse<String> without = server.get(OidcConfig.CALLBACK + "?code=1&state=x");
         assertThat(without.statusCode()).isEqualTo(401);
-        HttpResponse<String> begun = server.get("/api/v1/access/provider");
+        HttpResponse<String> redirect = server.get("/api/v1/access/provider");
         HttpResponse<String> other = server.send(server.request(OidcConfig.CALLBACK + "?code=1&state=of-somebody-else")
-                .header("Cookie", cookie(begun, "latchkey-sign-in")));
+                .header("Cookie", cookie(redirect, "latchkey-sign-in")));
         assertThat(other.statusCode()).isEqualTo(401);
     }
 
     @Test
-    void people_get_a_page_in_their_language_and_programs_a_problem() {
+    void sign_in_error_is_a_localized_page_for_browsers_and_json_otherwise() {
         String[][] languages = {{"de, en;q=0.5", "This sign-in has expired"}, {"zh-CN,zh;q=0.9,en;q=0.8", "请重新登录"}};
         for (String[] language : languages) {
             HttpResponse<String> page = server.send(server.request(OidcConfig.CALLBACK + "?code=1&state=x&other=y")
@@ -448,9 +449,9 @@ class OidcSignInTest {
         assertThat(json(problem).getString("type")).endsWith("sign-in-required");
     }
 
-    /** The provider's subject tells who it is, so the name may lose what names here can't have. */
+    /** The provider's subject identifies the user, so invalid characters in the name can be replaced. */
     @Test
-    void a_name_of_a_directory_becomes_one_that_is_possible_here() {
+    void invalid_characters_in_a_provider_username_are_replaced() {
         assertThat(name("neil", "o'neil@company.example")).isEqualTo("o-neil@company.example");
         assertThat(name("domain user", "CORP\\jo")).isEqualTo("CORP-jo");
     }

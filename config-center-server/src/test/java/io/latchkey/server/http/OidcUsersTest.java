@@ -23,23 +23,23 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** People who sign in with the company's provider, some of whom are users here as well; the test is the browser. */
+/** OIDC users, some of whom also have local accounts. The test acts as the browser. */
 class OidcUsersTest extends AuthenticatedServerTestBase {
     private static final String TILL = "/api/v1/namespaces/till";
 
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
-    private FakeOidcProvider there;
+    private FakeOidcProvider idp;
 
     @Override
     Map<Setting<?>, String> settings() throws Exception {
-        there = new FakeOidcProvider();
-        return there.settings("dev=editor");
+        idp = new FakeOidcProvider();
+        return idp.settings("dev=editor");
     }
 
     @AfterAll
     void close() {
-        there.close();
+        idp.close();
     }
 
     private static String cookies(HttpResponse<String> response) {
@@ -48,18 +48,18 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
                 .collect(Collectors.joining("; "));
     }
 
-    /** What a browser has after the sign-in of somebody with this user name at the provider. */
+    /** Signs in with this provider username, and returns the browser's cookies. */
     private String signIn(String subject, String name, Map<String, Object> more) {
-        HttpResponse<String> begun = server.get("/api/v1/access/provider");
-        String state = there.visit(begun.headers().firstValue("Location").orElseThrow())
+        HttpResponse<String> redirect = server.get("/api/v1/access/provider");
+        String state = idp.visit(redirect.headers().firstValue("Location").orElseThrow())
                 .get("state");
-        there.identity.clear();
-        there.identity.putAll(Map.of("sub", subject, "preferred_username", name, "groups", List.of("dev")));
-        there.identity.putAll(more);
-        HttpResponse<String> back = server.send(
-                server.request(OidcConfig.CALLBACK + "?code=1&state=" + state).header("Cookie", cookies(begun)));
-        assertThat(back.statusCode()).as(back.body()).isEqualTo(200);
-        return cookies(back);
+        idp.identity.clear();
+        idp.identity.putAll(Map.of("sub", subject, "preferred_username", name, "groups", List.of("dev")));
+        idp.identity.putAll(more);
+        HttpResponse<String> callback = server.send(
+                server.request(OidcConfig.CALLBACK + "?code=1&state=" + state).header("Cookie", cookies(redirect)));
+        assertThat(callback.statusCode()).as(callback.body()).isEqualTo(200);
+        return cookies(callback);
     }
 
     private String nameOf(String cookies) {
@@ -81,10 +81,10 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         return server.put(TILL + "/drafts/limit", value, "Cookie", cookies, "Content-Type", "text/plain");
     }
 
-    private HttpResponse<String> approve(String who) {
+    private HttpResponse<String> approve(String authorization) {
         int version = json(get(TILL + "/drafts/limit", admin)).getInteger("version");
         JsonObject seen = new JsonObject().put("key", "limit").put("version", version);
-        return post(TILL + "/approvals", new JsonObject().put("drafts", new JsonArray().add(seen)), who);
+        return post(TILL + "/approvals", new JsonObject().put("drafts", new JsonArray().add(seen)), authorization);
     }
 
     private HttpResponse<String> publish() {
@@ -93,22 +93,22 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-59")
-    void nobody_approves_by_one_name_what_he_has_drafted_by_another() {
+    void user_cannot_approve_a_draft_written_under_a_linked_account() {
         String ivy = somebody("ivy", "read till/", "write till/");
         String joe = somebody("joe", "read till/", "write till/");
         server.put(TILL + "/keys/limit", "100", "Authorization", admin);
         put(TILL + "/settings", new JsonObject().put("review", true), admin);
         String browser = signIn("17", "ivy@corp.example", Map.of());
-        String ivyThere = nameOf(browser);
-        assertThat(ivyThere).isEqualTo("ivy@corp.example");
+        String ivyOidc = nameOf(browser);
+        assertThat(ivyOidc).isEqualTo("ivy@corp.example");
         assertThat(draft(browser, "999").statusCode()).isEqualTo(201);
 
-        HttpResponse<String> refused = approve(ivy);
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(json(refused).getString("detail")).contains("(" + ivyThere + " is the same person as you");
+        HttpResponse<String> rejected = approve(ivy);
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(json(rejected).getString("detail")).contains("(" + ivyOidc + " is the same person as you");
         assertThat(approve(joe).statusCode()).isEqualTo(200);
 
-        assertThat(user("joe", sameAs(ivyThere)).getJsonArray("samePerson")).containsExactly("ivy", ivyThere);
+        assertThat(user("joe", sameAs(ivyOidc)).getJsonArray("samePerson")).containsExactly("ivy", ivyOidc);
         HttpResponse<String> late = publish();
         assertThat(late.statusCode()).as("it has turned out since who joe is").isEqualTo(409);
         user("joe", sameAs(null));
@@ -120,15 +120,15 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         assertThat(put(USERS + "ann", sameAs(null), "Bearer " + KEY).statusCode())
                 .isEqualTo(200);
         assertThat(get("/api/v1/access/audit?who=ann", admin).body())
-                .contains("\"target\":\"person joe\"", "as " + ivyThere);
+                .contains("\"target\":\"person joe\"", "as " + ivyOidc);
 
-        assertThat(user(ivyThere, sameAs(ivyThere)).getJsonArray("samePerson")).isEmpty();
+        assertThat(user(ivyOidc, sameAs(ivyOidc)).getJsonArray("samePerson")).isEmpty();
         assertThat(draft(browser, "998").statusCode()).isEqualTo(200);
         assertThat(approve(ivy).statusCode())
                 .as("another ivy, as an administrator says")
                 .isEqualTo(200);
         JsonObject release = json(publish());
-        assertThat(release.getJsonArray("draftedBy")).containsExactly(ivyThere);
+        assertThat(release.getJsonArray("draftedBy")).containsExactly(ivyOidc);
         assertThat(release.getJsonArray("approvedBy")).containsExactly("ivy");
         assertThat(put(USERS + "joe", sameAs("nobody-here"), admin).statusCode())
                 .isEqualTo(404);
@@ -136,7 +136,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-59")
-    void one_human_is_found_by_user_names_and_confirmed_addresses() {
+    void accounts_are_linked_by_username_and_verified_email() {
         for (String name : List.of("kay", "lee", "meg")) {
             somebody(name);
         }
@@ -146,14 +146,16 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
                 .isEqualTo("u4712");
         String meg = nameOf(signIn("23", "meg", Map.of()));
         assertThat(meg).isEqualTo("meg@127.0.0.1");
-        assertThat(same("kay")).containsExactly("u4711");
-        assertThat(same("lee")).as("anybody may call himself so").isEmpty();
-        assertThat(same("meg")).containsExactly(meg);
+        assertThat(linkedAccounts("kay")).containsExactly("u4711");
+        assertThat(linkedAccounts("lee")).as("anybody may call himself so").isEmpty();
+        assertThat(linkedAccounts("meg")).containsExactly(meg);
         signIn("21", "renamed", Map.of());
-        assertThat(same("kay")).as("who has got another name stays the same").containsExactly("u4711");
+        assertThat(linkedAccounts("kay"))
+                .as("who has got another name stays the same")
+                .containsExactly("u4711");
     }
 
-    private List<Object> same(String name) {
+    private List<Object> linkedAccounts(String name) {
         return json(get("/api/v1/access/users", admin)).getJsonArray("users").stream()
                 .map(JsonObject.class::cast)
                 .filter(user -> user.getString("name").equals(name))
@@ -175,7 +177,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-64")
-    void whoever_is_signed_out_loses_what_he_has_by_all_his_names() {
+    void sign_out_applies_to_all_linked_accounts() {
         somebody("ned", "read orders/");
         String browser = signIn("31", "ned", Map.of());
         JsonObject token = personalToken(browser);
@@ -189,10 +191,10 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
                 .isEqualTo(401);
     }
 
-    /** The release before has not noted when people were here: for them the days begin with the upgrade. */
+    /** The previous release did not record sign-in days, so for its accounts the period starts at the upgrade. */
     @Test
     @Tag("access-57")
-    void a_personal_token_ends_when_the_provider_has_not_let_in_its_maker_for_days() {
+    void personal_token_expires_a_week_after_its_creators_last_oidc_sign_in() {
         JsonObject token = personalToken(signIn("41", "oda", Map.of()));
         assertThat(token.getLong("expiresMs") - token.getLong("madeMs")).isBetween(7 * DAY_MS, 8 * DAY_MS);
         String path = "/latchkey/access/accounts";
@@ -208,15 +210,15 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
             }
         }
         AtomicLong elapsedMs = new AtomicLong();
-        long beganMs = System.currentTimeMillis();
-        Runnable overdue = overdue(
-                server, 0, () -> beganMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
-        overdue.run();
+        long startMs = System.currentTimeMillis();
+        Runnable reaper = overdue(
+                server, 0, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
+        reaper.run();
         elapsedMs.set(7 * DAY_MS);
-        overdue.run();
+        reaper.run();
         assertThat(status(token)).isEqualTo(200);
         elapsedMs.set(8 * DAY_MS);
-        overdue.run();
+        reaper.run();
         assertThat(status(token)).isEqualTo(401);
         assertThat(call(HttpMethod.GET, "/api/v1/access/tokens", "", "Authorization", admin)
                         .body())

@@ -61,7 +61,7 @@ class OpenApiTest {
     }
 
     @Test
-    void it_is_valid() {
+    void document_is_a_valid_openapi_contract() {
         Vertx vertx = Vertx.vertx();
         try {
             OpenAPIContract read = new OpenAPIContractBuilder(vertx)
@@ -73,16 +73,16 @@ class OpenApiTest {
                     .join();
             assertThat(read.operations()).hasSameSizeAs(ApiOperations.ALL);
         } catch (CompletionException e) {
-            String place = Stream.<Throwable>iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
+            String causes = Stream.<Throwable>iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
                     .map(Throwable::getMessage)
                     .collect(Collectors.joining("\n  "));
-            throw new AssertionError("openapi.yaml is not valid:\n  " + place, e);
+            throw new AssertionError("openapi.yaml is not valid:\n  " + causes, e);
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
     }
 
-    /** The validator asks whether it could read what is sent, which nobody here wants it to. */
+    /** The validator requires a handler for each media type, although no content is validated here. */
     private static final class AnyMediaType implements MediaTypeRegistration {
         @Override
         public boolean canHandle(String type) {
@@ -101,7 +101,7 @@ class OpenApiTest {
     }
 
     @Test
-    void it_describes_the_operations_that_there_are_and_no_others() {
+    void documented_operations_and_query_parameters_match_the_server() {
         Map<String, Set<String>> described = new TreeMap<>();
         for (String path : document.getJsonObject("paths").fieldNames()) {
             JsonObject item = document.getJsonObject("paths").getJsonObject(path);
@@ -121,7 +121,7 @@ class OpenApiTest {
     }
 
     @Test
-    void it_says_which_operations_want_the_administrators_key() {
+    void document_marks_exactly_the_administrative_operations_as_secured() {
         Set<String> described = new TreeSet<>();
         for (String path : document.getJsonObject("paths").fieldNames()) {
             JsonObject item = document.getJsonObject("paths").getJsonObject(path);
@@ -157,7 +157,7 @@ class OpenApiTest {
     }
 
     @Test
-    void every_reference_leads_somewhere_and_every_operation_has_a_name_of_its_own() {
+    void references_resolve_and_operation_ids_are_unique() {
         Set<String> ids = new TreeSet<>();
         for (String path : document.getJsonObject("paths").fieldNames()) {
             JsonObject item = document.getJsonObject("paths").getJsonObject(path);
@@ -173,16 +173,16 @@ class OpenApiTest {
                 }
             }
         }
-        followAll(document);
+        resolveAll(document);
     }
 
-    private static void followAll(Object any) {
+    private static void resolveAll(Object any) {
         if (any instanceof JsonObject object) {
             assertThat(object.getMap()).as("a text that a comma has cut").doesNotContainValue(null);
             resolve(object);
-            object.forEach(field -> followAll(field.getValue()));
+            object.forEach(field -> resolveAll(field.getValue()));
         } else if (any instanceof JsonArray array) {
-            array.forEach(OpenApiTest::followAll);
+            array.forEach(OpenApiTest::resolveAll);
         }
     }
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Apache's client, which knows nothing of versions and histories, and ours beside the HTTP API. */
+/**
+ * The ZooKeeper client, which is unaware of key versions and history, and the Java client, together with the HTTP API.
+ */
 class PlainClientTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/";
 
@@ -51,7 +53,7 @@ class PlainClientTest {
     }
 
     @Test
-    void its_writes_are_versions_with_an_author_and_events() throws Exception {
+    void zookeeper_client_writes_create_versions_with_author_and_events() throws Exception {
         try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             zk.create("/config/app/plain", bytes("one"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThat(events.next().data().getString("value")).isEqualTo("one");
@@ -77,7 +79,7 @@ class PlainClientTest {
     }
 
     @Test
-    void it_reads_what_the_api_writes_and_may_read_but_not_write_the_history() throws Exception {
+    void zookeeper_client_reads_api_writes_and_cannot_modify_the_history() throws Exception {
         server.publish("app", "db/url", "jdbc");
         assertThat(zk.getData("/config/app/db/url", false, null)).isEqualTo(bytes("jdbc"));
         String revision = "/latchkey/history/app/db:url/1";
@@ -90,12 +92,12 @@ class PlainClientTest {
     }
 
     @Test
-    void conditions_of_the_api_hold_against_its_writes() throws Exception {
+    void if_match_detects_writes_by_a_zookeeper_client() throws Exception {
         server.publish("app", "key", "one");
         zk.setData("/config/app/key", bytes("two"), -1);
         assertThat(server.put(KEY + "key", "x", "If-Match", "\"1\"").statusCode())
                 .isEqualTo(412);
-        // deleted and made again: the znode's own version starts anew, the key's does not
+        // After a re-create, the znode's version restarts, but the key's version continues.
         zk.delete("/config/app/key", -1);
         zk.create("/config/app/key", bytes("again"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         zk.setData("/config/app/key", bytes("again 2"), 0);
@@ -106,7 +108,7 @@ class PlainClientTest {
     }
 
     @Test
-    void our_own_client_publishes_into_the_same_history() throws Exception {
+    void java_client_publishes_into_the_same_version_history() throws Exception {
         try (ConfigClient client = ConfigClient.connect("127.0.0.1:" + clientPort)) {
             client.publish("app/pool.max", "20").toCompletableFuture().get(5, TimeUnit.MINUTES);
             client.publish("app/pool.max", "30").toCompletableFuture().get(5, TimeUnit.MINUTES);

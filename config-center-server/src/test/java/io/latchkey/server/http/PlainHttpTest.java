@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What load balancers, proxies, generated clients and people with curl expect of any HTTP server. */
+/** Standard HTTP behavior that load balancers, proxies, generated clients and curl users rely on. */
 class PlainHttpTest {
     private static final String KEYS = "/api/v1/namespaces/plain/keys/";
 
@@ -46,25 +46,25 @@ class PlainHttpTest {
                 KEYS + "db/url",
                 KEYS + "none"
             })
-    void head_answers_as_get_does_without_the_body(String path) {
-        HttpResponse<String> got = server.get(path);
-        HttpResponse<String> looked = head(path);
-        assertThat(looked.statusCode()).isEqualTo(got.statusCode());
-        assertThat(looked.body()).isEmpty();
-        assertThat(looked.headers().firstValue("Content-Type"))
-                .isEqualTo(got.headers().firstValue("Content-Type"));
-        assertThat(looked.headers().firstValueAsLong("Content-Length")).isPresent();
+    void head_responds_like_get_without_a_body(String path) {
+        HttpResponse<String> getResponse = server.get(path);
+        HttpResponse<String> headResponse = head(path);
+        assertThat(headResponse.statusCode()).isEqualTo(getResponse.statusCode());
+        assertThat(headResponse.body()).isEmpty();
+        assertThat(headResponse.headers().firstValue("Content-Type"))
+                .isEqualTo(getResponse.headers().firstValue("Content-Type"));
+        assertThat(headResponse.headers().firstValueAsLong("Content-Length")).isPresent();
     }
 
     @Test
-    void head_of_a_stream_ends() {
-        HttpResponse<String> looked = head("/api/v1/namespaces/plain/events");
-        assertThat(looked.statusCode()).isEqualTo(200);
-        assertThat(looked.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+    void head_on_an_event_stream_completes() {
+        HttpResponse<String> headResponse = head("/api/v1/namespaces/plain/events");
+        assertThat(headResponse.statusCode()).isEqualTo(200);
+        assertThat(headResponse.headers().firstValue("Content-Type")).hasValue("text/event-stream");
     }
 
     @Test
-    void a_value_is_read_as_it_is() {
+    void raw_parameter_or_accept_text_plain_returns_the_bare_value() {
         HttpResponse<String> raw = server.get(KEYS + "db/url?raw");
         assertThat(raw.body()).isEqualTo("jdbc:中");
         assertThat(raw.headers().firstValue("Content-Type")).hasValue("text/plain; charset=utf-8");
@@ -80,13 +80,13 @@ class PlainHttpTest {
     }
 
     @Test
-    void a_slash_may_be_encoded_as_generated_clients_do() {
+    void percent_encoded_slash_in_a_key_is_accepted() {
         assertThat(server.get(KEYS + "db%2Furl").body()).contains("\"key\":\"db/url\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"W/\"1\"", "\"7\", \"1\"", "\"7\",W/\"1\"", "*"})
-    void tags_may_be_weak_and_several(String tags) {
+    void if_none_match_accepts_weak_and_multiple_etags(String tags) {
         assertThat(server.send(server.request(KEYS + "db/url").header("If-None-Match", tags))
                         .statusCode())
                 .isEqualTo(304);
@@ -97,15 +97,15 @@ class PlainHttpTest {
     }
 
     @Test
-    void a_change_takes_the_tag_that_a_proxy_made_weak() {
+    void if_match_accepts_a_weak_etag() {
         assertThat(server.put(KEYS + "weak", "1").statusCode()).isEqualTo(201);
         assertThat(server.put(KEYS + "weak", "2", "If-Match", "W/\"1\"").statusCode())
                 .isEqualTo(200);
     }
 
-    /** One of several, on one line or on more. */
+    /** The ETags may be in one header line or in several. */
     @Test
-    void a_change_takes_any_of_several_tags() {
+    void if_match_succeeds_if_any_listed_etag_matches() {
         assertThat(server.put(KEYS + "several", "1").statusCode()).isEqualTo(201);
         assertThat(server.put(KEYS + "several", "2", "If-Match", "\"7\", W/\"1\"")
                         .statusCode())
@@ -118,7 +118,7 @@ class PlainHttpTest {
     }
 
     @Test
-    void a_key_may_stand_in_the_query() {
+    void key_can_be_a_query_parameter() {
         String at = "/api/v1/namespaces/plain/";
         String key = "?key=in%20a/query%2Fall%2B";
         assertThat(server.put(at + "value" + key, "one").statusCode()).isEqualTo(201);
@@ -131,15 +131,17 @@ class PlainHttpTest {
                         .statusCode())
                 .isEqualTo(200);
         assertThat(server.delete(at + "value" + key).statusCode()).isEqualTo(200);
-        for (String none : List.of("", "?key=", "?key=a&key=b", "?key=a//b", "?key=/a", "?key=..")) {
-            assertThat(server.get(at + "value" + none).statusCode()).as(none).isEqualTo(400);
+        for (String invalid : List.of("", "?key=", "?key=a&key=b", "?key=a//b", "?key=/a", "?key=..")) {
+            assertThat(server.get(at + "value" + invalid).statusCode())
+                    .as(invalid)
+                    .isEqualTo(400);
         }
     }
 
-    /** What curl sends with -d if nobody says what it is. Long ones have to be refused before they are read. */
+    /** The default content type of {@code curl -d}. A long body must be rejected before it is read. */
     @ParameterizedTest
     @ValueSource(ints = {1, 20_000, 3_000_000})
-    void a_form_is_refused_at_any_length(int length) {
+    void form_encoded_body_gets_415_at_any_length(int length) {
         String form = "x".repeat(length);
         HttpResponse<String> value =
                 server.put(KEYS + "form", form, "Content-Type", "application/x-www-form-urlencoded");

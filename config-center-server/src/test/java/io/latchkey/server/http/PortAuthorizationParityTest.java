@@ -26,15 +26,12 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * What HTTP refuses, the client port refuses, and the other way round; and what both list is the same. Somebody of
- * random rights asks both.
- */
+/** HTTP and the client port deny the same requests and list the same entries, for callers with random permissions. */
 @Tag("access-24")
 @Tag("e2e")
 class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
-    private static final int PEOPLE = 60;
-    private static final String REFUSED = "refused";
+    private static final int CALLERS = 60;
+    private static final String DENIED = "refused";
     private static final String NONE = "none";
 
     private static final List<String> VERBS = List.of("read", "read", "read", "write", "administer");
@@ -52,7 +49,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
             "path:/app/x",
             "lock:",
             "lock:orders/");
-    /** With a value, without any, or deleted; none is a folder. */
+    /** Keys with a value, without one, or deleted. None is only a directory. */
     private static final List<String> KEYS = List.of("app", "app/url", "db/url", "db/pw", "pool.max", "gone", "never");
 
     private static final List<String> PATHS = List.of(
@@ -83,8 +80,8 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
     private final Random random = new Random(31);
 
-    /** One way to ask. */
-    private interface Door {
+    /** The operations of one protocol. */
+    private interface Protocol {
         String read(String key);
 
         String versions(String key);
@@ -97,39 +94,39 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         String change(String key);
 
-        String makeNamespace(String name);
+        String createNamespace(String name);
 
-        /** It has keys, so it stays. */
+        /** The namespace has keys, so it is never removed. */
         String removeNamespace(String name);
     }
 
     @Test
-    void whoever_asks_gets_the_same_answers() throws Exception {
+    void http_and_client_port_authorize_identically_for_random_permissions() throws Exception {
         int port = server.clientPort();
         fill();
         assertThat(put("/api/v1/access/roles/anonymous", rules(List.of()), admin)
                         .statusCode())
                 .isEqualTo(200);
-        int refused = 0;
-        for (int i = 0; i < PEOPLE; i++) {
-            List<String> rules = some();
+        int denied = 0;
+        for (int i = 0; i < CALLERS; i++) {
+            List<String> rules = randomRules();
             String token = token("p" + i, rules);
             try (ZooKeeper client = connect(port, token)) {
-                List<String> byHttp = ask(new Http("Bearer " + token), i);
+                List<String> overHttp = execute(new Http("Bearer " + token), i);
                 call(HttpMethod.DELETE, "/api/v1/namespaces/new" + i + "h", "", "Authorization", admin);
-                assertThat(ask(new ClientPort(client), i)).as("%s", rules).containsExactlyElementsOf(byHttp);
+                assertThat(execute(new ClientPort(client), i)).as("%s", rules).containsExactlyElementsOf(overHttp);
                 call(HttpMethod.DELETE, "/api/v1/namespaces/new" + i + "c", "", "Authorization", admin);
-                refused += (int) byHttp.stream()
-                        .filter(answer -> answer.endsWith(REFUSED))
+                denied += (int) overHttp.stream()
+                        .filter(result -> result.endsWith(DENIED))
                         .count();
             }
         }
-        assertThat(refused).as("both happen often").isBetween(PEOPLE * 5, PEOPLE * 35);
+        assertThat(denied).as("both happen often").isBetween(CALLERS * 5, CALLERS * 35);
     }
 
     @Test
     @Tag("access-71")
-    void what_no_package_has_claimed_is_shut_at_both() throws Exception {
+    void undeclared_reserved_path_requires_read_server_on_both_ports() throws Exception {
         int port = server.clientPort();
         server.submit(new Request.Create(
                 "/latchkey/unclaimed", new byte[1], Acl.OPEN, io.latchkey.zab.tree.CreateMode.PERSISTENT));
@@ -138,30 +135,30 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
                 .isEqualTo(200);
         String all = token("all", List.of("read config:", "read lock:", "read path:/"));
         String servers = token("servers", List.of("read server"));
-        assertThat(new Http("Bearer " + all).node("/latchkey/unclaimed")).isEqualTo(REFUSED);
+        assertThat(new Http("Bearer " + all).node("/latchkey/unclaimed")).isEqualTo(DENIED);
         assertThat(new Http("Bearer " + servers).node("/latchkey/unclaimed")).isEqualTo("[] 0 1");
         try (ZooKeeper client = connect(port, all);
                 ZooKeeper other = connect(port, servers)) {
-            assertThat(new ClientPort(client).node("/latchkey/unclaimed")).isEqualTo(REFUSED);
+            assertThat(new ClientPort(client).node("/latchkey/unclaimed")).isEqualTo(DENIED);
             assertThat(new ClientPort(other).node("/latchkey/unclaimed")).isEqualTo("[] 0 1");
         }
     }
 
-    private List<String> ask(Door door, int number) {
-        List<String> answers = new ArrayList<>();
+    private List<String> execute(Protocol protocol, int number) {
+        List<String> results = new ArrayList<>();
         for (String key : KEYS) {
-            answers.add("read " + key + ": " + door.read(key));
-            answers.add("history of " + key + ": " + door.versions(key));
-            answers.add("change " + key + ": " + door.change(key));
+            results.add("read " + key + ": " + protocol.read(key));
+            results.add("history of " + key + ": " + protocol.versions(key));
+            results.add("change " + key + ": " + protocol.change(key));
         }
         for (String namespace : List.of("orders", "billing")) {
-            answers.add("keys of " + namespace + ": " + door.keys(namespace));
-            answers.add("remove " + namespace + ": " + door.removeNamespace(namespace));
+            results.add("keys of " + namespace + ": " + protocol.keys(namespace));
+            results.add("remove " + namespace + ": " + protocol.removeNamespace(namespace));
         }
-        PATHS.forEach(path -> answers.add(path + ": " + door.node(path)));
-        answers.add("namespaces: " + door.namespaces());
-        answers.add("make a namespace: " + door.makeNamespace("new" + number));
-        return answers;
+        PATHS.forEach(path -> results.add(path + ": " + protocol.node(path)));
+        results.add("namespaces: " + protocol.namespaces());
+        results.add("make a namespace: " + protocol.createNamespace("new" + number));
+        return results;
     }
 
     private void fill() {
@@ -199,7 +196,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
         return new JsonObject().put("rules", new JsonArray(rules));
     }
 
-    private List<String> some() {
+    private List<String> randomRules() {
         List<String> rules = new ArrayList<>();
         for (int i = random.nextInt(4); i >= 0; i--) {
             String verb = VERBS.get(random.nextInt(VERBS.size()));
@@ -212,8 +209,8 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
     private String token(String name, List<String> rules) {
         assertThat(put("/api/v1/access/roles/" + name, rules(rules), admin).statusCode())
                 .isEqualTo(200);
-        JsonObject wish = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(name)));
-        return json(post("/api/v1/access/tokens", wish, admin)).getString("token");
+        JsonObject requestBody = new JsonObject().put("name", name).put("roles", new JsonArray(List.of(name)));
+        return json(post("/api/v1/access/tokens", requestBody, admin)).getString("token");
     }
 
     private static ZooKeeper connect(int port, String token) throws Exception {
@@ -228,31 +225,31 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
         return client;
     }
 
-    private final class Http implements Door {
+    private final class Http implements Protocol {
         private final String token;
 
         Http(String token) {
             this.token = token;
         }
 
-        /** @return the answer's status, as far as it concerns rights, or what {@code then} makes of the answer */
-        private String ask(HttpMethod method, String path, Answer then, String... headers) {
+        /** @return the status if it concerns authorization or existence, or else the result of {@code then} */
+        private String execute(HttpMethod method, String path, ResponseParser then, String... headers) {
             List<String> all = new ArrayList<>(List.of("Authorization", token));
             all.addAll(List.of(headers));
             HttpResponse<String> response = call(method, path, "", all.toArray(String[]::new));
             return response.statusCode() == 403
-                    ? REFUSED
+                    ? DENIED
                     : response.statusCode() == 404 ? NONE : then.of(json(response));
         }
 
         @Override
         public String read(String key) {
-            return ask(HttpMethod.GET, key(key), json -> json.getString("value"));
+            return execute(HttpMethod.GET, key(key), json -> json.getString("value"));
         }
 
         @Override
         public String versions(String key) {
-            return ask(HttpMethod.GET, "/api/v1/namespaces/orders/history/" + key, json -> {
+            return execute(HttpMethod.GET, "/api/v1/namespaces/orders/history/" + key, json -> {
                 List<Integer> versions = new ArrayList<>();
                 json.getJsonArray("revisions").forEach(one -> versions.add(((JsonObject) one).getInteger("version")));
                 return new TreeSet<>(versions).toString();
@@ -261,7 +258,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String keys(String namespace) {
-            return ask(HttpMethod.GET, "/api/v1/namespaces/" + namespace + "/keys", json -> {
+            return execute(HttpMethod.GET, "/api/v1/namespaces/" + namespace + "/keys", json -> {
                 TreeSet<String> keys = new TreeSet<>();
                 json.getJsonArray("keys").forEach(one -> keys.add(((JsonObject) one).getString("key")));
                 return keys.toString();
@@ -270,7 +267,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String namespaces() {
-            return ask(HttpMethod.GET, "/api/v1/namespaces", json -> {
+            return execute(HttpMethod.GET, "/api/v1/namespaces", json -> {
                 TreeSet<String> names = new TreeSet<>();
                 json.getJsonArray("namespaces").forEach(one -> names.add(((JsonObject) one).getString("name")));
                 return names.toString();
@@ -280,7 +277,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
         @Override
         public String node(String path) {
             String address = "/api/v1/tree?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
-            return ask(HttpMethod.GET, address, json -> {
+            return execute(HttpMethod.GET, address, json -> {
                 TreeSet<String> children = new TreeSet<>();
                 json.getJsonArray("children").forEach(one -> children.add(one.toString()));
                 JsonObject stat = json.getJsonObject("stat");
@@ -290,36 +287,36 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String change(String key) {
-            return ask(HttpMethod.PUT, key(key), json -> "allowed", "If-Match", "\"999\"");
+            return execute(HttpMethod.PUT, key(key), json -> "allowed", "If-Match", "\"999\"");
         }
 
         @Override
-        public String makeNamespace(String name) {
-            return ask(HttpMethod.PUT, "/api/v1/namespaces/" + name + "h", json -> "allowed");
+        public String createNamespace(String name) {
+            return execute(HttpMethod.PUT, "/api/v1/namespaces/" + name + "h", json -> "allowed");
         }
 
         @Override
         public String removeNamespace(String name) {
-            return ask(HttpMethod.DELETE, "/api/v1/namespaces/" + name, json -> "allowed");
+            return execute(HttpMethod.DELETE, "/api/v1/namespaces/" + name, json -> "allowed");
         }
     }
 
-    /** What to make of an answer that was not refused. */
-    private interface Answer {
+    /** Extracts the result from a response that was not denied. */
+    private interface ResponseParser {
         String of(JsonObject json);
     }
 
-    /** A stock client. */
-    private record ClientPort(ZooKeeper client) implements Door {
-        private interface Question {
+    /** The stock ZooKeeper client. */
+    private record ClientPort(ZooKeeper client) implements Protocol {
+        private interface ZkCall {
             String get() throws KeeperException, InterruptedException;
         }
 
-        private static String ask(Question question) {
+        private static String execute(ZkCall zkCall) {
             try {
-                return question.get();
+                return zkCall.get();
             } catch (KeeperException e) {
-                return e.code() == Code.NOAUTH ? REFUSED : e.code() == Code.NONODE ? NONE : "allowed";
+                return e.code() == Code.NOAUTH ? DENIED : e.code() == Code.NONODE ? NONE : "allowed";
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
@@ -335,12 +332,12 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String read(String key) {
-            return ask(() -> new String(client.getData(path(key), false, null), StandardCharsets.UTF_8));
+            return execute(() -> new String(client.getData(path(key), false, null), StandardCharsets.UTF_8));
         }
 
         @Override
         public String versions(String key) {
-            return ask(() -> {
+            return execute(() -> {
                 TreeSet<Integer> versions = new TreeSet<>();
                 for (String version : client.getChildren(history(key), false)) {
                     versions.add(Integer.valueOf(version));
@@ -355,7 +352,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
         public String keys(String namespace) {
             TreeSet<String> keys = new TreeSet<>();
             String top = "/config/" + namespace;
-            return ask(() -> {
+            return execute(() -> {
                 collect(top, top.length() + 1, keys);
                 return keys.toString();
             });
@@ -364,8 +361,8 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
         private void collect(String path, int from, TreeSet<String> keys) throws KeeperException, InterruptedException {
             for (String child : client.getChildren(path, false)) {
                 String at = path + "/" + child;
-                if (!ask(() -> client.getData(at, false, null) == null ? REFUSED : "")
-                        .equals(REFUSED)) {
+                if (!execute(() -> client.getData(at, false, null) == null ? DENIED : "")
+                        .equals(DENIED)) {
                     keys.add(at.substring(from));
                 }
                 collect(at, from, keys);
@@ -374,13 +371,13 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String namespaces() {
-            String names = ask(() -> new TreeSet<>(client.getChildren("/config", false)).toString());
-            return names.equals(REFUSED) ? "[]" : names; // HTTP has an empty list for who may read no key
+            String names = execute(() -> new TreeSet<>(client.getChildren("/config", false)).toString());
+            return names.equals(DENIED) ? "[]" : names; // HTTP returns an empty list if the caller may read no key
         }
 
         @Override
         public String node(String path) {
-            return ask(() -> {
+            return execute(() -> {
                 Stat stat = new Stat();
                 TreeSet<String> children = new TreeSet<>(client.getChildren(path, false, stat));
                 return children + " " + stat.getNumChildren() + " " + stat.getDataLength();
@@ -389,16 +386,16 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String change(String key) {
-            String answer = ask(() -> {
+            String result = execute(() -> {
                 client.setData(path(key), new byte[0], 999);
                 return "changed";
             });
-            return answer.equals(NONE) ? "allowed" : answer;
+            return result.equals(NONE) ? "allowed" : result;
         }
 
         @Override
-        public String makeNamespace(String name) {
-            return ask(() -> {
+        public String createNamespace(String name) {
+            return execute(() -> {
                 client.create("/config/" + name + "c", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 return "allowed";
             });
@@ -406,7 +403,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
 
         @Override
         public String removeNamespace(String name) {
-            return ask(() -> {
+            return execute(() -> {
                 client.delete("/config/" + name, -1);
                 return "allowed";
             });

@@ -21,29 +21,29 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who reads what, in a namespace whose people want to know it. */
+/** Read auditing in namespaces that enable it. */
 class ReadAuditorTest extends AuthenticatedServerTestBase {
-    /** A port whose notes are written when the test wants it, not once a minute. */
-    private StandaloneHttpServer door;
+    /** An HTTP port whose audit records are flushed by the test instead of once a minute. */
+    private StandaloneHttpServer http;
 
     @BeforeAll
     void open() {
-        door = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine());
+        http = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine());
     }
 
     @AfterAll
     void close() {
-        door.close();
+        http.close();
     }
 
     @Override
     HttpTestClient door() {
-        return door == null ? server : door;
+        return http == null ? server : http;
     }
 
-    private List<String> reads(String who) {
-        door.writeNotes();
-        return json(get("/api/v1/access/audit?action=read&who=" + who, admin)).getJsonArray("records").stream()
+    private List<String> reads(String user) {
+        http.writeNotes();
+        return json(get("/api/v1/access/audit?action=read&who=" + user, admin)).getJsonArray("records").stream()
                 .map(JsonObject.class::cast)
                 .map(record -> String.join(
                         " ",
@@ -55,7 +55,7 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-65")
-    void who_reads_a_marked_namespace_is_told_once_and_who_is_refused_too() throws Exception {
+    void allowed_and_denied_reads_of_an_audited_namespace_are_recorded_once() throws Exception {
         String settings = "/api/v1/namespaces/orders/settings";
         put(settings, new JsonObject().put("auditReads", false), admin);
         String rita = somebody("rita", "read orders/", "read billing/");
@@ -75,7 +75,7 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
             get("/api/v1/namespaces/orders/keys/db/url", rita);
             get("/api/v1/namespaces/billing/keys/rate", rita);
         }
-        get("/api/v1/namespaces/orders/keys", rita); // names alone
+        get("/api/v1/namespaces/orders/keys", rita); // lists only names
         assertThat(reads("rita")).containsExactly("HTTP API config:orders/[\"pool.max\",\"db/url\"] done");
 
         assertThat(get("/api/v1/namespaces/orders/keys/pool.max", sam).statusCode())
@@ -111,15 +111,15 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-65")
-    void the_client_port_tells_it_too() throws Exception {
+    void client_port_reads_are_audited() throws Exception {
         somebody("tom", "read orders/pool.max");
         put("/api/v1/namespaces/orders/settings", new JsonObject().put("auditReads", true), admin);
         put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", List.of()), admin);
         ZkServer clients = HttpTestClient.join(ZkServer.start(
-                door.vertx(),
+                http.vertx(),
                 TestNode.config(),
                 null,
-                new ClientAuthPolicy(door.parts.passwords(), false),
+                new ClientAuthPolicy(http.parts.passwords(), false),
                 server.engine(),
                 new ClusterMembers(QuorumConfig.majorityOf(1)),
                 new DeliveryTable(System::currentTimeMillis)));

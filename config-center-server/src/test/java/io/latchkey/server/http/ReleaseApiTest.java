@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Several keys at once, what that leaves behind, and ways back. */
+/** Multi-key releases, their history, and rollback. */
 class ReleaseApiTest {
     private static final String API = "/api/v1/namespaces/";
 
@@ -61,7 +61,7 @@ class ReleaseApiTest {
         return values;
     }
 
-    private static void refused(HttpResponse<String> response, int status, String type, String... words) {
+    private static void assertRejected(HttpResponse<String> response, int status, String type, String... words) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         assertThat(json(response).getString("type")).endsWith(":" + type);
         for (String word : words) {
@@ -70,19 +70,19 @@ class ReleaseApiTest {
     }
 
     @Test
-    void several_keys_change_together_or_not_at_all() {
-        HttpResponse<String> made =
+    void release_changes_all_its_keys_atomically() {
+        HttpResponse<String> created =
                 publish("shop", put("db/url", "a"), put("db", "both a folder and a key"), put("x", "1"));
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        assertThat(json(made).getInteger("number")).isEqualTo(1);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        assertThat(json(created).getInteger("number")).isEqualTo(1);
         HttpResponse<String> conflict = publish(
                 "shop",
                 put("x", "2"),
                 put("db/url", "b").put("ifVersion", 7),
                 delete("db").put("ifVersion", 3));
-        refused(conflict, 409, "changed-since", "'db/url' (now version 1)", "'db' (now version 1)");
+        assertRejected(conflict, 409, "changed-since", "'db/url' (now version 1)", "'db' (now version 1)");
         assertThat(json(conflict).getJsonArray("keys")).hasSize(2);
-        refused(publish("shop", put("x", "2"), delete("none")), 404, "not-found", "'none'");
+        assertRejected(publish("shop", put("x", "2"), delete("none")), 404, "not-found", "'none'");
         assertThat(values("shop", ""))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("db/url", "a", "db", "both a folder and a key", "x", "1"));
 
@@ -104,26 +104,28 @@ class ReleaseApiTest {
     }
 
     @Test
-    void what_can_not_be_meant_is_refused_in_words() {
-        refused(server.post(API + "bad/releases", new JsonObject()), 400, "bad-request", "\"changes\"");
-        refused(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "duplicate key 'a'");
-        refused(publish("bad", put("a", "1").put("delete", true)), 400, "bad-request", "one of");
-        refused(publish("bad", put("a//b", "1")), 400, "bad-name", "a//b");
-        refused(publish("bad", put("a", "1").put("versoin", 1)), 400, "bad-request", "versoin");
-        refused(publish("bad", new JsonObject().put("key", "a").put("valueBase64", "%")), 400, "bad-request", "Base64");
-        refused(server.get(API + "bad/values"), 404, "not-found");
-        refused(server.get(API + "bad/releases"), 404, "not-found");
-        refused(server.get(API + "bad/keys/a?at=yesterday"), 400, "bad-request", "2026-");
-        refused(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "is in the future");
-        refused(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "release 3 of namespace");
+    void invalid_release_and_point_in_time_requests_are_rejected_with_the_reason() {
+        assertRejected(server.post(API + "bad/releases", new JsonObject()), 400, "bad-request", "\"changes\"");
+        assertRejected(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "duplicate key 'a'");
+        assertRejected(publish("bad", put("a", "1").put("delete", true)), 400, "bad-request", "one of");
+        assertRejected(publish("bad", put("a//b", "1")), 400, "bad-name", "a//b");
+        assertRejected(publish("bad", put("a", "1").put("versoin", 1)), 400, "bad-request", "versoin");
+        assertRejected(
+                publish("bad", new JsonObject().put("key", "a").put("valueBase64", "%")), 400, "bad-request", "Base64");
+        assertRejected(server.get(API + "bad/values"), 404, "not-found");
+        assertRejected(server.get(API + "bad/releases"), 404, "not-found");
+        assertRejected(server.get(API + "bad/keys/a?at=yesterday"), 400, "bad-request", "2026-");
+        assertRejected(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "is in the future");
+        assertRejected(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "release 3 of namespace");
     }
 
     @Test
-    void more_than_a_transaction_takes_is_refused_and_the_most_that_fits_is_not() {
+    void release_above_the_transaction_limit_gets_413() {
         String most = "v".repeat(1_000_000);
         assertThat(publish("big", put("a", most)).statusCode()).isEqualTo(201);
-        refused(publish("big", put("b", most), put("c", most)), 413, "too-large", "several releases");
-        refused(publish("big", put("b", most), put("c", most), put("d", most), put("e", most)), 413, "too-large");
+        assertRejected(publish("big", put("b", most), put("c", most)), 413, "too-large", "several releases");
+        assertRejected(
+                publish("big", put("b", most), put("c", most), put("d", most), put("e", most)), 413, "too-large");
         List<JsonObject> many = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             many.add(put("many/" + i, "v" + i));
@@ -136,55 +138,55 @@ class ReleaseApiTest {
         for (int i = 0; i < 1_000; i++) {
             many.add(put("more/" + i, "v" + i));
         }
-        refused(publish("big", many.toArray(JsonObject[]::new)), 413, "too-large", "4002 keys");
+        assertRejected(publish("big", many.toArray(JsonObject[]::new)), 413, "too-large", "4002 keys");
     }
 
     @Test
-    void a_release_can_be_undone_unless_others_went_on() {
+    void undo_requires_force_if_a_key_has_changed_since() {
         publish("undo", put("a", "1"), put("b", "1"), put("c", "1"));
         publish("undo", put("a", "2"), delete("b"), put("d", "2"));
         server.publish("undo", "a", "3");
         String undo = API + "undo/releases/2/undo";
-        HttpResponse<String> refusal = server.post(undo, new JsonObject());
-        refused(refusal, 409, "changed-since", "'a' (now version 3)", "force the rollback");
+        HttpResponse<String> conflict = server.post(undo, new JsonObject());
+        assertRejected(conflict, 409, "changed-since", "'a' (now version 3)", "force the rollback");
         HttpResponse<String> done =
                 server.post(undo, new JsonObject().put("force", true).put("comment", "did not work"));
         assertThat(done.statusCode()).as(done.body()).isEqualTo(201);
         assertThat(json(done).getString("kind")).isEqualTo("ROLLBACK");
         assertThat(json(done).getInteger("restores")).isEqualTo(2);
         assertThat(values("undo", "")).isEqualTo(Map.of("a", "1", "b", "1", "c", "1"));
-        refused(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "latest is 4");
+        assertRejected(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "latest is 4");
     }
 
     @Test
-    void the_history_says_when_it_does_not_reach_back() {
-        ScriptedEngine forgetful = new ScriptedEngine(new HistoryLimits(2, 1_000, 1));
-        forgetful.serve();
-        try (StandaloneHttpServer small = new StandaloneHttpServer(StandaloneHttpServer.USUAL, forgetful)) {
+    void point_in_time_before_the_retained_history_gets_410() {
+        ScriptedEngine shortHistory = new ScriptedEngine(new HistoryLimits(2, 1_000, 1));
+        shortHistory.serve();
+        try (StandaloneHttpServer small = new StandaloneHttpServer(StandaloneHttpServer.USUAL, shortHistory)) {
             for (int i = 1; i <= 4; i++) {
                 small.publish("n", "a", "v" + i);
             }
             assertThat(small.get(API + "n/keys/a?at=3&raw").body()).isEqualTo("v3");
-            refused(small.get(API + "n/keys/a?at=2"), 410, "history-gone", "version 3 of key 'a'");
-            refused(small.get(API + "n/values?at=2"), 410, "history-gone");
-            refused(small.get(API + "n/keys/b?at=2"), 404, "not-found");
+            assertRejected(small.get(API + "n/keys/a?at=2"), 410, "history-gone", "version 3 of key 'a'");
+            assertRejected(small.get(API + "n/values?at=2"), 410, "history-gone");
+            assertRejected(small.get(API + "n/keys/b?at=2"), 404, "not-found");
             small.publish("n", "b", "1"); // release 5
             small.publish("n", "c", "1");
             small.delete(API + "n/keys/b");
             assertThat(small.get(API + "n/keys/b?at=6&raw").body()).isEqualTo("1");
-            small.delete(API + "n/keys/c"); // b is forgotten
-            refused(small.get(API + "n/keys/b?at=6"), 410, "history-gone");
-            refused(small.get(API + "n/values?at=6"), 410, "history-gone");
+            small.delete(API + "n/keys/c"); // evicts the history of b
+            assertRejected(small.get(API + "n/keys/b?at=6"), 410, "history-gone");
+            assertRejected(small.get(API + "n/values?at=6"), 410, "history-gone");
             assertThat(small.get(API + "n/values?at=7").statusCode()).isEqualTo(200);
         }
     }
 
-    /** Whoever asks for a moment gets what was there at that moment, and can go back to it. */
+    /** A point-in-time read returns the state of that time, and a restore returns to it. */
     @Test
-    void the_past_is_as_it_was() {
+    void point_in_time_reads_and_restores_match_the_recorded_states() {
         Random random = new Random(7);
         List<String> names = List.of("a", "a/b", "a/b/c", "d", "d/e", "f");
-        List<String> moments = new ArrayList<>();
+        List<String> pointsInTime = new ArrayList<>();
         List<Map<String, String>> recorded = new ArrayList<>();
         server.namespace("past");
         for (int i = 0; i < 60; i++) {
@@ -201,77 +203,79 @@ class ReleaseApiTest {
             if (changes.isEmpty()) {
                 continue;
             }
-            JsonObject made = json(publish("past", changes.toArray(JsonObject[]::new)));
-            if (made.containsKey("zxid")) {
-                moments.add(
+            JsonObject created = json(publish("past", changes.toArray(JsonObject[]::new)));
+            if (created.containsKey("zxid")) {
+                pointsInTime.add(
                         random.nextBoolean()
-                                ? made.getString("zxid")
-                                : made.getInteger("number").toString());
+                                ? created.getString("zxid")
+                                : created.getInteger("number").toString());
                 recorded.add(values("past", ""));
             }
         }
-        assertThat(moments).hasSizeGreaterThan(30);
-        for (int i = 0; i < moments.size(); i++) {
-            assertThat(values("past", "?at=" + moments.get(i)))
-                    .as("at %s", moments.get(i))
+        assertThat(pointsInTime).hasSizeGreaterThan(30);
+        for (int i = 0; i < pointsInTime.size(); i++) {
+            assertThat(values("past", "?at=" + pointsInTime.get(i)))
+                    .as("at %s", pointsInTime.get(i))
                     .isEqualTo(recorded.get(i));
         }
         for (int i = 0; i < 20; i++) {
-            int back = random.nextInt(moments.size());
+            int back = random.nextInt(pointsInTime.size());
             HttpResponse<String> restored =
-                    server.post(API + "past/restore", new JsonObject().put("at", moments.get(back)));
+                    server.post(API + "past/restore", new JsonObject().put("at", pointsInTime.get(back)));
             assertThat(restored.statusCode()).as(restored.body()).isIn(200, 201);
             assertThat(values("past", "")).isEqualTo(recorded.get(back));
         }
     }
 
     @Test
-    void some_keys_go_back_and_only_in_the_version_that_was_seen() {
+    void partial_restore_requires_the_expected_key_versions() {
         publish("some", put("changed", "1"), put("left", "1"), put("deleted", "1"));
         publish("some", put("changed", "2"), put("left", "2"), delete("deleted"), put("made", "2"));
-        JsonObject seen = new JsonObject().put("changed", 1).put("deleted", 0).put("made", 1);
-        JsonObject wish = new JsonObject().put("at", "1").put("versions", seen);
-        refused(server.post(API + "some/restore", wish), 409, "changed-since", "'changed' (now version 2)");
+        JsonObject expectedVersions =
+                new JsonObject().put("changed", 1).put("deleted", 0).put("made", 1);
+        JsonObject requestBody = new JsonObject().put("at", "1").put("versions", expectedVersions);
+        assertRejected(
+                server.post(API + "some/restore", requestBody), 409, "changed-since", "'changed' (now version 2)");
         assertThat(values("some", "")).isEqualTo(Map.of("changed", "2", "left", "2", "made", "2"));
 
-        seen.put("changed", 2);
-        JsonObject made = json(server.post(API + "some/restore", wish));
-        assertThat(made.getString("kind")).isEqualTo("ROLLBACK");
+        expectedVersions.put("changed", 2);
+        JsonObject created = json(server.post(API + "some/restore", requestBody));
+        assertThat(created.getString("kind")).isEqualTo("ROLLBACK");
         assertThat(values("some", "")).isEqualTo(Map.of("changed", "1", "left", "2", "deleted", "1"));
-        refused(
-                server.post(API + "some/restore", wish.put("versions", new JsonObject())),
+        assertRejected(
+                server.post(API + "some/restore", requestBody.put("versions", new JsonObject())),
                 400,
                 "bad-request",
                 "at least one key");
     }
 
     @Test
-    void a_key_whose_past_is_not_kept_hides_no_other_if_the_reader_wants_that() {
+    void partly_parameter_skips_keys_whose_history_is_gone() {
         publish("hot", put("calm", "1"), put("busy", "0"));
         for (int i = 1; i <= 100; i++) {
             server.publish("hot", "busy", "v" + i);
         }
         server.publish("hot", "calm", "2");
-        refused(server.get(API + "hot/values?at=1"), 410, "history-gone", "'busy'");
+        assertRejected(server.get(API + "hot/values?at=1"), 410, "history-gone", "'busy'");
         JsonObject partly = json(server.get(API + "hot/values?at=1&partly=1"));
         assertThat(partly.getJsonArray("unknown")).containsExactly("busy");
         assertThat(values("hot", "?at=1&partly=1")).isEqualTo(Map.of("calm", "1"));
     }
 
     @Test
-    void a_time_is_a_moment_too() {
+    void point_in_time_can_be_a_timestamp() {
         server.publish("time", "a", "1");
         JsonObject first = json(server.get(API + "time/releases/1"));
         String then = Instant.ofEpochMilli(first.getLong("timeMs")).toString();
         assertThat(server.get(API + "time/keys/a?raw&at=" + then).body()).isEqualTo("1");
         String before = Instant.ofEpochMilli(first.getLong("timeMs") - 1).toString();
-        refused(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "at that time");
+        assertRejected(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "at that time");
         String offset = URLEncoder.encode("2020-01-01T00:00:00+01:00", StandardCharsets.UTF_8);
         assertThat(values("time", "?at=" + offset)).isEmpty();
     }
 
     @Test
-    void pages_begin_with_the_newest() {
+    void releases_are_paginated_newest_first() {
         for (int i = 1; i <= 5; i++) {
             server.publish("pages", "a", "v" + i);
         }

@@ -12,19 +12,19 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Clients that were written for an earlier server go on working. */
+/** Clients that were written for an earlier server keep working. */
 class ReleasedHttpTest {
     @Test
-    void nothing_that_was_released_is_gone() throws IOException {
-        ApiBaseline.check("http", new Offer(Path.of("src/main/resources/openapi.yaml")).lines);
+    void released_http_api_is_still_supported() throws IOException {
+        ApiBaseline.check("http", new ApiSurface(Path.of("src/main/resources/openapi.yaml")).lines);
     }
 
-    /** What a document describes: a line for each operation, parameter and field. */
-    static final class Offer {
+    /** The API that a document describes, as one line for each operation, parameter and field. */
+    static final class ApiSurface {
         final SortedSet<String> lines = new TreeSet<>();
         private final JsonObject document;
 
-        Offer(Path openApi) throws IOException {
+        ApiSurface(Path openApi) throws IOException {
             document = OpenApiDocument.parse(Files.readString(openApi));
             JsonObject paths = document.getJsonObject("paths");
             for (String path : paths.fieldNames()) {
@@ -58,33 +58,33 @@ class ReleasedHttpTest {
             }
         }
 
-        private void content(String at, JsonObject reference, boolean asked) {
+        private void content(String at, JsonObject reference, boolean inRequest) {
             JsonObject content = reference == null ? null : resolve(reference).getJsonObject("content");
             if (content != null) {
                 content.forEach(type -> {
                     lines.add(at + " " + type.getKey());
-                    schema(at, ((JsonObject) type.getValue()).getValue("schema"), asked);
+                    schema(at, ((JsonObject) type.getValue()).getValue("schema"), inRequest);
                 });
             }
         }
 
-        /** @param asked whether clients write it, and not the server */
-        private void schema(String at, Object any, boolean asked) {
+        /** @param inRequest whether the schema describes a request instead of a response */
+        private void schema(String at, Object any, boolean inRequest) {
             if (!(any instanceof JsonObject reference)) {
                 return;
             }
             JsonObject schema = resolve(reference);
             for (String several : List.of("allOf", "oneOf", "anyOf")) {
-                schema.getJsonArray(several, new JsonArray()).forEach(one -> schema(at, one, asked));
+                schema.getJsonArray(several, new JsonArray()).forEach(one -> schema(at, one, inRequest));
             }
-            schema(at + "[]", schema.getValue("items"), asked);
-            schema(at + " *", schema.getValue("additionalProperties"), asked);
+            schema(at + "[]", schema.getValue("items"), inRequest);
+            schema(at + " *", schema.getValue("additionalProperties"), inRequest);
             schema.getJsonObject("properties", new JsonObject()).forEach(property -> {
                 String field = at + " " + property.getKey();
                 lines.add(field);
-                schema(field, property.getValue(), asked);
+                schema(field, property.getValue(), inRequest);
             });
-            if (asked) {
+            if (inRequest) {
                 lines.add(at);
                 schema.getJsonArray("required", new JsonArray())
                         .forEach(name -> lines.add(at + ApiBaseline.NEEDS + name));

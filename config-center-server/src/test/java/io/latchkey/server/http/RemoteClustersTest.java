@@ -17,19 +17,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster with users, and one beside it that passes requests on to it. */
+/** A cluster with users, and another cluster that proxies requests to it. */
 class RemoteClustersTest extends AuthenticatedServerTestBase {
-    private static final String THERE = "/api/v1/clusters/staging/";
+    private static final String REMOTE = "/api/v1/clusters/staging/";
 
     private HttpTestServer home;
 
     @BeforeEach
     void startHome() throws IOException {
-        home = beside(Map.of(
+        home = startProxyingServer(Map.of(
                 "staging", "http://127.0.0.1:" + server.port(), "gone", "http://127.0.0.1:" + Ports.free() + "/ui"));
     }
 
-    private static HttpTestServer beside(Map<String, String> addresses) {
+    private static HttpTestServer startProxyingServer(Map<String, String> addresses) {
         String clusters = addresses.entrySet().stream().map(String::valueOf).collect(Collectors.joining(","));
         return new HttpTestServer(Map.of(Settings.HTTP_OTHER_CLUSTERS, clusters));
     }
@@ -39,15 +39,15 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
         home.close();
     }
 
-    private HttpResponse<String> getHere(String path, String header, String value) {
+    private HttpResponse<String> getLocal(String path, String header, String value) {
         return home.send(home.request(path).header(header, value));
     }
 
     private String signedIn(String name) {
-        HttpResponse<String> entered =
-                home.post(THERE + "sign-in", new JsonObject().put("user", name).put("password", PASSWORD));
-        assertThat(entered.statusCode()).as(entered.body()).isEqualTo(200);
-        String cookie = entered.headers().firstValue("Set-Cookie").orElseThrow();
+        HttpResponse<String> signIn =
+                home.post(REMOTE + "sign-in", new JsonObject().put("user", name).put("password", PASSWORD));
+        assertThat(signIn.statusCode()).as(signIn.body()).isEqualTo(200);
+        String cookie = signIn.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie)
                 .startsWith("latchkey-session-staging=")
                 .contains("HTTPOnly", "SameSite=Strict", "Max-Age=")
@@ -57,62 +57,63 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void who_signs_in_there_has_his_own_rights_there() {
+    void proxied_requests_use_the_remote_clusters_sign_in_and_permissions() {
         somebody("eve", "read orders/", "write orders/");
         assertThat(json(home.get("/api/v1/clusters")).getJsonArray("clusters"))
                 .extracting(one -> ((JsonObject) one).getString("name"))
                 .containsExactly("gone", "staging");
-        HttpResponse<String> stranger = home.get(THERE + "namespaces");
-        assertThat(stranger.statusCode()).isEqualTo(401);
-        assertThat(json(stranger).getString("type")).isEqualTo("urn:latchkey:problem:sign-in-there");
+        HttpResponse<String> anonymous = home.get(REMOTE + "namespaces");
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(json(anonymous).getString("type")).isEqualTo("urn:latchkey:problem:sign-in-there");
 
         String cookie = signedIn("eve");
-        assertThat(json(getHere(THERE + "me", "Cookie", cookie)).getString("name"))
+        assertThat(json(getLocal(REMOTE + "me", "Cookie", cookie)).getString("name"))
                 .isEqualTo("eve");
-        assertThat(getHere(THERE + "namespaces", "Cookie", cookie).body())
+        assertThat(getLocal(REMOTE + "namespaces", "Cookie", cookie).body())
                 .contains("orders")
                 .doesNotContain("billing");
         JsonObject change = new JsonObject().put("key", "pool.max").put("value", "19");
         JsonObject release = new JsonObject().put("changes", new JsonArray().add(change));
-        HttpResponse<String> published = home.post(THERE + "namespaces/orders/releases", release, "Cookie", cookie);
+        HttpResponse<String> published = home.post(REMOTE + "namespaces/orders/releases", release, "Cookie", cookie);
         assertThat(published.statusCode()).as(published.body()).isEqualTo(201);
-        HttpResponse<String> seen = getHere(THERE + "namespaces/orders/keys/pool.max", "Cookie", cookie);
+        HttpResponse<String> seen = getLocal(REMOTE + "namespaces/orders/keys/pool.max", "Cookie", cookie);
         assertThat(seen.headers().firstValue("ETag")).isPresent();
         assertThat(json(seen).getString("value")).isEqualTo("19");
         assertThat(json(seen).getString("author")).isEqualTo("eve");
-        assertThat(home.post(THERE + "namespaces/billing/releases", release, "Cookie", cookie)
+        assertThat(home.post(REMOTE + "namespaces/billing/releases", release, "Cookie", cookie)
                         .statusCode())
                 .isEqualTo(403);
 
-        assertThat(home.post(THERE + "sign-out", new JsonObject(), "Cookie", cookie)
+        assertThat(home.post(REMOTE + "sign-out", new JsonObject(), "Cookie", cookie)
                         .headers()
                         .firstValue("Set-Cookie")
                         .orElseThrow())
                 .contains("latchkey-session-staging=;", "Max-Age=0");
-        assertThat(getHere(THERE + "namespaces", "Cookie", cookie).statusCode()).isEqualTo(401);
+        assertThat(getLocal(REMOTE + "namespaces", "Cookie", cookie).statusCode())
+                .isEqualTo(401);
     }
 
     @Test
-    void what_proves_somebody_here_never_goes_there() {
+    void local_credentials_are_never_forwarded_to_the_remote_cluster() {
         String session = signedIn("ann").replace("latchkey-session-staging", "latchkey-session");
-        assertThat(getHere(THERE + "namespaces", "Cookie", session).statusCode())
+        assertThat(getLocal(REMOTE + "namespaces", "Cookie", session).statusCode())
                 .isEqualTo(401);
-        assertThat(getHere(THERE + "namespaces", "Authorization", admin).statusCode())
+        assertThat(getLocal(REMOTE + "namespaces", "Authorization", admin).statusCode())
                 .isEqualTo(401);
-        JsonObject wish = new JsonObject().put("name", "page").put("roles", new JsonArray().add("viewer"));
-        String token = json(post("/api/v1/access/tokens", wish, admin)).getString("token");
-        assertThat(getHere(THERE + "namespaces", "Latchkey-Cluster-Token", token)
+        JsonObject requestBody = new JsonObject().put("name", "page").put("roles", new JsonArray().add("viewer"));
+        String token = json(post("/api/v1/access/tokens", requestBody, admin)).getString("token");
+        assertThat(getLocal(REMOTE + "namespaces", "Latchkey-Cluster-Token", token)
                         .statusCode())
                 .isEqualTo(200);
     }
 
     @Test
-    void only_who_has_signed_in_here_gets_there() {
+    void listing_remote_clusters_requires_authentication() {
         assertThat(call(HttpMethod.GET, "/api/v1/clusters", "").statusCode()).isEqualTo(401);
     }
 
     @Test
-    void nothing_else_is_asked_there() {
+    void only_allowlisted_operations_and_configured_clusters_are_proxied() {
         for (String operation : List.of(
                 "access/users",
                 "cluster",
@@ -121,18 +122,18 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
                 "namespaces/%2e%2e/access/users",
                 "namespaces/../../v1/access/users",
                 "namespaces/a%2f..%2f..%2fcluster")) {
-            HttpResponse<String> refused = getHere(THERE + operation, "Cookie", signedIn("ann"));
-            assertThat(refused.statusCode()).as(operation + refused.body()).isIn(400, 404);
+            HttpResponse<String> rejected = getLocal(REMOTE + operation, "Cookie", signedIn("ann"));
+            assertThat(rejected.statusCode()).as(operation + rejected.body()).isIn(400, 404);
         }
         assertThat(json(home.get("/api/v1/clusters/production/namespaces")).getString("detail"))
                 .contains("'production'", "[gone, staging]");
     }
 
     @Test
-    void a_cluster_that_does_not_answer_is_named() {
-        HttpResponse<String> answer = home.get("/api/v1/clusters/gone/namespaces");
-        assertThat(answer.statusCode()).isEqualTo(502);
-        assertThat(json(answer).getString("title")).isEqualTo("No response from gone");
-        assertThat(json(answer).getString("detail")).contains("is not responding", "http.otherClusters");
+    void unreachable_remote_cluster_gets_502_with_its_name() {
+        HttpResponse<String> response = home.get("/api/v1/clusters/gone/namespaces");
+        assertThat(response.statusCode()).isEqualTo(502);
+        assertThat(json(response).getString("title")).isEqualTo("No response from gone");
+        assertThat(json(response).getString("detail")).contains("is not responding", "http.otherClusters");
     }
 }

@@ -28,7 +28,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void only_rollouts_and_rollbacks_change_a_value() throws Exception {
+    void required_rollout_allows_only_rollouts_and_rollbacks_to_change_a_value() throws Exception {
         List<ConfigView> views = fleet("prod", 1);
         publish("prod", "max", "0");
         ok(send("prod/gray", "'changes': [{'key': 'min', 'value': '2'}], 'percent': 1"));
@@ -66,7 +66,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
             'onHarm': 'pause'                           | must cause a rollback
             'exclude': ['batch', 'web']                 | 'web' must not be excluded
             """)
-    void a_plan_must_be_as_careful_as_the_required_one(String plan, String error) {
+    void plan_must_be_at_least_as_strict_as_the_required_plan(String plan, String error) {
         String namespace = "plan" + Integer.toUnsignedString(plan.hashCode());
         publish(namespace, "max", "1");
         settings(

@@ -100,7 +100,7 @@ class RolloutApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void its_gray_release_cannot_bypass_the_plan() throws Exception {
+    void gray_release_owned_by_a_rollout_cannot_bypass_the_plan() throws Exception {
         fleet("owned", 2);
         ok(start("owned", "'steps': ['1'], " + LONG_HOLD));
         rejected(send("owned/gray/1/promote", ""), 409, "controlled by rollout 1");
@@ -214,9 +214,9 @@ class RolloutApiTest extends RolloutApiTestBase {
                 .contains("rollout 1 is in progress");
     }
 
-    private HttpResponse<String> draft(String key, String plan, String who) {
+    private HttpResponse<String> draft(String key, String plan, String authorization) {
         String query = URLEncoder.encode(body(plan).encode(), StandardCharsets.UTF_8);
-        return server.put(API + "bank/drafts/" + key + "?plan=" + query, "2", "Authorization", who);
+        return server.put(API + "bank/drafts/" + key + "?plan=" + query, "2", "Authorization", authorization);
     }
 
     @Test
@@ -320,7 +320,7 @@ class RolloutApiTest extends RolloutApiTestBase {
         JsonObject response = poll("asked", ++sequence, "", 0);
         ok(start("asked", "'steps': ['all'], 'holdMs': 1000"));
 
-        // The first snapshot delivers the values, and the second asks again.
+        // The first snapshot delivers the values, and the second requests a confirmation.
         for (int snapshots = 0; snapshots < 2; snapshots += response.getBoolean("reset") ? 1 : 0) {
             response = poll("asked", ++sequence, response.getString("cursor"), 10_000);
         }

@@ -60,13 +60,13 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
         return ok(response).headers().firstValue("Latchkey-Ended-Rollouts").orElse("");
     }
 
-    private HttpResponse<String> restore(String namespace, int release, String who) {
-        return post(API + namespace + "/restore", JsonObject.of("at", Integer.toString(release)), who);
+    private HttpResponse<String> restore(String namespace, int release, String authorization) {
+        return post(API + namespace + "/restore", JsonObject.of("at", Integer.toString(release)), authorization);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void a_restore_ends_everything_atomically_whether_or_not_it_changes_a_key(int release) {
+    void restore_ends_all_rollouts_and_schedules_even_if_no_key_changes(int release) {
         String namespace = "restored" + release;
         prepare(namespace);
 
@@ -83,7 +83,7 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_restore_of_listed_keys_ends_everything_only_if_no_other_key_differs() {
+    void restore_of_listed_keys_ends_rollouts_only_if_no_other_key_differs() {
         prepare("listed");
         send(HttpMethod.PUT, "listed/keys/extra", "1");
         JsonObject body = JsonObject.of("at", "2");
@@ -125,7 +125,7 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_deletion_ends_everything_atomically(boolean withSettings) {
+    void namespace_deletion_ends_all_rollouts_and_schedules(boolean withSettings) {
         String namespace = "deleted-" + withSettings;
         send(HttpMethod.PUT, namespace, "");
         ok(post(API + namespace + "/rollouts", change("a", "1").put("steps", JsonArray.of("1")), admin));
@@ -141,7 +141,7 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void undoing_a_deletion_ends_what_was_scheduled_since() {
+    void undoing_a_namespace_deletion_cancels_newer_schedules() {
         send(HttpMethod.PUT, "undone", "");
         send(HttpMethod.DELETE, "undone?withSettings=true", "");
         send(HttpMethod.PUT, "undone", "");

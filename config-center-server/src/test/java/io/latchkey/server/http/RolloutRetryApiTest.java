@@ -22,7 +22,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void a_retry_takes_over_the_values_and_the_plan() {
+    void retry_reuses_the_values_and_plan_of_the_failed_rollout() {
         publish("again", "max", "1");
         publish("again", "old", "1");
         startAndAbort(

@@ -27,9 +27,9 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An engine without an ensemble, which loses and finds its leader when it is told to: a port played by hand. */
+/** An engine without a cluster. The test controls when it has a leader and what happens to submissions. */
 final class ScriptedEngine implements ZabServer {
-    /** What becomes of a submission. */
+    /** The outcome of a submission. */
     enum Course {
         COMMITTED,
         TAKEN_AND_NEVER_ANSWERED,
@@ -50,7 +50,7 @@ final class ScriptedEngine implements ZabServer {
         this(HistoryLimits.DEFAULT);
     }
 
-    /** @param more rules for writes, beside those that keep the history */
+    /** @param more write rules in addition to those that maintain the history */
     ScriptedEngine(HistoryLimits history, WriteRule... more) {
         preparer = new Preparer(Stream.concat(
                         Stream.of(more),
@@ -61,14 +61,14 @@ final class ScriptedEngine implements ZabServer {
                 .toList());
     }
 
-    /** One that leads already. */
+    /** Returns an engine that is already the leader. */
     static ScriptedEngine serving() {
         ScriptedEngine engine = new ScriptedEngine();
         engine.serve();
         return engine;
     }
 
-    /** From now on; {@link #awaitSubmission} waits for the next submission. */
+    /** Applies to later submissions. {@link #awaitSubmission} then waits for the next one. */
     void setCourse(Course next) {
         course = next;
         taken.drainPermits();
@@ -82,7 +82,7 @@ final class ScriptedEngine implements ZabServer {
         taken.acquireUninterruptibly();
     }
 
-    /** Becomes a leader of a new epoch. */
+    /** Becomes the leader of a new epoch. */
     synchronized void serve() {
         zxid = ((zxid >> 32) + 1) << 32;
         state = new ServerState(1, Role.LEADING, Phase.BROADCAST, zxid >> 32, 1);
@@ -94,7 +94,7 @@ final class ScriptedEngine implements ZabServer {
         publish(List.of());
     }
 
-    /** Commits without telling anybody: others do, while this server is away. */
+    /** Commits without notifying subscribers, as other servers do while this one is partitioned. */
     synchronized void commitElsewhere(Request request) {
         prepare(Submission.ofServer(request), null);
     }
@@ -174,7 +174,7 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public void touch(long[] sessionIds) {
-        // its sessions never end
+        // its sessions never expire
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** People look for what they half remember, and find only what they may read. */
+/** Free-text search, which returns only keys that the caller may read. */
 class SearchTest extends AuthenticatedServerTestBase {
     private String ben;
 
@@ -26,22 +26,22 @@ class SearchTest extends AuthenticatedServerTestBase {
                 .PUT(java.net.http.HttpRequest.BodyPublishers.ofByteArray(new byte[] {-1, 'u', 'r', 'l'})));
     }
 
-    private JsonObject search(String words, String more, String who) {
+    private JsonObject search(String words, String more, String authorization) {
         String query = URLEncoder.encode(words, StandardCharsets.UTF_8);
-        var response = get("/api/v1/search?q=" + query + more, who);
+        var response = get("/api/v1/search?q=" + query + more, authorization);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return json(response);
     }
 
-    private List<String> found(String words, String who) {
-        return search(words, "", who).getJsonArray("found").stream()
+    private List<String> found(String words, String authorization) {
+        return search(words, "", authorization).getJsonArray("found").stream()
                 .map(one -> (JsonObject) one)
                 .map(one -> one.getString("namespace") + "/" + one.getString("key") + ":" + one.getInteger("line"))
                 .toList();
     }
 
     @Test
-    void all_words_in_key_value_or_comment_in_any_case() {
+    void search_matches_all_words_in_key_value_or_comment_ignoring_case() {
         assertThat(found("URL", admin)).containsExactly("orders/db/url:1", "weather/app.yaml:2");
         assertThat(found("über weather", admin)).containsExactly("weather/app.yaml:2");
         assertThat(found("friday yaml 3", admin)).containsExactly("weather/app.yaml:3");
@@ -52,7 +52,7 @@ class SearchTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void only_what_one_may_read() {
+    void search_returns_only_readable_keys() {
         assertThat(found("orders", admin)).contains("orders/pool.max:0", "orders/db/url:0");
         assertThat(found("orders", ben)).containsExactly("orders/db/url:0");
         assertThat(found("billing-rate", ben)).isEmpty();
@@ -61,7 +61,7 @@ class SearchTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void what_is_found_comes_in_pages() {
+    void search_results_are_paginated() {
         List<String> all = new ArrayList<>();
         String after = "";
         while (after != null) {

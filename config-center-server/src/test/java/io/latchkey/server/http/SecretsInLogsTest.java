@@ -30,11 +30,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Whatever comes to a port, and however wrong it is: no line of any logger repeats it. */
+/** No logger repeats the content of a request, however malformed it is and whichever port receives it. */
 class SecretsInLogsTest {
     private static final AtomicInteger COUNT = new AtomicInteger();
-    /** What a server logs of libraries. */
-    private static final Level AS_SERVERS = Level.WARN;
+    /** The level at which a server logs library messages. */
+    private static final Level SERVER_LEVEL = Level.WARN;
 
     @TempDir
     Path dir;
@@ -42,7 +42,7 @@ class SecretsInLogsTest {
     private final String secret = "hunter2-" + COUNT.incrementAndGet() + "-of-this-test";
     private final Logger root = root();
     private final Level before = root.getLevel();
-    private final List<String> said = new CopyOnWriteArrayList<>();
+    private final List<String> logged = new CopyOnWriteArrayList<>();
     private final AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
@@ -51,12 +51,13 @@ class SecretsInLogsTest {
             for (IThrowableProxy each = event.getThrowableProxy(); each != null; each = each.getCause()) {
                 text.append(" | ").append(each.getClassName()).append(": ").append(each.getMessage());
             }
-            said.add(text.toString());
+            logged.add(text.toString());
         }
     };
 
     private static Logger root() {
-        synchronized (LoggerFactory.class) { // while another thread sets logging up, loggers are only stand-ins
+        synchronized (
+                LoggerFactory.class) { // while another thread initializes logging, SLF4J returns substitute loggers
             return (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         }
     }
@@ -65,7 +66,7 @@ class SecretsInLogsTest {
     void listen() {
         log.start();
         root.addAppender(log);
-        root.setLevel(AS_SERVERS);
+        root.setLevel(SERVER_LEVEL);
     }
 
     @AfterEach
@@ -74,11 +75,11 @@ class SecretsInLogsTest {
         root.detachAppender(log);
     }
 
-    /** What somebody sends who has taken the port for another, or whose program has a fault. */
-    private List<byte[]> wrong() {
+    /** Returns requests as a client sends them that uses the wrong port or has a bug. */
+    private List<byte[]> malformedRequests() {
         String headers = "Host: localhost\r\nAuthorization: Bearer " + secret + "\r\n";
         byte[] record = bytes("....." + secret);
-        record[0] = 22; // as if it were TLS
+        record[0] = 22; // a TLS record header
         record[1] = 3;
         record[2] = 3;
         record[3] = 0;
@@ -111,59 +112,59 @@ class SecretsInLogsTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Sends it, and waits until the server has closed the connection. */
-    private static void send(int port, byte[] what) {
+    /** Sends the bytes and waits until the server closes the connection. */
+    private static void send(int port, byte[] payload) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(what);
+            socket.getOutputStream().write(payload);
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
         } catch (IOException e) {
-            // closed with what it has not read
+            // the server has reset the connection with unread data
         }
     }
 
-    /** @param httpByTls whether HTTP speaks TLS; clients can choose */
-    private void sendAll(boolean httpByTls) throws Exception {
+    /** @param httpOverTls whether the HTTP port uses TLS; both client ports are always open */
+    private void sendAll(boolean httpOverTls) throws Exception {
         TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1");
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forClients());
-        if (httpByTls) {
+        if (httpOverTls) {
             settings.putAll(certificate.forHttp());
         }
         try (HttpTestServer server = new HttpTestServer(settings)) {
             for (int port : List.of(server.port(), server.clientPort(), server.tlsPort())) {
-                wrong().forEach(what -> send(port, what));
+                malformedRequests().forEach(payload -> send(port, payload));
             }
         }
     }
 
-    private boolean repeats(String line) {
+    private boolean leaksSecret(String line) {
         return line.contains(secret)
                 || line.toLowerCase(Locale.ROOT).contains(HexFormat.of().formatHex(bytes(secret)));
     }
 
-    private void assertNothingIsRepeated() {
-        assertThat(said).as("what was logged").isNotEmpty().noneMatch(this::repeats);
+    private void assertNoSecretLogged() {
+        assertThat(logged).as("what was logged").isNotEmpty().noneMatch(this::leaksSecret);
     }
 
     @Test
-    void with_tls() throws Exception {
+    void malformed_requests_leak_no_secret_to_the_log_with_https() throws Exception {
         sendAll(true);
-        assertNothingIsRepeated();
+        assertNoSecretLogged();
     }
 
     @Test
-    void at_the_port_for_health() throws Exception {
+    void malformed_requests_to_the_health_port_leak_no_secret_to_the_log() throws Exception {
         Vertx vertx = Vertx.vertx();
         int port = Ports.free();
         Waiting.get(HealthPort.open(vertx, port, () -> true).toCompletionStage());
-        wrong().forEach(what -> send(port, what));
+        malformedRequests().forEach(payload -> send(port, payload));
         Waiting.get(vertx.close().toCompletionStage());
-        assertThat(said).noneMatch(this::repeats);
+        assertThat(logged).noneMatch(this::leaksSecret);
     }
 
     @Test
-    void without_tls() throws Exception {
+    void malformed_requests_leak_no_secret_to_the_log_with_plain_http() throws Exception {
         sendAll(false);
-        assertNothingIsRepeated();
+        assertNoSecretLogged();
     }
 }

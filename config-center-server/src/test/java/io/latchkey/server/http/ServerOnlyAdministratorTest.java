@@ -17,13 +17,13 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 
-/** Somebody who administers the servers, and may neither read keys nor take locks. */
+/** A user who administers the servers, but may neither read keys nor acquire locks. */
 class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     private static final String ROLES = "/api/v1/access/roles";
     private static final String ANONYMOUS = ROLES + "/anonymous";
 
-    private HttpResponse<String> delete(String path, String who) {
-        return call(HttpMethod.DELETE, path, "", "Authorization", who);
+    private HttpResponse<String> delete(String path, String authorization) {
+        return call(HttpMethod.DELETE, path, "", "Authorization", authorization);
     }
 
     private static JsonObject rules(String... rules) {
@@ -31,11 +31,11 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void he_gets_no_backup() {
+    void server_administrator_cannot_download_a_backup() {
         String ops = somebody("ops", "administer server", "read server");
-        HttpResponse<String> refused = get("/api/v1/cluster/backup", ops);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(json(refused).getString("detail"))
+        HttpResponse<String> rejected = get("/api/v1/cluster/backup", ops);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(json(rejected).getString("detail"))
                 .contains("a backup contains all data", "role admin", "no rule of ops (of-ops) allows: read");
         assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", ops)
                         .statusCode())
@@ -60,7 +60,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void he_sees_no_names_that_he_may_not_read() throws Exception {
+    void server_administrator_sees_no_names_of_unreadable_znodes() throws Exception {
         String ops = somebody("ops", "administer server", "read server");
         somebody("other", "read orders/secret-key");
         put("/api/v1/namespaces/hidden-namespace/keys/x", new JsonObject(), admin);
@@ -92,9 +92,9 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
         }
     }
 
-    /** Locks may lie anywhere in the tree, as Curator's do. */
+    /** Locks can be anywhere in the tree, as with Curator. */
     @Test
-    void who_may_see_the_locks_in_their_place_sees_no_other() throws Exception {
+    void read_lock_permission_does_not_reveal_queues_outside_the_locks_root() throws Exception {
         String locks = somebody("locks", "read lock:", "administer server", "read server");
         String queue = "/hidden/queue";
         for (String path : List.of("/hidden", queue)) {
@@ -111,7 +111,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
                 .doesNotContain("hidden");
 
         String releases = "/api/v1/locks/forced-releases";
-        JsonObject wish = new JsonObject()
+        JsonObject requestBody = new JsonObject()
                 .put("path", queue)
                 .put("entry", "lock-0000000000")
                 .put(
@@ -120,19 +120,19 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
                                 server.tree().node(queue + "/lock-0000000000").czxid()))
                 .put("reason", "gone");
         HttpResponse<String> taken =
-                call(HttpMethod.POST, releases, wish.encode(), "Authorization", admin, "Latchkey-Author", "ann");
+                call(HttpMethod.POST, releases, requestBody.encode(), "Authorization", admin, "Latchkey-Author", "ann");
         assertThat(taken.statusCode()).as(taken.body()).isEqualTo(200);
         assertThat(get(releases, admin).body()).contains("hidden");
         assertThat(get(releases, locks).body()).isEqualTo("{\"forcedReleases\":[]}");
     }
 
     @Test
-    void he_opens_no_door_that_others_have_closed() {
+    void server_administrator_cannot_widen_the_anonymous_role() {
         String ops = somebody("ops", "administer server");
         put(ANONYMOUS, rules("read path:/app"), admin);
-        HttpResponse<String> refused = delete(ANONYMOUS, ops);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(json(refused).getString("detail"))
+        HttpResponse<String> rejected = delete(ANONYMOUS, ops);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(json(rejected).getString("detail"))
                 .contains("role anonymous grants almost all permissions", "all permissions of role admin");
         assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
         assertThat(get(ROLES, admin).body()).contains("read path:/app");
@@ -141,7 +141,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void he_becomes_nobody_who_may_more() {
+    void server_administrator_cannot_escalate_through_users_or_roles() {
         String ops = somebody("ops", "administer server");
         somebody("eve", "write orders/");
         put(USERS + "eve", new JsonObject().put("disabled", true), admin);
@@ -161,30 +161,30 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void roles_are_shown_to_those_who_may_see_what_they_name() {
-        String nobody = somebody("nil");
+    void role_is_visible_only_to_callers_who_can_see_its_resources() {
+        String unprivileged = somebody("nil");
         String reader = somebody("una", "read orders/");
         somebody("other", "write orders/secret-key");
         somebody("more", "write orders/secret-key", "read billing/secret-rate");
-        assertThat(names(nobody))
+        assertThat(names(unprivileged))
                 .contains("viewer", "editor", "admin", "anonymous", "of-nil")
                 .doesNotContain("of-una", "of-other", "of-more");
         assertThat(names(reader)).contains("of-una", "of-other").doesNotContain("of-more");
         assertThat(names(admin)).contains("of-more");
-        assertThat(get(ROLES, nobody).body()).doesNotContain("secret-");
+        assertThat(get(ROLES, unprivileged).body()).doesNotContain("secret-");
 
         for (String role : List.of("of-more", "of-none-at-all")) {
-            JsonObject wish = new JsonObject().put("name", "x").put("roles", new JsonArray(List.of(role)));
-            HttpResponse<String> refused = post("/api/v1/access/tokens", wish, nobody);
-            assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(json(refused).getString("detail"))
+            JsonObject requestBody = new JsonObject().put("name", "x").put("roles", new JsonArray(List.of(role)));
+            HttpResponse<String> rejected = post("/api/v1/access/tokens", requestBody, unprivileged);
+            assertThat(rejected.statusCode()).isEqualTo(409);
+            assertThat(json(rejected).getString("detail"))
                     .startsWith("role '" + role + "' does not exist or you cannot grant it; available roles: admin")
                     .doesNotContain("secret-", "of-una");
         }
     }
 
-    private List<String> names(String who) {
-        return json(get(ROLES, who)).getJsonArray("roles").stream()
+    private List<String> names(String authorization) {
+        return json(get(ROLES, authorization)).getJsonArray("roles").stream()
                 .map(role -> ((JsonObject) role).getString("name"))
                 .toList();
     }

@@ -62,8 +62,8 @@ class ServiceRoutesTest extends AuthenticatedServerTestBase {
         client.close();
     }
 
-    private List<JsonObject> services(String query, String who) {
-        return objects(HttpTestServer.json(get("/api/v1/services" + query, who)), "services");
+    private List<JsonObject> services(String query, String authorization) {
+        return objects(HttpTestServer.json(get("/api/v1/services" + query, authorization)), "services");
     }
 
     private static List<JsonObject> objects(JsonObject parent, String field) {

@@ -27,37 +27,39 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How people and applications show who they are, and what ends when that does not count any more. */
+/** How users and applications authenticate, and what ends when a credential becomes invalid. */
 class SignInTest extends AuthenticatedServerTestBase {
     @Test
     void a_token_works_until_it_is_revoked() {
-        JsonObject wish = new JsonObject().put("name", "billing-app").put("roles", new JsonArray(List.of("service")));
-        HttpResponse<String> made = post("/api/v1/access/tokens", wish, admin);
-        assertThat(made.statusCode()).isEqualTo(201);
-        String token = "Bearer " + json(made).getString("token");
+        JsonObject requestBody =
+                new JsonObject().put("name", "billing-app").put("roles", new JsonArray(List.of("service")));
+        HttpResponse<String> created = post("/api/v1/access/tokens", requestBody, admin);
+        assertThat(created.statusCode()).isEqualTo(201);
+        String token = "Bearer " + json(created).getString("token");
         assertThat(get("/api/v1/namespaces/billing/keys/rate", token).body()).contains("billing-rate");
         assertThat(put("/api/v1/namespaces/billing/keys/rate", new JsonObject(), token)
                         .statusCode())
                 .isEqualTo(403);
         assertThat(get("/api/v1/access/tokens", admin).body())
                 .contains("billing-app")
-                .doesNotContain(json(made).getString("token"));
-        String id = json(made).getString("id");
+                .doesNotContain(json(created).getString("token"));
+        String id = json(created).getString("id");
         assertThat(call(HttpMethod.DELETE, "/api/v1/access/tokens/" + id, "", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(204);
-        HttpResponse<String> refused = get("/api/v1/namespaces/billing/keys/rate", token);
-        assertThat(refused.statusCode()).isEqualTo(401);
-        assertThat(json(refused).getString("detail")).contains("token " + id).contains("revoked");
+        HttpResponse<String> rejected = get("/api/v1/namespaces/billing/keys/rate", token);
+        assertThat(rejected.statusCode()).isEqualTo(401);
+        assertThat(json(rejected).getString("detail")).contains("token " + id).contains("revoked");
     }
 
-    /** As Prometheus asks. */
+    /** As Prometheus scrapes them. */
     @Test
-    void metrics_are_for_a_token_that_may_only_read() {
+    void metrics_require_a_token_with_the_viewer_role() {
         for (String role : List.of("viewer", "service")) {
-            JsonObject wish = new JsonObject().put("name", "prometheus").put("roles", new JsonArray(List.of(role)));
-            String token =
-                    "Bearer " + json(post("/api/v1/access/tokens", wish, admin)).getString("token");
+            JsonObject requestBody =
+                    new JsonObject().put("name", "prometheus").put("roles", new JsonArray(List.of(role)));
+            String token = "Bearer "
+                    + json(post("/api/v1/access/tokens", requestBody, admin)).getString("token");
             assertThat(get("/metrics", token).statusCode()).isEqualTo(role.equals("viewer") ? 200 : 403);
         }
         assertThat(call(HttpMethod.GET, "/metrics", "").statusCode()).isEqualTo(401);
@@ -78,13 +80,13 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-11")
     @Tag("access-52")
-    void who_guesses_passwords_is_slowed_down_and_their_owner_is_not() {
+    void password_guessing_is_throttled_without_locking_out_the_owner() {
         somebody("una", "read orders/");
-        List<Integer> answers = IntStream.range(0, 200)
+        List<Integer> statuses = IntStream.range(0, 200)
                 .mapToObj(i -> guess("una", "horse " + i, "192.0.2.66"))
                 .toList();
-        assertThat(answers).startsWith(401).endsWith(429);
-        assertThat(answers.stream().filter(answer -> answer == 401))
+        assertThat(statuses).startsWith(401).endsWith(429);
+        assertThat(statuses.stream().filter(status -> status == 401))
                 .as("passwords that were looked at")
                 .hasSizeLessThan(20);
         assertThat(guess("una", PASSWORD, "192.0.2.66")).isEqualTo(429);
@@ -92,10 +94,10 @@ class SignInTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_token_revokes_itself_and_no_other() {
-        JsonObject wish = new JsonObject().put("name", "a").put("roles", new JsonArray(List.of("viewer")));
-        JsonObject one = json(post("/api/v1/access/tokens", wish, admin));
-        JsonObject other = json(post("/api/v1/access/tokens", wish, admin));
+    void token_can_revoke_itself_but_not_other_tokens() {
+        JsonObject requestBody = new JsonObject().put("name", "a").put("roles", new JsonArray(List.of("viewer")));
+        JsonObject one = json(post("/api/v1/access/tokens", requestBody, admin));
+        JsonObject other = json(post("/api/v1/access/tokens", requestBody, admin));
         String token = "Bearer " + one.getString("token");
         for (JsonObject revoked : List.of(other, one)) {
             assertThat(call(
@@ -111,11 +113,11 @@ class SignInTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_personal_token_is_the_user_himself_and_ends_with_him() {
+    void personal_token_acts_as_its_user_until_the_user_is_disabled() {
         String lea = somebody("lea", "read orders/", "write orders/");
-        JsonObject wish = new JsonObject().put("name", "login").put("personal", true);
-        String token =
-                "Bearer " + json(post("/api/v1/access/tokens", wish, lea)).getString("token");
+        JsonObject requestBody = new JsonObject().put("name", "login").put("personal", true);
+        String token = "Bearer "
+                + json(post("/api/v1/access/tokens", requestBody, lea)).getString("token");
         assertThat(json(get("/api/v1/access/me", token)).getString("name")).isEqualTo("lea");
         assertThat(json(put("/api/v1/namespaces/orders/keys/lea", new JsonObject(), token))
                         .getString("author"))
@@ -151,7 +153,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_browser_signs_in_through_a_proxy_that_ends_tls() {
+    void cookie_is_secure_behind_a_tls_terminating_proxy() {
         somebody("gil", "read orders/");
         JsonObject credentials = new JsonObject().put("user", "gil").put("password", PASSWORD);
         String origin = "https://127.0.0.1:" + server.port();
@@ -166,7 +168,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-12")
     @Tag("access-52")
-    void a_new_password_ends_what_began_with_the_old_one() {
+    void password_change_invalidates_the_old_password_and_its_cookies() {
         String hal = somebody("hal", "read orders/");
         JsonObject credentials = new JsonObject().put("user", "hal").put("password", PASSWORD);
         String set = server.post("/api/v1/access/sign-in", credentials)
@@ -189,7 +191,7 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-48")
-    void a_stream_tells_what_its_reader_may_read_and_ends_with_his_right() throws Exception {
+    void event_stream_is_filtered_and_closes_when_its_user_is_disabled() throws Exception {
         String jim = somebody("jim", "read orders/db/");
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .header("Authorization", jim)
@@ -206,7 +208,7 @@ class SignInTest extends AuthenticatedServerTestBase {
         }
     }
 
-    private BufferedReader streamByHttp1(String authorization) throws Exception {
+    private BufferedReader openHttp1Stream(String authorization) throws Exception {
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Authorization", authorization)
@@ -215,12 +217,12 @@ class SignInTest extends AuthenticatedServerTestBase {
                 server.client().send(open, BodyHandlers.ofInputStream()).body(), StandardCharsets.UTF_8));
     }
 
-    /** A connection of HTTP/1.1 goes on after the end of an answer. */
+    /** An HTTP/1.1 connection stays open after its response ends. */
     @Test
-    void others_hear_on_when_a_stream_has_ended_and_its_connection_has_not() throws Exception {
+    void closing_a_revoked_http1_stream_does_not_affect_other_streams() throws Exception {
         String gus = somebody("gus", "read orders/");
-        try (BufferedReader ending = streamByHttp1(gus);
-                BufferedReader staying = streamByHttp1(somebody("sue", "read orders/"))) {
+        try (BufferedReader ending = openHttp1Stream(gus);
+                BufferedReader staying = openHttp1Stream(somebody("sue", "read orders/"))) {
             put(USERS + "gus", new JsonObject().put("disabled", true), admin);
             assertThat(next(ending)).contains("sign-in-required");
             somebody("tom", "read orders/"); // all streams are checked again
@@ -254,12 +256,12 @@ class SignInTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_browser_that_nobody_uses_has_to_sign_in_again() {
+    void idle_browser_session_expires_despite_unattended_requests() {
         somebody("ola", "read orders/");
         AtomicLong elapsedMs = new AtomicLong();
-        long beganMs = System.currentTimeMillis();
-        Runnable overdue = overdue(
-                server, IDLE_MS, () -> beganMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
+        long startMs = System.currentTimeMillis();
+        Runnable reaper = overdue(
+                server, IDLE_MS, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
         String cookie = cookie("ola");
         int before = uses();
         assertThat(withCookie(cookie, "Latchkey-Unattended", "true")).isEqualTo(200);
@@ -267,26 +269,26 @@ class SignInTest extends AuthenticatedServerTestBase {
         for (int i = 0; i < 3; i++) {
             assertThat(withCookie(cookie, "Accept", "application/json")).isEqualTo(200);
         }
-        assertThat(uses()).as("not one for each request").isBetween(before + 1, before + 2); // loops
+        assertThat(uses()).as("not one for each request").isBetween(before + 1, before + 2); // one per event loop
         elapsedMs.set(IDLE_MS / 2);
-        overdue.run();
+        reaper.run();
         assertThat(withCookie(cookie, "Latchkey-Unattended", "true")).isEqualTo(200);
         elapsedMs.set(2 * IDLE_MS);
-        overdue.run();
+        reaper.run();
         assertThat(withCookie(cookie, "Latchkey-Unattended", "true")).isEqualTo(401);
     }
 
-    /** An upgrade signs nobody out: the release before has written neither field. */
+    /** An upgrade must not sign users out. The previous release wrote neither field. */
     @Test
     @Tag("access-07")
-    void tokens_and_sign_ins_of_the_release_before_count() {
+    void tokens_and_sessions_of_the_previous_release_stay_valid() {
         somebody("pia", "read orders/");
         String cookie = cookie("pia");
-        JsonObject wish = new JsonObject().put("name", "old").put("roles", new JsonArray(List.of("viewer")));
-        JsonObject token = json(post("/api/v1/access/tokens", wish, admin));
-        forget("/latchkey/access/tokens/" + token.getString("id"), "ended");
+        JsonObject requestBody = new JsonObject().put("name", "old").put("roles", new JsonArray(List.of("viewer")));
+        JsonObject token = json(post("/api/v1/access/tokens", requestBody, admin));
+        removeStoredField("/latchkey/access/tokens/" + token.getString("id"), "ended");
         ZNode sessions = Objects.requireNonNull(server.tree().node("/latchkey/access/sessions"));
-        sessions.childNames().forEach(name -> forget("/latchkey/access/sessions/" + name, "idles"));
+        sessions.childNames().forEach(name -> removeStoredField("/latchkey/access/sessions/" + name, "idles"));
         long laterMs = System.currentTimeMillis() + 2 * IDLE_MS;
         overdue(server, IDLE_MS, () -> laterMs, () -> 0).run();
         assertThat(withCookie(cookie, "Accept", "application/json")).isEqualTo(200);
@@ -295,7 +297,7 @@ class SignInTest extends AuthenticatedServerTestBase {
                 .isEqualTo(200);
     }
 
-    private void forget(String path, String field) {
+    private void removeStoredField(String path, String field) {
         JsonObject data = new JsonObject(Buffer.buffer(Objects.requireNonNull(
                 Objects.requireNonNull(server.tree().node(path)).data())));
         assertThat(data.remove(field)).isNotNull();
@@ -307,9 +309,9 @@ class SignInTest extends AuthenticatedServerTestBase {
                 .statusCode();
     }
 
-    /** How often servers have noted that the sign-ins of browsers are used. */
+    /** Returns how often the servers have recorded the use of browser sessions. */
     private int uses() {
-        put("/api/v1/namespaces/orders/keys/uses", new JsonObject(), admin); // behind what was noted before
+        put("/api/v1/namespaces/orders/keys/uses", new JsonObject(), admin); // commits after the pending usage records
         ZNode sessions = Objects.requireNonNull(server.tree().node("/latchkey/access/sessions"));
         return sessions.childNames().stream()
                 .mapToInt(name ->
@@ -317,7 +319,7 @@ class SignInTest extends AuthenticatedServerTestBase {
                 .sum();
     }
 
-    /** The data of the next event. */
+    /** Returns the data of the next event. */
     private static String next(BufferedReader stream) throws IOException {
         String line = stream.readLine();
         while (!line.startsWith("data: ")) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who may read one key is told nothing of the others, by whatever way he asks. */
+/** A user who may read one key learns nothing about other keys from any endpoint. */
 class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
-    /** Stands in names, values, comments, authors and labels of all that he may not read. */
+    /** Appears in the names, values, comments, authors and labels of everything that the user may not read. */
     private static final String WORD = "zebra";
 
     private static final String ORDERS = "/api/v1/namespaces/orders";
@@ -78,14 +78,14 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void he_is_told_nothing_by_the_way() throws Exception {
+    void no_get_endpoint_leaks_data_of_unreadable_keys() throws Exception {
         fill();
         String reader = somebody("reads-one", "read orders/pool.max");
         ClientOptions options = ClientOptions.builder("127.0.0.1:" + server.clientPort())
                 .application(WORD)
                 .label("zone", WORD)
                 .build();
-        List<String> told = new ArrayList<>();
+        List<String> leaking = new ArrayList<>();
         try (ConfigClient client = ConfigClient.connect(options);
                 ConfigView view = client.view("orders/vault").ready(Duration.ofMinutes(5))) {
             assertThat(view.keys()).containsExactly(WORD);
@@ -95,11 +95,11 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
                         && !endpoint.template().endsWith("/events")) {
                     String path = path(endpoint, "pool.max");
                     if (get(path, reader).body().contains(WORD)) {
-                        told.add(path);
+                        leaking.add(path);
                     }
                 }
             }
         }
-        assertThat(told).isEmpty();
+        assertThat(leaking).isEmpty();
     }
 }

@@ -38,24 +38,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The HTTP port without the rest of a server: with limits that no setting changes, for an engine that a test scripts,
- * and where a test tells what other servers would.
+ * The HTTP port without the rest of a server. A test can set limits that have no setting, script the engine, and supply
+ * the status of other servers.
  */
 final class StandaloneHttpServer extends HttpTestClient {
     static final HttpConfig USUAL = HttpConfig.of("127.0.0.1", 0, 2);
 
-    /** Requests for locks that may be under way, so that a test can have more. */
+    /** The limit of in-flight lock requests, low enough for a test to exceed. */
     static final int WAITS_MAX = 8;
 
     private static final PendingStores PENDING = new PendingStores(new GrayRecords(), new RolloutRecords());
 
-    /** What the port was given. */
+    /** The dependencies of the port. */
     final HttpDependencies parts;
 
     private final Vertx vertx = AcceptedConnections.vertx(new VertxOptions(), List.of(Transport.IO_URING));
     private final HttpApi api;
 
-    /** As a server that is alone. */
+    /** Starts the port of a single-server cluster. */
     StandaloneHttpServer(HttpConfig config, ZabServer engine) {
         this(
                 config,
@@ -64,9 +64,9 @@ final class StandaloneHttpServer extends HttpTestClient {
                 new ClusterCapacity(MemoryBudget.ofProcess()));
     }
 
-    /** @param room for data, as {@link #hears} tells of it */
-    StandaloneHttpServer(HttpConfig config, ZabServer engine, ClusterMembers members, ClusterCapacity room) {
-        ClusterStatus others = new ClusterStatus(engine::status, room, new FeatureLevels(1));
+    /** @param capacity the data limit, which statuses from other members update */
+    StandaloneHttpServer(HttpConfig config, ZabServer engine, ClusterMembers members, ClusterCapacity capacity) {
+        ClusterStatus others = new ClusterStatus(engine::status, capacity, new FeatureLevels(1));
         parts = new HttpDependencies(
                 engine,
                 new ClusterView(members, others, new RemotePresenceTable(), new EditPresenceTracker(System::nanoTime)),
@@ -93,12 +93,12 @@ final class StandaloneHttpServer extends HttpTestClient {
         throw new AssertionError("there is no client port that could tell of itself");
     }
 
-    /** Another member says how it is. */
-    void hears(int member, JsonObject how) {
-        parts.cluster().status().onStatus(member, how.toBuffer().getBytes());
+    /** Delivers the status of another member. */
+    void hears(int member, JsonObject status) {
+        parts.cluster().status().onStatus(member, status.toBuffer().getBytes());
     }
 
-    /** Writes to the tree what servers write there once a minute. */
+    /** Flushes the audit and token usage records that a server writes once a minute. */
     void writeNotes() {
         Context loop = vertx.getOrCreateContext();
         LocalTreeView view = LocalTreeView.attach(loop, engine());
@@ -123,7 +123,7 @@ final class StandaloneHttpServer extends HttpTestClient {
         return vertx;
     }
 
-    /** The engine goes on. */
+    /** Leaves the engine running. */
     @Override
     public void close() {
         join(vertx.close());

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stock clients sign in by SASL or by digest, and hear it when they are refused. */
+/** Stock clients authenticate with SASL or digest, and are notified if authentication fails. */
 class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
     private static final int SESSION_MS = 30_000;
 
@@ -53,7 +53,7 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
     private Path jaasFile;
     private int port;
 
-    /** ZooKeeper's list has two people. */
+    /** Configures a ZooKeeper JAAS file with two users. */
     @Override
     Map<Setting<?>, String> settings() throws Exception {
         jaasFile = Files.writeString(
@@ -64,30 +64,30 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
     }
 
     @BeforeAll
-    void openPortForUsersAlone() {
+    void denyAnonymousClients() {
         put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", new JsonArray()), admin);
         port = server.clientPort();
     }
 
-    /** What a client does once it has signed in. */
+    /** What a client does after it has authenticated. */
     private interface Work {
         void with(ZooKeeper client) throws Exception;
     }
 
-    private static void signedIn(int at, String name, String password, Work work) throws Exception {
+    private static void withSaslClient(int targetPort, String name, String password, Work work) throws Exception {
         Configuration.setConfiguration(jaas(name, password));
-        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + at, SESSION_MS, event -> {}, bySasl())) {
+        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + targetPort, SESSION_MS, event -> {}, saslConfig())) {
             work.with(client);
         } finally {
             Configuration.setConfiguration(null);
         }
     }
 
-    /** So the application hears of it, and does not try for ever. */
-    private static void refused(int at, String name, String password) throws Exception {
+    /** Asserts that the application gets AuthFailed, so that it does not retry indefinitely. */
+    private static void assertSaslFails(int targetPort, String name, String password) throws Exception {
         Configuration.setConfiguration(jaas(name, password));
         try {
-            expectAuthFailed(at, bySasl(), client -> {});
+            expectAuthFailed(targetPort, saslConfig(), client -> {});
         } finally {
             Configuration.setConfiguration(null);
         }
@@ -95,23 +95,23 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-33")
-    void a_stock_client_signs_in_by_sasl() throws Exception {
+    void stock_client_authenticates_with_sasl() throws Exception {
         String password = "gr\u00fc\u00dfe von kay";
         put(USERS + "kay", user("viewer").put("password", password).put("sasl", true), admin);
-        signedIn(port, "kay", password, client -> {
+        withSaslClient(port, "kay", password, client -> {
             assertThat(client.getData("/config/orders/pool.max", false, null))
                     .asString()
                     .isEqualTo("17");
             assertThat(client.whoAmI()).extracting(ClientInfo::getAuthScheme).contains("sasl");
         });
-        refused(port, "kay", "wrong horse");
+        assertSaslFails(port, "kay", "wrong horse");
     }
 
     @Test
     void a_sasl_client_resumes_its_bound_session() throws Exception {
         put(USERS + "sam", user("admin").put("sasl", true), admin);
         try (FaultProxy network = new FaultProxy(port)) {
-            signedIn(URI.create("//" + network.address()).getPort(), "sam", PASSWORD, client -> {
+            withSaslClient(URI.create("//" + network.address()).getPort(), "sam", PASSWORD, client -> {
                 client.create("/resumed", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 client.exists("/resumed", true);
                 long attachment = Objects.requireNonNull(server.tree().session(client.getSessionId()))
@@ -133,43 +133,43 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
         }
     }
 
-    /** As with ZooKeeper: he is known to ACLs, and is nobody's user. */
+    /** As in ZooKeeper, the identity applies to ACLs. It is not a Latchkey user. */
     @Test
-    void who_is_in_zookeepers_list_signs_in_by_sasl_for_acls_alone() throws Exception {
+    void jaas_file_user_authenticates_with_sasl_for_acls_only() throws Exception {
         try (HttpTestServer fresh = new HttpTestServer(
                 Map.of(Settings.CLIENT_SIGN_IN_REQUIRED, "true", Settings.CLIENT_JAAS_FILE, jaasFile.toString()))) {
             int strict = fresh.clientPort();
-            // no List.of, in which the client can't look for null
+            // not List.of, because the client calls contains(null)
             List<ACL> bobs = Collections.singletonList(new ACL(Perms.ALL, new Id("sasl", "bob")));
-            signedIn(strict, "bob", "bobsecret", client -> {
+            withSaslClient(strict, "bob", "bobsecret", client -> {
                 client.create("/bobs", new byte[] {7}, bobs, CreateMode.PERSISTENT);
                 assertThat(client.getData("/bobs", false, null)).containsExactly(7);
             });
-            signedIn(strict, "lea", "leasecret", client -> refuses(client, "/bobs"));
-            refused(strict, "bob", "another");
+            withSaslClient(strict, "lea", "leasecret", client -> assertReadDenied(client, "/bobs"));
+            assertSaslFails(strict, "bob", "another");
         }
-        signedIn(port, "bob", "bobsecret", client -> refuses(client, "/config/orders/pool.max"));
+        withSaslClient(port, "bob", "bobsecret", client -> assertReadDenied(client, "/config/orders/pool.max"));
         JsonObject disabled =
                 new JsonObject().put("roles", new JsonArray().add("viewer")).put("disabled", true);
         put(USERS + "lea", disabled, admin);
-        refused(port, "lea", "leasecret");
+        assertSaslFails(port, "lea", "leasecret");
     }
 
-    private static void refuses(ZooKeeper client, String path) {
+    private static void assertReadDenied(ZooKeeper client, String path) {
         assertThatThrownBy(() -> client.getData(path, false, null)).isInstanceOf(KeeperException.NoAuthException.class);
     }
 
-    /** Java's client gives up without a token, others with an error. */
+    /** The Java client gives up on a response without a token, and other clients on an error. */
     @Test
-    void where_nobody_signs_in_by_sasl_no_client_asks_for_ever() throws Exception {
+    void sasl_fails_definitively_if_no_sasl_user_is_configured() throws Exception {
         try (HttpTestServer fresh = new HttpTestServer()) {
-            refused(fresh.clientPort(), "kay", PASSWORD);
+            assertSaslFails(fresh.clientPort(), "kay", PASSWORD);
         }
     }
 
     @Test
     @Tag("access-34")
-    void a_wrong_digest_is_final_where_signing_in_is_required() throws Exception {
+    void wrong_digest_causes_auth_failed_if_sign_in_is_required() throws Exception {
         try (HttpTestServer strict = new HttpTestServer(Map.of(Settings.CLIENT_SIGN_IN_REQUIRED, "true"))) {
             strict.put(USERS + "ann", user("admin").encode(), "Content-Type", "application/json");
             expectAuthFailed(
@@ -179,10 +179,11 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
         }
     }
 
-    private static void expectAuthFailed(int at, ZKClientConfig config, Consumer<ZooKeeper> signIn) throws Exception {
+    private static void expectAuthFailed(int targetPort, ZKClientConfig config, Consumer<ZooKeeper> signIn)
+            throws Exception {
         BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
         try (ZooKeeper client =
-                new ZooKeeper("127.0.0.1:" + at, SESSION_MS, event -> states.add(event.getState()), config)) {
+                new ZooKeeper("127.0.0.1:" + targetPort, SESSION_MS, event -> states.add(event.getState()), config)) {
             signIn.accept(client);
             KeeperState state = states.take();
             while (state == KeeperState.SyncConnected) {
@@ -193,7 +194,7 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
         }
     }
 
-    private static ZKClientConfig bySasl() {
+    private static ZKClientConfig saslConfig() {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, "SignedIn");
         config.setProperty("zookeeper.fips-mode", "false");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the first page of the admin UI asks for. */
+/** The data for the start page of the admin UI. */
 class TimelineTest {
     private static HttpTestServer server;
 
@@ -29,7 +29,7 @@ class TimelineTest {
     }
 
     @Test
-    void releases_of_all_namespaces_are_told_newest_first() throws Exception {
+    void timeline_lists_releases_of_all_namespaces_newest_first() throws Exception {
         Waiting.until("the election is recorded", () -> events(100).encode().contains("\"kind\":\"leader\""));
         server.publish("shop", "banner", "hello");
         server.publish("orders", "pool.max", "10");
@@ -45,16 +45,16 @@ class TimelineTest {
     }
 
     @Test
-    void figures_have_as_many_numbers_of_each_kind() {
-        JsonObject figures = HttpTestServer.json(server.get("/api/v1/cluster/figures"));
-        assertThat(figures.getInteger("stepMs")).isPositive();
-        assertThat(figures.getJsonArray("commits"))
-                .hasSameSizeAs(figures.getJsonArray("sessions"))
-                .hasSameSizeAs(figures.getJsonArray("waiting"));
+    void metric_history_series_have_equal_lengths() {
+        JsonObject history = HttpTestServer.json(server.get("/api/v1/cluster/figures"));
+        assertThat(history.getInteger("stepMs")).isPositive();
+        assertThat(history.getJsonArray("commits"))
+                .hasSameSizeAs(history.getJsonArray("sessions"))
+                .hasSameSizeAs(history.getJsonArray("waiting"));
     }
 
     @Test
-    void a_color_is_one_of_a_few_and_shown_with_the_namespace() {
+    void namespace_color_must_be_from_the_palette_and_is_listed() {
         server.publish("painted", "key", "value");
         String settings = "/api/v1/namespaces/painted/settings";
         assertThat(server.put(

@@ -16,13 +16,13 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Somebody copies a znode with all that lies below it, and gets no more than he may read. */
+/** Copying a subtree, which must not expose more than the caller may read. */
 class TreeCopyTest extends AuthenticatedServerTestBase {
     private static final long SESSION = 0x1_0000_0001L;
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, new Id("world", "anyone")));
 
     @BeforeAll
-    void some_znodes() {
+    void createZnodes() {
         server.submit(new Request.Create("/app", bytes("a"), Acl.OPEN, CreateMode.PERSISTENT));
         server.submit(new Request.Create("/app/open", bytes("b"), READ_ONLY, CreateMode.PERSISTENT));
         server.submit(new Request.Create("/app/box", null, Acl.OPEN, CreateMode.CONTAINER));
@@ -45,7 +45,7 @@ class TreeCopyTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void data_kinds_and_acls_are_copied_and_what_belongs_to_a_session_is_not() {
+    void copy_preserves_data_kinds_and_acls_and_skips_ephemerals() {
         assertThat(json(copy("/app", "/copy", admin)).getInteger("copied")).isEqualTo(4);
         assertThat(server.tree().node("/copy/open").data()).isEqualTo(bytes("b"));
         assertThat(server.tree().node("/copy/open").acl()).isEqualTo(READ_ONLY);
@@ -57,11 +57,11 @@ class TreeCopyTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void nobody_copies_what_he_may_not_read_or_to_where_he_may_not_write() {
-        String some = somebody("some", "read path:/app/open", "write path:/mine");
-        assertThat(copy("/app/open", "/mine", some).statusCode()).isEqualTo(200);
-        assertThat(copy("/app", "/mine/all", some).statusCode()).isEqualTo(404);
-        assertThat(copy("/app/open", "/elsewhere", some).statusCode()).isEqualTo(403);
+    void copy_requires_read_on_the_source_and_write_on_the_target() {
+        String limited = somebody("some", "read path:/app/open", "write path:/mine");
+        assertThat(copy("/app/open", "/mine", limited).statusCode()).isEqualTo(200);
+        assertThat(copy("/app", "/mine/all", limited).statusCode()).isEqualTo(404);
+        assertThat(copy("/app/open", "/elsewhere", limited).statusCode()).isEqualTo(403);
         String root = somebody("root", "read path:/", "write path:/");
         assertThat(copy("/config", "/stolen", root).statusCode()).isIn(403, 404);
         assertThat(server.tree().node("/mine/all")).isNull();
@@ -70,7 +70,7 @@ class TreeCopyTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_copy_can_not_lie_within_what_is_copied() {
+    void copy_into_its_own_subtree_or_a_missing_parent_is_rejected() {
         assertThat(copy("/app", "/app/again", admin).statusCode()).isEqualTo(400);
         assertThat(copy("/", "/all", admin).statusCode()).isEqualTo(400);
         assertThat(copy("/app", "/nowhere/app", admin).statusCode()).isEqualTo(404);

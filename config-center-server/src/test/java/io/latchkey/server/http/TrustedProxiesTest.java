@@ -20,7 +20,8 @@ class TrustedProxiesTest {
                 "10.0.0.5     | 203.0.113.9                     | 203.0.113.9",
                 "192.168.7.1  | 203.0.113.9, 10.0.0.5           | 203.0.113.9",
                 "fd00::1      | 2001:db8::9                     | 2001:db8::9",
-                "10.0.0.5     | 198.51.100.1, 203.0.113.9       | 203.0.113.9", // who called has made up the first
+                "10.0.0.5     | 198.51.100.1, 203.0.113.9       | 203.0.113.9", // the client has forged the first
+                                                                                // address
                 "10.0.0.5     | 203.0.113.9:51234               | 203.0.113.9",
                 "192.168.7.1  | 203.0.113.9:1, 10.0.0.5:443     | 203.0.113.9",
                 "fd00::1      | [2001:db8::9]:51234             | 2001:db8::9",
@@ -31,19 +32,19 @@ class TrustedProxiesTest {
                 "10.0.0.5     | 203.0.113.9, unknown            | 10.0.0.5",
                 "10.0.0.5     | ''                              | 10.0.0.5"
             })
-    void a_header_counts_as_far_as_trusted_proxies_have_written_it(String socket, String told, String sender) {
-        assertThat(PROXIES.clientAddress(socket, List.of(told))).isEqualTo(sender);
+    void x_forwarded_for_is_used_only_as_far_as_trusted_proxies_wrote_it(String socket, String header, String sender) {
+        assertThat(PROXIES.clientAddress(socket, List.of(header))).isEqualTo(sender);
     }
 
     @Test
-    void without_proxies_only_the_socket_counts() {
+    void without_trusted_proxies_the_socket_address_is_used() {
         assertThat(TrustedProxies.NONE.clientAddress("127.0.0.1", List.of("203.0.113.9")))
                 .isEqualTo("127.0.0.1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"proxy.example", "10.0.0.0/33", "10.0.0.0/", "10.0.0.1:80", "::/129", ""})
-    void what_is_no_address_and_no_network_is_refused(String text) {
+    void invalid_proxy_address_or_network_is_rejected(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> TrustedProxies.of(List.of(text)));
     }
 }

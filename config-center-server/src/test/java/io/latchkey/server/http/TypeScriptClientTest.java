@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A client in TypeScript that is made of openapi.yaml, as people do it. Its tools come from npm, once; without Node.js
- * or a network the first time this is left out.
+ * A TypeScript client that is generated from openapi.yaml with the usual tools. The tools are fetched from npm once, so
+ * the first run requires Node.js and a network.
  */
 class TypeScriptClientTest {
     private static final Path SOURCE = Path.of("src", "test", "typescript");
@@ -26,24 +26,24 @@ class TypeScriptClientTest {
     private static final Path HOME = Path.of("target", "typescript-client");
     private static final Path TOOLS = HOME.resolve("node_modules");
 
-    private record Ended(int exitCode, String said) {}
+    private record ProcessResult(int exitCode, String output) {}
 
-    private static Ended run(String... command) throws Exception {
+    private static ProcessResult run(String... command) throws Exception {
         Process process = new ProcessBuilder(command)
                 .directory(HOME.toFile())
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Ended(process.waitFor(), said);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new ProcessResult(process.waitFor(), output);
     }
 
-    private static void runs(String... command) throws Exception {
-        Ended ended = run(command);
-        assertThat(ended.exitCode()).as(ended.said()).isZero();
+    private static void assertSucceeds(String... command) throws Exception {
+        ProcessResult result = run(command);
+        assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
-    /** Copies what stands beside the program, and fetches the tools unless they are there. */
+    /** Copies the program's sources, and installs the tools unless they are up to date. */
     private static void prepare() throws Exception {
         Tools.require("npm");
         Files.createDirectories(HOME);
@@ -57,7 +57,7 @@ class TypeScriptClientTest {
             }
         }
         if (!fetched) {
-            Ended ended = run(
+            ProcessResult result = run(
                     "npm",
                     "ci",
                     "--prefer-offline",
@@ -65,32 +65,32 @@ class TypeScriptClientTest {
                     "--no-audit",
                     "--no-fund",
                     "--fetch-retries=1");
-            if (ended.exitCode() != 0) {
+            if (result.exitCode() != 0) {
                 Files.delete(lock);
             }
-            assertThat(ended.exitCode()).as(ended.said()).isZero();
+            assertThat(result.exitCode()).as(result.output()).isZero();
         }
     }
 
-    /** Our own library, whose types are tried as well. */
+    /** Installs Latchkey's Node.js library, whose type declarations are also checked. */
     private static void install(Path library) throws IOException {
-        Path there = Files.createDirectories(TOOLS.resolve("latchkey"));
+        Path target = Files.createDirectories(TOOLS.resolve("latchkey"));
         for (String part : List.of("package.json", "latchkey.mjs", "latchkey.d.mts")) {
-            Files.copy(library.resolve(part), there.resolve(part), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(library.resolve(part), target.resolve(part), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     @Test
     @Tag("e2e")
-    void it_compiles_and_works_with_a_call_of_every_operation() throws Exception {
+    void generated_typescript_client_compiles_and_calls_every_operation() throws Exception {
         prepare();
         install(Path.of("..", "integrations", "node"));
-        runs("node", "node_modules/openapi-typescript/bin/cli.js", "../../" + DOCUMENT, "-o", "schema.d.ts");
-        runs("node", "node_modules/typescript/bin/tsc", "-p", ".");
-        runs("node", "out/library.js");
+        assertSucceeds("node", "node_modules/openapi-typescript/bin/cli.js", "../../" + DOCUMENT, "-o", "schema.d.ts");
+        assertSucceeds("node", "node_modules/typescript/bin/tsc", "-p", ".");
+        assertSucceeds("node", "out/library.js");
         try (HttpTestServer server = new HttpTestServer()) {
-            server.clientPort(); // of which the commands tell
-            runs("node", "out/program.js", "http://127.0.0.1:" + server.port());
+            server.clientPort(); // the AdminServer commands report on the client port
+            assertSucceeds("node", "out/program.js", "http://127.0.0.1:" + server.port());
         }
     }
 

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What comes out runs in the tests of the admin UI; here is what goes where. */
+/** Which modules go into which bundle. The admin UI's tests run the bundles. */
 class UiModulesTest {
-    private static final List<String> FIRSTS = List.of("js/app.js");
+    private static final List<String> ENTRY_POINTS = List.of("js/app.js");
 
     private static Map<String, String> link(String app, String... others) {
         Map<String, String> sources = new HashMap<>(Map.of("js/app.js", app));
         for (int i = 0; i < others.length; i += 2) {
             sources.put(others[i], others[i + 1]);
         }
-        return ModuleBundler.link(sources, FIRSTS);
+        return ModuleBundler.link(sources, ENTRY_POINTS);
     }
 
     @Test
-    void a_page_is_one_file_in_which_each_module_stands_behind_what_it_needs() {
+    void bundle_orders_each_module_after_its_dependencies() {
         Map<String, String> linked = link(
                 """
                 // the page
@@ -46,7 +46,7 @@ class UiModulesTest {
     }
 
     @Test
-    void what_is_needed_later_comes_later_and_without_what_is_there_already() {
+    void dynamic_import_gets_its_own_bundle_without_already_loaded_modules() {
         Map<String, String> linked = link(
                 "import { a } from './a.js';\nimport('./page.js').then(a);\n",
                 "js/a.js",
@@ -68,7 +68,7 @@ class UiModulesTest {
     }
 
     @Test
-    void a_module_passes_on_what_others_have() {
+    void re_exports_are_bundled() {
         assertThat(link(
                                 "import { a } from './all.js';\n",
                                 "js/all.js",
@@ -82,7 +82,7 @@ class UiModulesTest {
     }
 
     @Test
-    void a_circle_and_a_missing_module_are_named() {
+    void import_cycle_and_missing_module_are_reported_by_name() {
         assertThatThrownBy(() -> link("import './a.js';\n", "js/a.js", "import './app.js';\n"))
                 .hasMessageContaining("js/app.js, js/a.js");
         assertThatThrownBy(() -> link("import './none.js';\n")).hasMessageContaining("js/none.js");

@@ -62,8 +62,8 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
         receiver.close();
     }
 
-    private JsonObject done(HttpMethod method, String path, Object body, String who) {
-        HttpResponse<String> response = call(method, path, body.toString(), "Authorization", who);
+    private JsonObject done(HttpMethod method, String path, Object body, String authorization) {
+        HttpResponse<String> response = call(method, path, body.toString(), "Authorization", authorization);
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
         return response.body().isEmpty() ? new JsonObject() : json(response);
     }
@@ -378,7 +378,7 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void administering_only_the_servers_is_not_enough() {
+    void server_administrator_cannot_manage_webhooks() {
         String operator = somebody("operator", "administer server");
 
         assertThat(post(WEBHOOKS, definition("ci"), operator).statusCode()).isEqualTo(403);

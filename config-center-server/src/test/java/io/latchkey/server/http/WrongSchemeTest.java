@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who types http:// for https://, or the other way round, is told, and so is who reads the log. */
+/** Using http:// for https://, or the reverse, is reported to the client and in the log. */
 class WrongSchemeTest {
     private static final String REQUEST =
             "PUT /api/v1/namespaces/a/keys/b HTTP/1.1\r\nHost: localhost\r\nContent-Length: 500000\r\n\r\n";
@@ -39,14 +39,15 @@ class WrongSchemeTest {
     }
 
     @Test
-    void who_speaks_no_tls_to_a_port_with_tls_is_told() throws Exception {
+    void plaintext_request_to_the_tls_port_gets_400_and_is_logged() throws Exception {
         try (HttpTestServer server = new HttpTestServer(
                         TestCertificate.make(dir, "server", "ip:127.0.0.1").forHttp());
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream().write(bytes(REQUEST));
-            socket.getOutputStream().write(new byte[500_000]); // so that not all of it is there when the answer goes
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            assertThat(answer)
+            socket.getOutputStream()
+                    .write(new byte[500_000]); // so that the body is incomplete when the response is sent
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            assertThat(response)
                     .startsWith("HTTP/1.1 400 ")
                     .contains("Content-Type: application/problem+json\r\n", "urn:latchkey:problem:other-scheme")
                     .endsWith("\"detail\":\"this port requires TLS; use an https:// URL\"}");
@@ -55,13 +56,13 @@ class WrongSchemeTest {
                     "/api/v1/namespaces/a/keys/b",
                     400,
                     "application/problem+json",
-                    answer.split("\r\n\r\n", 2)[1]);
+                    response.split("\r\n\r\n", 2)[1]);
             awaitLine("/127.0.0.1:", "plaintext request", "https://127.0.0.1:" + server.port());
         }
     }
 
     @Test
-    void who_speaks_tls_to_a_port_without_is_told() throws Exception {
+    void tls_handshake_on_the_plaintext_port_fails_and_is_logged() throws Exception {
         try (HttpTestServer server = new HttpTestServer();
                 Socket socket = SSLContext.getDefault()
                         .getSocketFactory()
