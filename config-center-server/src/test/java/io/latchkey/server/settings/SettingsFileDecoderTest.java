@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of settings as editors in Cologne and Shanghai save them. */
+/** Settings files in the encodings that editors use in different locales. */
 class SettingsFileDecoderTest {
-    private static final String MARK = "\uFEFF";
+    private static final String BOM = "\uFEFF";
 
     @TempDir
     Path dir;
@@ -35,9 +35,9 @@ class SettingsFileDecoderTest {
         "ISO-8859-1, false",
         "GBK, false",
     })
-    void comments_may_be_in_any_encoding(String encoding, boolean marked) throws Exception {
+    void comments_may_be_in_any_encoding(String encoding, boolean withBom) throws Exception {
         Charset charset = Charset.forName(encoding);
-        String comment = (marked ? MARK : "") + "# " + (encoding.equals("ISO-8859-1") ? "Köln" : "端口") + "\r\n";
+        String comment = (withBom ? BOM : "") + "# " + (encoding.equals("ISO-8859-1") ? "Köln" : "端口") + "\r\n";
         assertThat(clientPort("zoo.cfg", (comment + "dataDir=" + dir + "\r\nclientPort=2182\r\n").getBytes(charset)))
                 .isEqualTo(2182);
         assertThat(clientPort("latchkey.yaml", (comment + "client:\r\n  port: 2183\r\n").getBytes(charset)))
@@ -45,17 +45,17 @@ class SettingsFileDecoderTest {
     }
 
     @Test
-    void a_value_that_cannot_be_read_for_certain_is_refused_with_its_line() {
+    void value_that_is_not_valid_utf8_is_rejected_with_its_line() {
         byte[] path = "# 目录\ndataDir=/数据\nclientPort=2182\n".getBytes(Charset.forName("GBK"));
         assertThatThrownBy(() -> clientPort("zoo.cfg", path))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageEndingWith("zoo.cfg is not valid UTF-8 at line 2; save it as UTF-8");
     }
 
-    /** As where a volume was not mounted, or a disk was full. */
+    /** As when a volume was not mounted or a disk was full. */
     @ParameterizedTest
-    @ValueSource(strings = {"", MARK, "\n \r\n"})
-    void an_empty_file_is_refused(String text) {
+    @ValueSource(strings = {"", BOM, "\n \r\n"})
+    void empty_file_is_rejected(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> clientPort("latchkey.yaml", bytes)).hasMessageEndingWith("latchkey.yaml is empty");
         assertThatThrownBy(() -> clientPort("zoo.cfg", bytes)).hasMessageEndingWith("zoo.cfg is empty");
@@ -63,7 +63,7 @@ class SettingsFileDecoderTest {
 
     @Test
     void myid_may_have_a_byte_order_mark() throws Exception {
-        Files.writeString(dir.resolve("myid"), MARK + "2\r\n");
+        Files.writeString(dir.resolve("myid"), BOM + "2\r\n");
         Path file = Files.writeString(
                 dir.resolve("zoo.cfg"),
                 "dataDir=" + dir + "\nserver.1=127.0.0.1:2888:3888\nserver.2=127.0.0.1:2889:3889\n");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our own files, environment and flags, right and wrong. */
+/** Valid and invalid settings from YAML files, environment variables and flags. */
 class SettingsLoaderTest {
     @TempDir
     Path dir;
@@ -58,15 +58,15 @@ class SettingsLoaderTest {
                 .find(Settings.PEERS_SERVERS));
     }
 
-    /** As for a pod that is told the first servers and its own name. */
+    /** As for a pod that is given the initial servers and its own name. */
     @Test
-    void a_server_may_be_listed_again_if_it_is_the_same() throws Exception {
+    void duplicate_server_entry_is_accepted_only_if_identical() throws Exception {
         assertThat(serversOf("1=a:2888,2=b:2888,2=b:2888")).isEqualTo(serversOf("1=a:2888,2=b:2888"));
         assertThatThrownBy(() -> serversOf("1=a:2888,2=b:2888,2=c:2888")).hasMessageContaining("unique IDs");
     }
 
     @Test
-    void nothing_given_is_one_server_on_loopback() throws Exception {
+    void default_is_a_single_server_on_loopback() throws Exception {
         ServerConfig config = load(null, Map.of(), Map.of());
         assertThat(config.id()).isEqualTo(1);
         assertThat(config.peers()).isNull();
@@ -93,7 +93,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void a_flag_wins_over_the_environment_that_over_the_file_that_over_the_default() throws Exception {
+    void precedence_is_flag_then_environment_then_file_then_default() throws Exception {
         Path file = file("a.yaml", "client: {port: 1}\nhttp: {port: 2}\nid: 3\n");
         Map<String, String> env = Map.of("LATCHKEY_HTTP_PORT", "20", "LATCHKEY_ID", "30", "HTTP_PORT", "9");
         Map<Setting<?>, String> flags = Map.of(Settings.ID, "40");
@@ -111,14 +111,14 @@ class SettingsLoaderTest {
         "engine.tickMs, --engine-tick-ms, LATCHKEY_ENGINE_TICK_MS",
         "data.logDir, --data-log-dir, LATCHKEY_DATA_LOG_DIR"
     })
-    void names_follow_from_each_other(String name, String flag, String variable) {
+    void flag_and_variable_names_are_derived_from_the_setting_name(String name, String flag, String variable) {
         Setting<?> setting = Objects.requireNonNull(Settings.byName(name));
         assertThat(setting.flag()).isEqualTo(flag);
         assertThat(setting.variable()).isEqualTo(variable);
     }
 
     @Test
-    void yaml_names_the_servers_as_a_map() throws Exception {
+    void yaml_lists_the_servers_as_a_map() throws Exception {
         ServerConfig config = yaml("""
                 id: 2
                 client:
@@ -143,7 +143,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void every_problem_is_told_at_once_with_its_line() throws Exception {
+    void all_problems_are_reported_together_with_line_numbers() throws Exception {
         assertThat(problemsOfYaml("""
                 id: 300
                 clinet:
@@ -202,13 +202,13 @@ class SettingsLoaderTest {
                 "http: {clientsOf: [nacos], port: 65000} | plus 1000, which exceeds 65535",
                 "{http: {clientsOf: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both use port 9080",
             })
-    void wrong_yaml_is_refused_with_a_line_that_helps(String text, String problem) throws Exception {
+    void invalid_yaml_is_rejected_with_a_specific_message(String text, String problem) throws Exception {
         assertThat(problemsOfYaml(text)).contains(problem);
     }
 
     @Test
     @Tag("access-53")
-    void a_secret_is_repeated_nowhere() throws Exception {
+    void peer_secret_is_omitted_from_errors_and_printed_settings() throws Exception {
         String secret = "hush".repeat(1_000);
         assertThat(problemsOfYaml("peers: {secret: " + secret + "}")).doesNotContain("hush");
         Map<String, String> env = Map.of(
@@ -234,20 +234,20 @@ class SettingsLoaderTest {
                 "http:\n  adminKey: [hunter2]",
                 "http:\n  port: 1\n  adminKey:hunter2",
             })
-    void a_secret_in_a_line_that_is_wrong_is_not_repeated(String text) throws Exception {
+    void yaml_error_does_not_quote_a_secret(String text) throws Exception {
         assertThat(problemsOfYaml(text)).contains("latchkey.yaml").doesNotContain("hunter2");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"http://ann:hunter2@proxy.example:3128", "ann:hunter2@proxy.example:3128"})
-    void a_password_in_a_proxy_url_is_not_repeated(String url) throws Exception {
+    void proxy_url_error_does_not_quote_the_password(String url) throws Exception {
         assertThat(problemsOfYaml("http: {webhookProxy: '" + url + "'}"))
                 .contains("...@proxy.example:3128")
                 .doesNotContain("hunter2");
     }
 
     @Test
-    void who_gives_a_secret_as_a_flag_is_told_a_better_way() throws Exception {
+    void secret_passed_as_a_flag_causes_a_notice_with_alternatives() throws Exception {
         Map<Setting<?>, String> flags = Map.of(
                 Settings.HTTP_ADMIN_KEY,
                 "hush hush hush hush",
@@ -265,7 +265,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void the_secret_may_be_in_a_file() throws Exception {
+    void peer_secret_can_be_read_from_a_file() throws Exception {
         Path secret = file("secret", "from a file, long enough\n");
         ServerConfig config = yaml("peers: {servers: {1: 'localhost:1', 2: '[::1]:1'}, secretFile: '" + secret + "'}");
         assertThat(config.peers()).isNotNull();
@@ -275,7 +275,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void the_administrators_key_is_given_as_it_is_or_in_a_file_and_not_shown() throws Exception {
+    void admin_key_is_read_inline_or_from_a_file_and_never_printed() throws Exception {
         assertThat(yaml("id: 1").http().adminKey()).isNull();
         assertThat(yaml("http: {adminKey: hush hush hush hush}").http().adminKey())
                 .isEqualTo(new AdminKey("hush hush hush hush"));
@@ -292,7 +292,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void a_byte_order_mark_does_not_belong_to_a_secret() throws Exception {
+    void byte_order_mark_is_stripped_from_key_and_password_files() throws Exception {
         Path secret = file("marked", "\uFEFFhush hush hush hush\r\n");
         assertThat(yaml("http: {adminKeyFile: " + secret + "}").http().adminKey())
                 .isEqualTo(new AdminKey("hush hush hush hush"));
@@ -305,7 +305,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void the_secret_of_a_cluster_stays_the_same_while_its_servers_are_upgraded() throws Exception {
+    void peer_secret_keeps_its_byte_order_mark_for_rolling_upgrades() throws Exception {
         Path secret = file("marked", "\uFEFFhush hush hush hush\r\n");
         ServerConfig config = yaml("peers: {servers: {1: 'localhost:1', 2: '[::1]:1'}, secretFile: " + secret + "}");
         assertThat(config.peers()).isNotNull();
@@ -314,7 +314,7 @@ class SettingsLoaderTest {
 
     @Test
     @Tag("access-55")
-    void a_wrong_administrators_key_is_told_and_not_repeated() throws Exception {
+    void invalid_admin_key_is_reported_without_quoting_it() throws Exception {
         Path file = file("key", "hush hush hush hush\n");
         assertThat(problemsOfYaml("http: {adminKey: hush hush hush hush, adminKeyFile: " + file + "}"))
                 .contains("http.adminKey and http.adminKeyFile are mutually exclusive");
@@ -343,16 +343,16 @@ class SettingsLoaderTest {
                 "servers: {1: 'a:1', 2: 'b:1'}, secret: a secret of many characters | server 1 is at a:1 and",
                 "servers: {1: 'localhost:1', 2: '127.0.0.1:2'}, address: '::' | binds to \"::\"",
             })
-    void servers_on_several_machines_must_prove_that_they_belong_together(String peers, String place) throws Exception {
+    void non_loopback_peers_require_authentication_unless_insecure(String peers, String problem) throws Exception {
         assertThat(problemsOfYaml("peers: {" + peers + "}"))
-                .contains(place)
+                .contains(problem)
                 .contains("set peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
                         + " peers.tlsAuthority. To disable this check, set peers.insecure to true");
         assertThat(yaml("peers: {" + peers + ", insecure: true}").peers()).isNotNull();
     }
 
     @Test
-    void a_server_that_is_alone_listens_for_others_only_where_no_stranger_gets_in() throws Exception {
+    void single_server_opens_its_peer_port_only_on_loopback_or_with_authentication() throws Exception {
         assertThat(yaml("peers: {servers: {1: 'a:1'}}").peers()).isNull();
         assertThat(yaml("peers: {servers: {1: 'localhost:1'}}").peers()).isNotNull();
         assertThat(yaml("peers: {servers: {1: 'a:1'}, cluster: blue, secret: a secret of many characters}")
@@ -361,7 +361,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void tls_needs_all_of_its_files() throws Exception {
+    void peer_tls_requires_certificate_key_and_ca() throws Exception {
         Path pem = file("a.pem", "certificate");
         String servers = "peers: {servers: {1: 'a:1', 2: 'b:1'}, cluster: blue, ";
         ServerConfig config = yaml(servers + "tlsCertificate: %1$s, tlsKey: %1$s, tlsAuthority: %1$s}".formatted(pem));
@@ -374,13 +374,13 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void a_damaged_environment_is_named() {
+    void invalid_environment_variable_is_reported_by_name() {
         assertThatThrownBy(() -> load(null, Map.of("LATCHKEY_CLIENT_PORT", "10.0.0.1:2181"), Map.of()))
                 .hasMessage("LATCHKEY_CLIENT_PORT in the environment: \"10.0.0.1:2181\" must be a whole number"
                         + " from 0 to 65535, or none");
     }
 
-    /** A hosts file may give any of them to a machine. */
+    /** A hosts file can map any of these names. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -395,7 +395,7 @@ class SettingsLoaderTest {
                 "fe80::1%eth0",
                 "fe80::1%eth0:1"
             })
-    void every_name_and_address_of_a_machine_is_accepted(String host) throws Exception {
+    void any_valid_host_name_or_ip_address_is_accepted(String host) throws Exception {
         String plain = PeerAddress.withoutBrackets(host);
         assertThat(load(null, Map.of("LATCHKEY_CLIENT_ADDRESS", host), Map.of())
                         .clients()
@@ -407,7 +407,7 @@ class SettingsLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lk1:2181:", "http://lk1", "lk1/", "\"lk1\"", "'lk1'"})
-    void what_is_more_than_a_host_is_refused(String host) {
+    void host_with_a_port_scheme_path_or_quotes_is_rejected(String host) {
         assertThatThrownBy(() -> load(null, Map.of("LATCHKEY_CLIENT_ADDRESS", host), Map.of()))
                 .hasMessageContaining("must be a host name or address, without a port");
         assertThatThrownBy(() -> serversOf("1=" + host + ":2888,2=other:2888"))
@@ -416,7 +416,7 @@ class SettingsLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"~/latchkey", "$HOME/latchkey", "${DATA}", "\"/var/lib/latchkey\"", "'/data'"})
-    void what_a_shell_would_have_replaced_is_noticed(String path) throws Exception {
+    void unexpanded_shell_syntax_in_a_path_causes_a_notice(String path) throws Exception {
         assertThat(SettingsLoader.load(null, Map.of("LATCHKEY_DATA_DIR", path), Map.of())
                         .notices())
                 .singleElement()
@@ -427,24 +427,24 @@ class SettingsLoaderTest {
                 .isEmpty();
     }
 
-    /** The second would be taken for the first one's address for clients, and the server would be alone. */
+    /** The second entry would be parsed as the first server's client address, leaving a single server. */
     @Test
-    void servers_behind_a_semicolon_are_refused() {
+    void semicolon_separated_server_list_is_rejected() {
         assertThatThrownBy(() -> serversOf("1=a:2888;2=b:2888")).hasMessageContaining("comma-separated");
     }
 
-    /** As in a list that was copied and not changed everywhere: the others may be enough to serve. */
+    /** A typical copy-and-paste mistake. It is only a notice, because the other servers may still form a quorum. */
     @Test
-    void two_servers_at_one_address_are_noticed() throws Exception {
+    void two_servers_with_the_same_address_cause_a_notice() throws Exception {
         Map<String, String> list = Map.of("LATCHKEY_PEERS_SERVERS", "1=a:2888,2=b:2888,3=b:2888");
         assertThat(SettingsLoader.load(null, list, Map.of()).notices())
                 .containsExactly("LATCHKEY_PEERS_SERVERS in the environment: servers 2 and 3 have the same address,"
                         + " b:2888");
     }
 
-    /** A list of servers that was not filled in must not lead to a server that is alone. */
+    /** An unfilled server list must not result in a single-server cluster. */
     @Test
-    void an_empty_variable_is_refused_unless_empty_is_a_value() throws Exception {
+    void empty_variable_is_rejected_unless_empty_is_a_valid_value() throws Exception {
         assertThatThrownBy(() -> serversOf(" "))
                 .hasMessageStartingWith("LATCHKEY_PEERS_SERVERS in the environment is empty; unset it, or set it to a");
         assertThat(load(null, Map.of("LATCHKEY_CLIENT_FOUR_LETTER_WORDS", ""), Map.of())
@@ -454,7 +454,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void a_mistyped_variable_is_noticed_and_a_strange_one_is_not() throws Exception {
+    void misspelled_variable_causes_a_notice_and_an_unrelated_one_does_not() throws Exception {
         Map<String, String> environment = Map.of(
                 "LATCHKEY_CLIENT_PROT",
                 "1",
@@ -470,7 +470,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void files_that_cannot_be_read_are_named() throws Exception {
+    void unreadable_settings_file_is_reported_with_the_reason() throws Exception {
         assertThatThrownBy(() -> load(dir.resolve("none.yaml"), Map.of(), Map.of()))
                 .hasMessage("file not found: " + dir.resolve("none.yaml"));
         Path binary = Files.write(dir.resolve("b.yaml"), new byte[] {(byte) 0xff, (byte) 0xfd});
@@ -479,7 +479,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void yaml_with_observers_and_weights() throws Exception {
+    void yaml_supports_observers_and_weights() throws Exception {
         ServerConfig config = yaml("""
                 peers:
                   servers:
@@ -493,7 +493,7 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void what_config_prints_gives_the_same_server_again() throws Exception {
+    void printed_effective_config_loads_to_the_same_settings() throws Exception {
         Path data = Files.createDirectories(dir.resolve("data \"quoted\""));
         Files.writeString(data.resolve("myid"), "1");
         Path cfg = file(

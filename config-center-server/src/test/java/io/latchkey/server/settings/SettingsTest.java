@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SettingsTest {
-    /** One that is missing in the list would compile, and nobody could set it. */
+    /** A setting that is missing from the list would compile, but could not be set. */
     @Test
-    void each_setting_can_be_set() throws IllegalAccessException {
+    void every_declared_setting_is_in_the_list_of_all_settings() throws IllegalAccessException {
         List<Object> declared = new ArrayList<>();
         for (Field field : Settings.class.getFields()) {
             Object value = field.get(null);
@@ -26,7 +26,7 @@ class SettingsTest {
     }
 
     @Test
-    void proxies_are_a_list_in_which_one_may_stand_twice() {
+    void proxy_list_ignores_duplicates_and_may_be_empty() {
         assertThat(Settings.HTTP_PROXIES.kind().parse("10.0.0.5, 192.168.0.0/16,10.0.0.5"))
                 .containsExactlyInAnyOrder("10.0.0.5", "192.168.0.0/16");
         assertThat(Settings.HTTP_PROXIES.kind().parse("")).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whom ZooKeeper keeps out because of its {@code zoo.cfg}, this server keeps out too, or says that it doesn't. */
+/** Latchkey enforces the access restrictions in a {@code zoo.cfg}, or reports those that it does not enforce. */
 class ZooCfgAccessTest {
     private static final String JAAS = """
             Server {
@@ -43,7 +43,7 @@ class ZooCfgAccessTest {
 
     @ParameterizedTest
     @CsvSource({"yes, true", "true, false", "YES, false", "on, false", "no, false", "'', false"})
-    void acls_are_off_with_one_word_alone(String word, boolean off) throws Exception {
+    void skip_acl_is_enabled_only_by_lowercase_yes(String word, boolean off) throws Exception {
         assertThat(read("skipACL=" + word).get(Settings.CLIENT_SKIP_ACL)).isEqualTo(off);
     }
 
@@ -57,9 +57,10 @@ class ZooCfgAccessTest {
         "yes, , false",
         ", , false"
     })
-    void either_of_two_keys_makes_clients_sign_in(String enforced, String bySasl, boolean required) throws Exception {
+    void enforce_auth_or_require_sasl_makes_sign_in_required(String enforced, String requireSasl, boolean required)
+            throws Exception {
         String lines = (enforced == null ? "" : "enforce.auth.enabled=" + enforced + "\nenforce.auth.schemes=sasl\n")
-                + (bySasl == null ? "" : "sessionRequireClientSASLAuth=" + bySasl);
+                + (requireSasl == null ? "" : "sessionRequireClientSASLAuth=" + requireSasl);
         ResolvedSettings settings = read(lines);
         assertThat(settings.get(Settings.CLIENT_SIGN_IN_REQUIRED)).isEqualTo(required);
         assertThat(settings.notices()).isEmpty();
@@ -68,7 +69,7 @@ class ZooCfgAccessTest {
     @ParameterizedTest
     @Tag("access-31")
     @CsvSource({"none, none", "Want, want", "NEED, need", "'', need", ", need"})
-    void by_tls_clients_need_a_certificate_unless_the_file_says_otherwise(String word, String auth) throws Exception {
+    void tls_client_auth_defaults_to_need(String word, String auth) throws Exception {
         assertThat(read("secureClientPort=2281\n" + (word == null ? "" : "ssl.clientAuth=" + word))
                         .get(Settings.CLIENT_TLS_CLIENT_AUTH))
                 .isEqualTo(auth);
@@ -76,7 +77,7 @@ class ZooCfgAccessTest {
 
     @ParameterizedTest
     @CsvSource({"false, ", "no, ", "true, super:D/InIHSb7yEEbrWz8b9l71RjZJU="})
-    void without_the_scheme_digest_there_is_no_super_user_by_it(String enabled, String superDigest) throws Exception {
+    void disabled_digest_provider_disables_the_super_digest(String enabled, String superDigest) throws Exception {
         assertThat(read("DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=\n"
                                 + "DigestAuthenticationProvider.enabled=" + enabled)
                         .find(Settings.CLIENT_SUPER_DIGEST))
@@ -111,7 +112,7 @@ class ZooCfgAccessTest {
     }
 
     @Test
-    void with_a_port_for_tls_alone_there_is_no_other() throws Exception {
+    void secure_client_port_alone_disables_the_plaintext_port() throws Exception {
         ResolvedSettings settings = read("secureClientPort=2281");
         assertThat(settings.find(Settings.CLIENT_PORT)).isNull();
         assertThat(EffectiveYaml.print(settings)).contains("  port: none  # file: clientPort");
@@ -134,8 +135,7 @@ class ZooCfgAccessTest {
                 "a.example:2888:3888:participant;10.0.0.1:2181;10.0.0.2:2281 # 2181 # 2281 # 10.0.0.2",
                 "a.example:2888:3888;;2281 # # 2281 #",
             })
-    void the_line_of_a_server_may_name_its_port_for_tls(String line, Integer port, int tlsPort, String address)
-            throws Exception {
+    void server_line_can_specify_the_tls_port(String line, Integer port, int tlsPort, String address) throws Exception {
         ResolvedSettings settings = read("server.1=" + line);
         assertThat(settings.find(Settings.CLIENT_PORT)).isEqualTo(port);
         assertThat(settings.find(Settings.CLIENT_TLS_PORT)).isEqualTo(tlsPort);
@@ -157,7 +157,7 @@ class ZooCfgAccessTest {
                 "ssl.quorum.clientAuth=need # No encryption or authentication is enabled by ssl.quorum.clientAuth",
                 "quorum.auth.enableSasl=true # No encryption or authentication is enabled by quorum.auth.enableSasl",
             })
-    void who_is_not_kept_out_here_is_named(String lines, String notice) throws Exception {
+    void unenforced_security_setting_causes_a_notice(String lines, String notice) throws Exception {
         assertThat(read(lines.replace("\\n", "\n")).notices())
                 .singleElement()
                 .asString()
@@ -173,12 +173,12 @@ class ZooCfgAccessTest {
         "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
         "authProvider.x509=org.apache.zookeeper.server.auth.X509AuthenticationProvider"
     })
-    void what_is_so_anyway_needs_no_word(String line) throws Exception {
+    void setting_that_matches_latchkeys_behavior_causes_no_notice(String line) throws Exception {
         assertThat(read(line).notices()).isEmpty();
     }
 
     @Test
-    void who_signs_in_by_sasl_is_found_where_people_say_so() throws Exception {
+    void jaas_file_is_found_in_zoo_cfg_jvm_flags_or_java_env() throws Exception {
         String flag = "-Djava.security.auth.login.config=" + jaas(JAAS);
         ResolvedSettings inFile = read("java.security.auth.login.config=" + dir.resolve("jaas.conf"));
         ResolvedSettings inVariable = read("", Map.of("SERVER_JVMFLAGS", "-Xmx1g " + flag + " -Da=b"));
@@ -192,7 +192,7 @@ class ZooCfgAccessTest {
     }
 
     @Test
-    void who_names_such_a_file_himself_is_told_of_its_faults_at_the_start() throws Exception {
+    void explicit_jaas_file_is_loaded_and_validated_at_startup() throws Exception {
         Path yaml = Files.writeString(dir.resolve("latchkey.yaml"), "client: {jaasFile: '" + jaas(JAAS) + "'}");
         ServerConfig config = ServerConfig.of(SettingsLoader.load(yaml, Map.of(), Map.of()));
         assertThat(config.protection().sasl().secret("bob")).isNotNull();
@@ -205,7 +205,7 @@ class ZooCfgAccessTest {
     }
 
     @Test
-    void a_section_with_another_name_is_taken_from_there() throws Exception {
+    void sasl_serverconfig_selects_the_jaas_section() throws Exception {
         jaas(JAAS);
         ResolvedSettings settings = read(
                 "java.security.auth.login.config=" + dir.resolve("jaas.conf") + "\nsasl.serverconfig=QuorumServer");
@@ -221,18 +221,19 @@ class ZooCfgAccessTest {
                 "Server { x.Y required user_a=\"hunter2 hunter2; }; # is not a valid JAAS file",
                 "Server { x.Y hunter2 user_a=\"b\"; }; # is not a valid JAAS file: syntax error near line ",
             })
-    void a_file_without_users_is_named_and_not_repeated(String text, String why) throws Exception {
+    void unusable_jaas_file_disables_sasl_with_a_notice_that_omits_secrets(String text, String reason)
+            throws Exception {
         ResolvedSettings settings = read("java.security.auth.login.config=" + jaas(text));
         assertThat(settings.find(Settings.CLIENT_JAAS_FILE)).isNull();
         assertThat(settings.notices())
                 .singleElement()
                 .asString()
-                .contains("SASL authentication is disabled", why)
+                .contains("SASL authentication is disabled", reason)
                 .doesNotContain("hunter2");
     }
 
     @Test
-    void what_else_zookeeper_is_told_elsewhere_is_named_without_its_value() throws Exception {
+    void zookeeper_options_in_java_env_cause_a_notice_without_their_values() throws Exception {
         Files.writeString(
                 dir.resolve("java.env"),
                 "SERVER_JVMFLAGS='-Dzookeeper.sessionRequireClientSASLAuth=true -Dzookeeper.skipACL=hunter2'");

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole files {@code zoo.cfg}: which server each of them makes, and how a wrong one is refused. */
+/** Complete {@code zoo.cfg} files: the resulting configuration, and the errors for invalid ones. */
 class ZooCfgFilesTest {
-    /** What no zoo.cfg has. */
+    /** Peer authentication settings, which a zoo.cfg cannot express. */
     private static final Map<String, String> AUTHENTICATED =
             Map.of("LATCHKEY_PEERS_CLUSTER", "blue", "LATCHKEY_PEERS_SECRET", "a secret of many characters");
 
@@ -47,7 +47,7 @@ class ZooCfgFilesTest {
     }
 
     @Test
-    void zoo_cfg_of_one_server() throws Exception {
+    void standalone_zoo_cfg_is_mapped_to_settings() throws Exception {
         ServerConfig config = zoo("""
                 # The number of milliseconds of each tick
                 tickTime=1000
@@ -87,7 +87,7 @@ class ZooCfgFilesTest {
     }
 
     @Test
-    void zoo_cfg_of_three_servers_with_myid() throws Exception {
+    void three_server_zoo_cfg_takes_the_server_id_from_myid() throws Exception {
         Path data = Files.createDirectories(dir.resolve("data"));
         Files.writeString(data.resolve("myid"), "2\n");
         ServerConfig config = zoo("""
@@ -113,7 +113,7 @@ class ZooCfgFilesTest {
     }
 
     @Test
-    void zoo_cfg_with_a_dynamic_file_takes_servers_and_client_port_from_there() throws Exception {
+    void dynamic_config_file_supplies_servers_and_client_port() throws Exception {
         Path data = Files.createDirectories(dir.resolve("data"));
         Files.writeString(data.resolve("myid"), "3");
         Path dynamic = file("zoo.cfg.dynamic.100000000", """
@@ -132,7 +132,7 @@ class ZooCfgFilesTest {
     }
 
     @Test
-    void zoo_cfg_with_observers_and_weights() throws Exception {
+    void zoo_cfg_supports_observers_and_weights() throws Exception {
         Path data = Files.createDirectories(dir.resolve("data"));
         Files.writeString(data.resolve("myid"), "4");
         ServerConfig config = zoo("""
@@ -157,7 +157,7 @@ class ZooCfgFilesTest {
     }
 
     @Test
-    void keys_without_meaning_are_named_in_one_line() throws Exception {
+    void unsupported_keys_are_listed_in_one_notice() throws Exception {
         Path cfg = file("zoo.cfg", """
                 dataDir=/tmp/x
                 autopurge.purgeInterval=1
@@ -190,18 +190,18 @@ class ZooCfgFilesTest {
                 "dynamicConfigFile=/none/such # dynamicConfigFile in zoo.cfg: cannot read /none/such",
                 "server.1=a:1:2\\nserver.2=b:1:2 # it must contain this server's ID, one of [1, 2]",
             })
-    void wrong_zoo_cfg_is_refused_with_a_line_that_helps(String line, String problem) throws Exception {
+    void invalid_zoo_cfg_is_rejected_with_a_specific_message(String line, String problem) throws Exception {
         String text = "dataDir=" + dir.resolve("none") + "\n" + line.replace("\\n", "\n") + "\n";
         assertThat(problemsOfZoo(text)).contains(problem);
     }
 
     @Test
-    void a_zoo_cfg_without_data_directory_says_so() throws Exception {
+    void zoo_cfg_without_data_dir_is_rejected() throws Exception {
         assertThat(problemsOfZoo("clientPort=2181")).isEqualTo("zoo.cfg: dataDir is missing");
     }
 
     @Test
-    void a_damaged_myid_is_named() throws Exception {
+    void invalid_myid_is_reported_with_its_path() throws Exception {
         Files.writeString(dir.resolve("myid"), "two");
         assertThat(problemsOfZoo("dataDir=" + dir + "\nserver.1=a:1:2\nserver.2=b:1:2"))
                 .isEqualTo(dir.resolve("myid") + ": \"two\" must be a whole number from 1 to 254");
@@ -209,7 +209,7 @@ class ZooCfgFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"zoo.cfg", "zookeeper.properties", "anything"})
-    void zoo_cfg_is_known_by_its_first_line(String name) throws Exception {
+    void zoo_cfg_is_detected_by_its_first_setting_not_its_file_name(String name) throws Exception {
         for (String line : List.of("dataDir = /tmp/z", "dataDir: /tmp/z", "dataDir /tmp/z")) {
             Path file = file(name, "\n# comment: yes\n" + line + "\n");
             assertThat(SettingsLoader.load(file, Map.of(), Map.of()).get(Settings.DATA_DIR))

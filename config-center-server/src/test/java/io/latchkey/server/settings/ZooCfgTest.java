@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A {@code zoo.cfg} as operators have it gives a server that does what ZooKeeper would. */
+/** An existing {@code zoo.cfg} configures a server that behaves as ZooKeeper would. */
 class ZooCfgTest {
     private static final String DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
@@ -31,7 +31,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void without_a_tick_time_it_is_zookeepers() throws Exception {
+    void tick_time_defaults_to_zookeepers_3000_ms() throws Exception {
         ResolvedSettings settings = read("initLimit=10");
         assertThat(settings.get(Settings.CLIENT_TICK_TIME_MS)).isEqualTo(3_000);
         assertThat(settings.get(Settings.ENGINE_INIT_LIMIT_MS)).isEqualTo(30_000);
@@ -49,14 +49,15 @@ class ZooCfgTest {
                 "* # * srvr",
                 "'' # srvr",
             })
-    void the_whitelist_may_be_untidy_and_srvr_is_always_on_it(String whitelist, String words) throws Exception {
+    void four_letter_whitelist_is_parsed_leniently_and_always_includes_srvr(String whitelist, String words)
+            throws Exception {
         assertThat(read("4lw.commands.whitelist=" + whitelist).get(Settings.CLIENT_FOUR_LETTER_WORDS))
                 .isEqualTo(Set.of(words.split(" ")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ssl.crl", "ssl.ocsp"})
-    void who_had_revoked_certificates_refused_has_so_with_lists_and_is_told_without(String key) throws Exception {
+    void revocation_setting_enables_strict_crl_checks_or_causes_a_notice(String key) throws Exception {
         ResolvedSettings without = read(key + "=true");
         assertThat(without.notices())
                 .singleElement()
@@ -70,7 +71,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void for_servers_the_lists_are_named_elsewhere() throws Exception {
+    void quorum_crl_setting_causes_a_notice_with_the_peer_variable() throws Exception {
         assertThat(read("ssl.quorum.crl=true").notices())
                 .singleElement()
                 .asString()
@@ -78,7 +79,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void the_super_user_is_the_same() throws Exception {
+    void super_digest_is_applied_and_never_printed() throws Exception {
         ResolvedSettings settings = read("DigestAuthenticationProvider.superDigest=" + DIGEST);
         assertThat(settings.get(Settings.CLIENT_SUPER_DIGEST)).isEqualTo(DIGEST);
         assertThat(settings.notices()).isEmpty();
@@ -86,7 +87,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void what_operators_switch_on_and_off_counts() throws Exception {
+    void feature_switches_and_limits_are_mapped_to_settings() throws Exception {
         ResolvedSettings settings = read("""
                 skipACL=yes
                 reconfigEnabled=false
@@ -119,8 +120,7 @@ class ZooCfgTest {
         "maxSessionTimeout=2000000000, client.maxSessionTimeoutMs, 86400000",
         "initLimit=1000000, engine.initLimitMs, 86400000",
     })
-    void a_number_outside_of_a_range_counts_as_the_nearest_one(String line, String setting, String nearest)
-            throws Exception {
+    void out_of_range_number_is_clamped_with_a_notice(String line, String setting, String nearest) throws Exception {
         ResolvedSettings settings = read(line);
         Setting<?> known = Objects.requireNonNull(Settings.byName(setting));
         assertThat(Objects.requireNonNull(settings.given(known)).text()).isEqualTo(nearest);
@@ -133,12 +133,12 @@ class ZooCfgTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"clientPort=70000", "secureClientPort=-1", "snapCount=many"})
-    void a_port_or_what_is_no_number_has_no_nearest_one(String line) {
+    void invalid_port_or_non_numeric_value_is_rejected_instead_of_clamped(String line) {
         assertThatThrownBy(() -> read(line)).isInstanceOf(ConfigException.class).hasMessageContaining("must be");
     }
 
     @Test
-    void what_operators_say_nothing_of_is_as_usual() throws Exception {
+    void omitted_keys_keep_latchkeys_defaults() throws Exception {
         ResolvedSettings settings = read("clientPort=2181");
         assertThat(settings.get(Settings.CLIENT_RECONFIG)).isTrue();
         assertThat(settings.get(Settings.CLIENT_TIMES_TO_LIVE)).isTrue();
@@ -146,7 +146,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void http_stays_on_loopback_and_says_so() throws Exception {
+    void wildcard_admin_server_address_stays_on_loopback_with_a_notice() throws Exception {
         ResolvedSettings open = read("admin.serverAddress=0.0.0.0");
         assertThat(open.get(Settings.HTTP_ADDRESS)).isEqualTo("127.0.0.1");
         assertThat(open.notices())
@@ -160,7 +160,7 @@ class ZooCfgTest {
     }
 
     @Test
-    void variables_of_kubernetes_are_passed_over() throws Exception {
+    void kubernetes_service_link_variables_are_ignored() throws Exception {
         Map<String, String> environment = Map.of(
                 "LATCHKEY_CLIENT_PORT", "tcp://10.0.0.1:2181",
                 "LATCHKEY_CLIENT_PORT_2181_TCP", "tcp://10.0.0.1:2181",
