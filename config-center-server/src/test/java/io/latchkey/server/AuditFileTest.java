@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The file has each record of the trail once, in order, whatever happens to the server and to the file. */
+/** The audit file contains each record once and in order, across restarts and changes to the file. */
 @Tag("access-60")
 class AuditFileTest extends AuditTestBase {
     private Path file;
@@ -42,20 +42,20 @@ class AuditFileTest extends AuditTestBase {
         return lines;
     }
 
-    private void awaitAll(Path... movedAway) throws Exception {
+    private void awaitAll(Path... rotated) throws Exception {
         List<JsonObject> trail = trail();
         EmbeddedNodes.until(
                 "the file has the last record",
                 () -> Files.exists(file)
                         && Files.readString(file)
                                 .contains("\"zxid\":\"" + last(trail).getString("zxid") + "\""));
-        List<Path> all = new ArrayList<>(List.of(movedAway));
+        List<Path> all = new ArrayList<>(List.of(rotated));
         all.add(file);
         assertThat(lines(all.toArray(Path[]::new))).isEqualTo(trail);
     }
 
     @Test
-    void it_goes_on_where_it_ended_when_it_was_moved_away_meanwhile() throws Exception {
+    void audit_file_continues_without_gaps_after_rotation() throws Exception {
         nodes.stop(1);
         Path first = Files.move(file, dir.resolve("log/audit.json.1"));
         start();
@@ -67,7 +67,7 @@ class AuditFileTest extends AuditTestBase {
     }
 
     @Test
-    void it_goes_on_where_it_ended_when_it_was_emptied() throws Exception {
+    void audit_file_continues_without_gaps_after_truncation() throws Exception {
         Path copy = Files.copy(file, dir.resolve("copy"));
         Files.write(file, new byte[0]);
         nodes.stop(1);
@@ -76,9 +76,9 @@ class AuditFileTest extends AuditTestBase {
         awaitAll(copy);
     }
 
-    /** As a crash leaves it: the last write was cut, or the line is there and nobody has noted it. */
+    /** Simulates a crash during the last write. */
     @Test
-    void a_line_that_was_cut_is_written_again() throws Exception {
+    void partially_written_line_is_rewritten_after_a_restart() throws Exception {
         nodes.stop(1);
         List<String> lines = Files.readAllLines(file);
         Files.write(file, lines.subList(0, lines.size() - 1));
@@ -87,9 +87,9 @@ class AuditFileTest extends AuditTestBase {
         awaitAll();
     }
 
-    /** Such lines have no numbers, and nothing lies beside the file. */
+    /** An earlier release wrote no record numbers and no position files. */
     @Test
-    void what_an_earlier_release_has_written_does_not_come_again() throws Exception {
+    void lines_written_by_an_earlier_release_are_not_repeated() throws Exception {
         nodes.stop(1);
         List<String> earlier = new ArrayList<>();
         for (JsonObject line : lines(file).subList(0, 3)) {
@@ -97,8 +97,8 @@ class AuditFileTest extends AuditTestBase {
             earlier.add(line.encode());
         }
         Files.write(file, earlier);
-        for (String beside : List.of(".audit.json.last", ".audit.json.position")) {
-            Files.delete(file.resolveSibling(beside));
+        for (String sidecar : List.of(".audit.json.last", ".audit.json.position")) {
+            Files.delete(file.resolveSibling(sidecar));
         }
         start();
         change(1);
@@ -109,7 +109,7 @@ class AuditFileTest extends AuditTestBase {
     }
 
     @Test
-    void a_trail_that_was_begun_anew_is_written_from_its_beginning() throws Exception {
+    void audit_log_of_a_new_data_directory_is_written_from_its_first_record() throws Exception {
         nodes.stop(1);
         Files.move(dir.resolve("data"), dir.resolve("old-data"));
         int before = lines(file).size();
@@ -121,9 +121,9 @@ class AuditFileTest extends AuditTestBase {
         assertThat(lines(file).subList(before, before + 1)).isEqualTo(trail);
     }
 
-    /** The file is a backup that a release before kinds and numbers has made. */
+    /** The backup is from a release without record kinds and numbers. */
     @Test
-    void records_of_an_earlier_release_are_written_too() throws Exception {
+    void records_from_a_backup_of_an_earlier_release_are_written() throws Exception {
         nodes.stop(1);
         Path backup =
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))

@@ -34,10 +34,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A collector of logs that speaks syslog over TLS, and is not always there. */
+/** Forwarding of the audit log to a syslog collector over TLS, which is sometimes unavailable. */
 @Tag("access-62")
 class AuditSyslogTest extends AuditTestBase {
-    /** Of RFC 5424, with the fields that never change. */
+    /** An RFC 5424 message, with its constant fields. */
     private static final Pattern MESSAGE = Pattern.compile(
             "<109>1 \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z \\S+ latchkey - [\\w-]+"
                     + " \\[meta sequenceId=\"(\\d+)\"] (\\{.*})",
@@ -85,7 +85,7 @@ class AuditSyslogTest extends AuditTestBase {
         return Waiting.get(server.listen(port, "127.0.0.1").toCompletionStage());
     }
 
-    /** Each message has its length in front. */
+    /** Each message is prefixed with its length. */
     private void read(NetSocket socket) {
         RecordParser parser = RecordParser.newDelimited(" ");
         AtomicBoolean lengthIsNext = new AtomicBoolean(true);
@@ -113,29 +113,29 @@ class AuditSyslogTest extends AuditTestBase {
         String last = last(trail).encode();
         EmbeddedNodes.until(
                 "the last record is there", () -> received.stream().anyMatch(message -> message.endsWith(last)));
-        // what was on its way when a connection broke comes twice
+        // Records that were in flight when a connection broke arrive twice.
         assertThat(received.stream().map(AuditSyslogTest::record).distinct().toList())
                 .isEqualTo(trail);
     }
 
-    /** By whom people ask, and by its metric. */
-    private boolean isMissed(boolean missed) {
-        boolean named =
+    /** Returns whether both the alert and the metric have the expected state. */
+    private boolean reportsFailing(boolean failing) {
+        boolean alerted =
                 send("GET", "/readyz?verbose", "").contains("cannot forward the audit log to 127.0.0.1:" + port);
-        return named == missed
-                && send("GET", "/metrics", "").contains("latchkey_audit_syslog_failing " + (missed ? 1 : 0));
+        return alerted == failing
+                && send("GET", "/metrics", "").contains("latchkey_audit_syslog_failing " + (failing ? 1 : 0));
     }
 
     @Test
-    void a_collector_gets_each_record_in_order_whenever_it_comes() throws Exception {
-        EmbeddedNodes.until("it is missed", () -> isMissed(true));
+    void collector_receives_every_record_in_order_despite_outages() throws Exception {
+        EmbeddedNodes.until("it is missed", () -> reportsFailing(true));
         NetServer first = collect();
         awaitAll();
-        EmbeddedNodes.until("all is well", () -> isMissed(false));
+        EmbeddedNodes.until("all is well", () -> reportsFailing(false));
 
         Waiting.get(first.close().toCompletionStage());
         change(5);
-        EmbeddedNodes.until("it is missed again", () -> isMissed(true));
+        EmbeddedNodes.until("it is missed again", () -> reportsFailing(true));
         nodes.stop(1);
         collect();
         start();
@@ -155,10 +155,10 @@ class AuditSyslogTest extends AuditTestBase {
             }
         });
         EmbeddedNodes.until("a batch is lost", () -> crashes.get() > 0);
-        EmbeddedNodes.until("the failure is reported", () -> isMissed(true));
+        EmbeddedNodes.until("the failure is reported", () -> reportsFailing(true));
         crashing.set(false);
         awaitAll();
-        EmbeddedNodes.until("the alert clears", () -> isMissed(false));
+        EmbeddedNodes.until("the alert clears", () -> reportsFailing(false));
     }
 
     /** Behaves like a hung collector that is killed later: the connection stays open, and is then reset. */
@@ -189,15 +189,15 @@ class AuditSyslogTest extends AuditTestBase {
             socket.close();
         });
         EmbeddedNodes.until("a second attempt", () -> attempts.get() >= 2);
-        assertThat(isMissed(true)).isTrue();
+        assertThat(reportsFailing(true)).isTrue();
         Waiting.get(dropping.close().toCompletionStage());
         collect();
         awaitAll();
-        EmbeddedNodes.until("the alert clears", () -> isMissed(false));
+        EmbeddedNodes.until("the alert clears", () -> reportsFailing(false));
     }
 
     @Test
-    void what_was_sent_does_not_come_again_after_a_restart() throws Exception {
+    void sent_records_are_not_resent_after_a_restart() throws Exception {
         collect();
         awaitAll();
         Path position = dir.resolve("data/audit-syslog.position");

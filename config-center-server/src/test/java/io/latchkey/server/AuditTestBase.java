@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with a user, where things change, and all of it is to reach somebody outside. */
+/** A server with a user, whose audit records must reach an external destination. */
 abstract class AuditTestBase {
     private static final String KEY = "the administrator's own key";
 
@@ -37,14 +37,14 @@ abstract class AuditTestBase {
     }
 
     String send(String method, String path, String body) {
-        HttpResponse<String> answer = EmbeddedNodes.send(
+        HttpResponse<String> response = EmbeddedNodes.send(
                 1,
                 nodes.request(1, path)
                         .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(body)),
                 BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isIn(200, 201);
-        return answer.body();
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        return response.body();
     }
 
     void makeUser(String name) {
@@ -57,7 +57,7 @@ abstract class AuditTestBase {
         }
     }
 
-    /** As the servers have it, the oldest first. */
+    /** Returns the server's audit records, oldest first. */
     List<JsonObject> trail() {
         List<JsonObject> records = new ArrayList<>();
         new JsonObject(send("GET", "/api/v1/access/audit?limit=10000", ""))

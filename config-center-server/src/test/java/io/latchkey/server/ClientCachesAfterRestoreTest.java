@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * An application and a poller run on while a backup takes the place of what they have read. Nothing of that stays with
- * them, whether they come back at once or after the servers have written more than what was lost.
+ * An application and a poller keep running while a restore replaces the data that they have read. They must discard
+ * that data, whether they reconnect immediately or after the servers have written more transactions than were lost.
  */
 @Tag("e2e")
 class ClientCachesAfterRestoreTest {
@@ -75,8 +75,8 @@ class ClientCachesAfterRestoreTest {
         }
     }
 
-    /** Writes more than was lost, at addresses that the application does not know. */
-    private void writeMeanwhile(EmbeddedNodes nodes, String history) throws Exception {
+    /** Writes more transactions than were lost, on ports that the application does not use. */
+    private void writeOnOtherPorts(EmbeddedNodes nodes, String history) throws Exception {
         Map<Integer, Map<Setting<?>, String>> known = new TreeMap<>(ports);
         ports.replaceAll((id, old) -> freePorts());
         start(nodes, history);
@@ -101,10 +101,10 @@ class ClientCachesAfterRestoreTest {
                 nodes.http(1, "GET", "/api/v1/namespaces/shop/changes" + after).body());
     }
 
-    /** The second time with the same backup, on machines that know nothing of the first time. */
+    /** The second round restores the same backup into new data directories. */
     @ParameterizedTest
     @CsvSource({"1, false", "1, true", "3, true"})
-    void nobody_keeps_what_was_lost(int servers, boolean afterNewWrites) throws Exception {
+    void client_caches_discard_changes_lost_in_a_restore(int servers, boolean afterNewWrites) throws Exception {
         for (int id = 1; id <= servers; id++) {
             ports.put(id, freePorts());
         }
@@ -124,7 +124,7 @@ class ClientCachesAfterRestoreTest {
                                         BodyHandlers.ofFile(backup))
                                 .statusCode())
                         .isEqualTo(200);
-                int said = 0;
+                int logged = 0;
                 for (String history : new String[] {"old", "new"}) {
                     Waiting.get(client.remove("shop/gone"));
                     Waiting.get(client.publish("shop/late", "late"));
@@ -137,7 +137,7 @@ class ClientCachesAfterRestoreTest {
                     stop(nodes);
                     restore(backup, history);
                     if (afterNewWrites) {
-                        writeMeanwhile(nodes, history);
+                        writeOnOtherPorts(nodes, history);
                     }
                     start(nodes, history);
 
@@ -150,7 +150,7 @@ class ClientCachesAfterRestoreTest {
                             .hasSize(afterNewWrites ? 3 : 2);
                     assertThat(changes(nodes, "?after=" + seen).getBoolean("restart"))
                             .isTrue();
-                    assertThat(log.messages()).hasSize(++said);
+                    assertThat(log.messages()).hasSize(++logged);
                 }
             }
         }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three servers get users, change their leader, and start again. */
+/** Users on three servers, across leader changes and restarts. */
 class ClusterUsersTest {
     private static final String KEY = "Bearer the administrator's own key";
     private static final String ANN =
@@ -36,7 +36,7 @@ class ClusterUsersTest {
     @TempDir
     Path dir;
 
-    /** They stay the same, so that clients find the servers again. */
+    /** The ports are fixed, so that clients can reconnect after a restart. */
     private final Map<Integer, Integer> clientPorts = new TreeMap<>();
 
     private void start(EmbeddedNodes nodes, List<Integer> ids) throws Exception {
@@ -60,24 +60,26 @@ class ClusterUsersTest {
                         "true"));
     }
 
-    /** A server that was stopped tries to start at an address that no machine has, but others would see. */
-    private void expectNoStart(EmbeddedNodes nodes, int id, String why) throws Exception {
-        assertThatThrownBy(() -> start(nodes, id, "192.0.2.1")).hasMessageContaining(why);
+    /** Asserts that a stopped server fails to start at a non-loopback address that no host has. */
+    private void assertStartFails(EmbeddedNodes nodes, int id, String message) throws Exception {
+        assertThatThrownBy(() -> start(nodes, id, "192.0.2.1")).hasMessageContaining(message);
         nodes.stop(id);
     }
 
-    private static int status(EmbeddedNodes nodes, int id, String who) {
+    private static int status(EmbeddedNodes nodes, int id, String authorization) {
         HttpRequest.Builder request = nodes.request(id, KEYS);
         return EmbeddedNodes.send(
-                        id, who.isEmpty() ? request : request.header("Authorization", who), BodyHandlers.discarding())
+                        id,
+                        authorization.isEmpty() ? request : request.header("Authorization", authorization),
+                        BodyHandlers.discarding())
                 .statusCode();
     }
 
-    /** What users, tokens and strangers get. */
+    /** Asserts the responses for a user, for tokens and for an unauthenticated client. */
     private static void expectUsers(EmbeddedNodes nodes, int id, String token, String revoked) throws Exception {
         try (ZooKeeper client = nodes.connect(id)) {
             sync(client);
-            client.setData("/config/orders/a", new byte[] {1}, -1); // goes on without signing in
+            client.setData("/config/orders/a", new byte[] {1}, -1); // still allowed without authentication
         }
         assertThat(List.of(
                         status(nodes, id, ""),
@@ -88,7 +90,7 @@ class ClusterUsersTest {
                 .containsExactly(401, 200, 200, 401);
     }
 
-    /** The server of this client has then applied all that was done before. */
+    /** Waits until the client's server has applied all earlier writes. */
     private static void sync(ZooKeeper client) throws Exception {
         CompletableFuture<Integer> synced = new CompletableFuture<>();
         client.sync("/", (code, path, context) -> synced.complete(code), null);
@@ -101,14 +103,14 @@ class ClusterUsersTest {
     @Tag("access-04")
     @Tag("access-06")
     @Tag("access-08")
-    void users_of_one_server_are_users_of_all_and_stay() throws Exception {
+    void users_and_tokens_apply_on_all_servers_across_failover_and_restart() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             start(nodes, List.of(1, 2, 3));
-            restartOneAfterTheOther(nodes);
+            rollingRestart(nodes);
             nodes.awaitAll();
             int leader = nodes.awaitLeader();
             assertThat(nodes.http(1, "PUT", KEYS + "/a").statusCode()).isEqualTo(201);
-            Stream<String> nameless = EmbeddedNodes.send(
+            Stream<String> anonymousStream = EmbeddedNodes.send(
                             3, nodes.request(3, "/api/v1/namespaces/orders/events"), BodyHandlers.ofLines())
                     .body();
             JsonObject ann = new JsonObject().put("password", "correct horse").put("roles", List.of("admin"));
@@ -121,10 +123,13 @@ class ClusterUsersTest {
             EmbeddedNodes.until(
                     "all servers have said that they know users",
                     () -> change(nodes, "PUT", "users/ann", ann).containsKey("name"));
-            assertThat(nameless.reduce("", String::concat)).as("to its end").contains("sign-in-required");
-            JsonObject wish = new JsonObject().put("name", "app").put("roles", List.of("viewer"));
-            String token = "Bearer " + change(nodes, "POST", "tokens", wish).getString("token");
-            JsonObject brief = change(nodes, "POST", "tokens", wish);
+            assertThat(anonymousStream.reduce("", String::concat))
+                    .as("to its end")
+                    .contains("sign-in-required");
+            JsonObject requestBody = new JsonObject().put("name", "app").put("roles", List.of("viewer"));
+            String token =
+                    "Bearer " + change(nodes, "POST", "tokens", requestBody).getString("token");
+            JsonObject brief = change(nodes, "POST", "tokens", requestBody);
             String revoked = "Bearer " + brief.getString("token");
             for (int id : List.of(1, 2, 3)) {
                 assertThat(status(nodes, id, revoked)).isEqualTo(200);
@@ -148,13 +153,16 @@ class ClusterUsersTest {
             }
             start(nodes, others);
             expectUsers(nodes, others.get(0), token, revoked);
-            expectNoStart(
-                    nodes, leader, "the address does not belong to this host"); // and users, of whom the others know
+            assertStartFails(
+                    nodes,
+                    leader,
+                    "the address does not belong to this host"); // not "no user exists", because the server has the
+                                                                 // users
         }
     }
 
-    /** As an upgrade does it. A client keeps its session, and what goes with it. */
-    private void restartOneAfterTheOther(EmbeddedNodes nodes) throws Exception {
+    /** Restarts the servers as an upgrade does. A client keeps its session and its ephemeral znode. */
+    private void rollingRestart(EmbeddedNodes nodes) throws Exception {
         String servers =
                 clientPorts.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         try (ZooKeeper client = EmbeddedNodes.connected(servers)) {
@@ -163,7 +171,7 @@ class ClusterUsersTest {
             for (int id : List.of(1, 2, 3)) {
                 nodes.stop(id);
                 if (id == 3) {
-                    expectNoStart(nodes, id, "no user exists");
+                    assertStartFails(nodes, id, "no user exists");
                 }
                 start(nodes, List.of(id));
                 EmbeddedNodes.until(

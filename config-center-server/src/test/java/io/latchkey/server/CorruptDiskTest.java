@@ -26,15 +26,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole nodes whose disks were damaged while they were down. */
+/** Servers whose data was corrupted while they were down. */
 class CorruptDiskTest {
     private static final String MEMBERS = "/latchkey/members";
     private static final List<String> PATHS = List.of("/first", "/damaged", "/last");
 
-    /** Together a second: servers that have met elect within a tenth of it. */
-    private static final int MOMENTS = 20;
+    /** One second in total. Connected servers elect a leader within a tenth of that. */
+    private static final int CHECKS = 20;
 
-    private static final long MOMENT_NANOS = 50_000_000;
+    private static final long CHECK_INTERVAL_NANOS = 50_000_000;
 
     @TempDir
     Path dir;
@@ -70,8 +70,8 @@ class CorruptDiskTest {
         }
     }
 
-    /** The first record of the last segment that has this text, all of it durable. */
-    private void damage(int id, String text) throws IOException {
+    /** Corrupts the first occurrence of this text in the last journal segment, which is fully durable. */
+    private void corrupt(int id, String text) throws IOException {
         try (FileChannel file = FileChannel.open(lastSegment(id), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer all = ByteBuffer.allocate(1 << 20);
             file.read(all, 0);
@@ -89,7 +89,7 @@ class CorruptDiskTest {
         }
     }
 
-    /** That node has all of it, which a write through another one does not promise. */
+    /** Asserts that this server has all writes, which a write through another server does not guarantee. */
     private void assertWritten(int id) throws Exception {
         try (ZooKeeper client = nodes.connect(id)) {
             client.sync("/", (code, path, context) -> {}, null);
@@ -100,13 +100,13 @@ class CorruptDiskTest {
     }
 
     @Test
-    void the_others_repair_a_node_which_then_counts_again() throws Exception {
+    void server_with_a_corrupt_journal_is_repaired_by_peers_and_votes_again() throws Exception {
         startThree();
         write(1);
         int victim = nodes.awaitLeader() == 2 ? 1 : 2;
         assertWritten(victim);
         nodes.stop(victim);
-        damage(victim, "LJ"); // the head of the segment: nobody can tell what it said
+        corrupt(victim, "LJ"); // the segment header, so the segment's content is unknown
         start(victim);
         try (ZooKeeper client = nodes.connect(victim)) {
             client.sync("/", (code, path, context) -> {}, null);
@@ -115,7 +115,7 @@ class CorruptDiskTest {
         assertThat(data(victim).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
         assertThat(data(victim).resolve("damaged-1/journal")).isDirectoryContaining("glob:**.cq4");
 
-        // readmitted: with one of the others down it is needed for the quorum
+        // The server is readmitted: with one of the others down, the quorum needs it.
         int third = nodes.awaitLeader() == 3 ? 1 + 2 - victim : 3;
         try (ZooKeeper client = nodes.connect(victim)) {
             awaitVote(client, victim);
@@ -127,7 +127,7 @@ class CorruptDiskTest {
     }
 
     @Test
-    void damaged_nodes_give_each_other_what_they_have_lost() throws Exception {
+    void servers_with_different_corrupt_records_repair_each_other() throws Exception {
         startThree();
         write(1);
         for (int id = 1; id <= 3; id++) {
@@ -136,8 +136,8 @@ class CorruptDiskTest {
         for (int id = 1; id <= 3; id++) {
             nodes.stop(id);
         }
-        damage(1, "/first");
-        damage(2, "/damaged");
+        corrupt(1, "/first");
+        corrupt(2, "/damaged");
         start(1);
         assertThat(nodes.http(1, "GET", "/readyz?verbose").body())
                 .contains("the journal is corrupt")
@@ -151,7 +151,7 @@ class CorruptDiskTest {
         }
     }
 
-    /** Until the configuration names another disk of this server than its first one, and is settled. */
+    /** Waits until a completed reconfiguration lists a new disk ID for this server. */
     private static void awaitVote(ZooKeeper client, int id) throws TimeoutException {
         EmbeddedNodes.until("server " + id + " votes again", () -> {
             if (client.exists(MEMBERS, false) == null) {
@@ -163,8 +163,8 @@ class CorruptDiskTest {
         });
     }
 
-    /** Whether a node has heard from another one that it looks for a leader. */
-    private boolean knowsLooking(int id, int other) {
+    /** Returns whether a server sees the other one in the LOOKING state. */
+    private boolean seesLooking(int id, int other) {
         return nodes.cluster(id).getJsonArray("servers").stream()
                 .map(JsonObject.class::cast)
                 .anyMatch(server -> server.getInteger("serverId") == other
@@ -172,15 +172,15 @@ class CorruptDiskTest {
     }
 
     @Test
-    void an_emptied_node_does_not_help_to_elect_who_lacks_what_it_forgot() throws Exception {
+    void wiped_server_does_not_help_elect_a_leader_that_lacks_committed_writes() throws Exception {
         startThree();
-        int knowing = nodes.awaitLeader();
-        int lagging = knowing == 3 ? 2 : 3;
-        int wiped = 1 + 2 + 3 - lagging - knowing;
+        int upToDate = nodes.awaitLeader();
+        int lagging = upToDate == 3 ? 2 : 3;
+        int wiped = 1 + 2 + 3 - lagging - upToDate;
         nodes.stop(lagging);
-        write(knowing);
+        write(upToDate);
         nodes.stop(wiped);
-        nodes.stop(knowing);
+        nodes.stop(upToDate);
         try (Stream<Path> all = Files.walk(data(wiped))) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
@@ -189,12 +189,12 @@ class CorruptDiskTest {
         start(wiped);
         start(lagging);
         EmbeddedNodes.until(
-                "both know that the other looks", () -> knowsLooking(wiped, lagging) && knowsLooking(lagging, wiped));
-        for (int i = 0; i < MOMENTS; i++) {
+                "both know that the other looks", () -> seesLooking(wiped, lagging) && seesLooking(lagging, wiped));
+        for (int i = 0; i < CHECKS; i++) {
             assertThat(nodes.leader()).as("one that knows nothing of /last").isZero();
-            LockSupport.parkNanos(MOMENT_NANOS);
+            LockSupport.parkNanos(CHECK_INTERVAL_NANOS);
         }
-        start(knowing);
+        start(upToDate);
         nodes.awaitLeader();
         try (ZooKeeper client = nodes.connect(lagging)) {
             client.sync("/", (code, path, context) -> {}, null);
@@ -203,11 +203,11 @@ class CorruptDiskTest {
     }
 
     @Test
-    void a_node_alone_refuses_and_changes_nothing() throws Exception {
+    void single_server_with_a_corrupt_journal_fails_to_start_without_quarantine() throws Exception {
         start(1);
         write(1);
         nodes.stop(1);
-        damage(1, "/damaged");
+        corrupt(1, "/damaged");
         assertThatThrownBy(() -> start(1)).hasMessageContaining("the journal is corrupt");
         assertThat(data(1).resolve("damaged-1")).doesNotExist();
     }

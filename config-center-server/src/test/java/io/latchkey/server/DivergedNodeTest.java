@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three whole nodes, one of which has another tree than the others on its disk. */
+/** Three servers, one of which has a different tree on its disk than the others. */
 class DivergedNodeTest {
     private static final HttpClient HTTP = CheckedHttpClient.create();
 
@@ -52,11 +52,11 @@ class DivergedNodeTest {
 
     private final Map<Integer, Integer> clientPorts = new TreeMap<>();
     private final Map<Integer, Integer> httpPorts = new TreeMap<>();
-    private final Map<Integer, Life> lives = new TreeMap<>();
+    private final Map<Integer, RunningServer> running = new TreeMap<>();
     private String servers = "";
 
-    /** A node's process, or what would be one, in a thread. */
-    private record Life(Thread thread, CompletableFuture<Void> end, CompletableFuture<Boolean> ended) {}
+    /** A server process, simulated by a thread. */
+    private record RunningServer(Thread thread, CompletableFuture<Void> end, CompletableFuture<Boolean> ended) {}
 
     @BeforeEach
     void choosePorts() throws IOException {
@@ -71,7 +71,7 @@ class DivergedNodeTest {
 
     @AfterEach
     void stopAll() throws Exception {
-        for (int id : List.copyOf(lives.keySet())) {
+        for (int id : List.copyOf(running.keySet())) {
             stop(id);
         }
     }
@@ -103,7 +103,7 @@ class DivergedNodeTest {
                 ended.completeExceptionally(e);
             }
         });
-        lives.put(id, new Life(thread, end, ended));
+        running.put(id, new RunningServer(thread, end, ended));
         thread.start();
     }
 
@@ -112,10 +112,10 @@ class DivergedNodeTest {
     }
 
     private void stop(int id) throws Exception {
-        Life life = lives.remove(id);
-        life.end().complete(null);
-        assertThat(Waiting.get(life.ended())).isTrue();
-        life.thread().join();
+        RunningServer server = running.remove(id);
+        server.end().complete(null);
+        assertThat(Waiting.get(server.ended())).isTrue();
+        server.thread().join();
     }
 
     private ZooKeeper connect(int id) throws Exception {
@@ -126,11 +126,11 @@ class DivergedNodeTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The zxid of what it writes. */
+    /** Creates a znode and returns its zxid. */
     private static long write(ZooKeeper client, String path, String data) throws Exception {
-        Stat made = new Stat();
-        client.create(path, bytes(data), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, made);
-        return made.getCzxid();
+        Stat created = new Stat();
+        client.create(path, bytes(data), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, created);
+        return created.getCzxid();
     }
 
     private static TreeLoader loader(long zxid) {
@@ -140,50 +140,50 @@ class DivergedNodeTest {
         return loader;
     }
 
-    private static DataTree strange(long zxid) {
+    private static DataTree divergedTree(long zxid) {
         try {
             return loader(zxid).finish(0);
-        } catch (IllegalArgumentException e) { // it names the digest that it has computed
+        } catch (IllegalArgumentException e) { // The message contains the computed digest.
             String text = String.valueOf(e.getMessage());
             return loader(zxid).finish(Long.parseUnsignedLong(text.replaceFirst("^the digest is (\\w+),.*", "$1"), 16));
         }
     }
 
     @Test
-    void it_gets_the_right_tree_from_the_others_without_an_operator() throws Exception {
+    void diverged_server_recovers_from_its_peers_automatically() throws Exception {
         for (int id = 1; id <= 3; id++) {
             start(id);
         }
         ZooKeeper other = connect(1);
         write(other, "/first", "1");
         EmbeddedNodes.until("one of the others follows", () -> follows(2) || follows(3));
-        int strange = follows(2) ? 2 : 3;
-        connect(strange).close();
-        stop(strange);
-        long zxid = write(other, "/second", "2") + 20; // later than all that is yet
-        try (Storage disk = DiskStorage.open(DiskConfig.of(data(strange)))) {
+        int diverged = follows(2) ? 2 : 3;
+        connect(diverged).close();
+        stop(diverged);
+        long zxid = write(other, "/second", "2") + 20; // later than every existing transaction
+        try (Storage disk = DiskStorage.open(DiskConfig.of(data(diverged)))) {
             disk.recover();
-            disk.snapshots().write(zxid, out -> TreeFormat.write(strange(zxid), out));
+            disk.snapshots().write(zxid, out -> TreeFormat.write(divergedTree(zxid), out));
         }
         for (long at = 0; at <= zxid; ) {
             at = write(other, "/n" + at, "n");
         }
-        start(strange);
-        connect(strange).close(); // which is a change that it must apply
+        start(diverged);
+        connect(diverged).close(); // the new session is a transaction that the server must apply
         EmbeddedNodes.until("it has begun anew for the second time", () -> {
             write(other, "/more" + System.nanoTime(), "3");
-            JsonObject cluster = cluster(strange);
+            JsonObject cluster = cluster(diverged);
             return cluster != null && cluster.getInteger("divergences") >= 2 && cluster.getBoolean("serving");
         });
         other.close();
-        JsonObject cluster = cluster(strange);
+        JsonObject cluster = cluster(diverged);
         assertThat(cluster.getString("lastDivergence")).contains("differs from the leader's at transaction");
-        try (ZooKeeper client = connect(strange)) {
+        try (ZooKeeper client = connect(diverged)) {
             client.sync("/", (code, path, context) -> {}, null);
             assertThat(client.getData("/first", false, null)).isEqualTo(bytes("1"));
             assertThat(client.getData("/second", false, null)).isEqualTo(bytes("2"));
         }
-        try (Stream<Path> files = Files.list(data(strange))) {
+        try (Stream<Path> files = Files.list(data(diverged))) {
             assertThat(files).anyMatch(file -> file.getFileName().toString().startsWith("damaged-"));
         }
     }
@@ -193,7 +193,7 @@ class DivergedNodeTest {
         return cluster != null && cluster.getString("role").equals("FOLLOWING");
     }
 
-    /** Null while it can't be reached. */
+    /** Returns the cluster status, or null while the server is unreachable. */
     private JsonObject cluster(int id) throws InterruptedException {
         try {
             HttpRequest request = HttpRequest.newBuilder(

@@ -33,9 +33,9 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Whole nodes in this process: one alone, or three together. */
+/** Complete in-process servers: a single server or a cluster of three. */
 public final class EmbeddedNodes implements AutoCloseable {
-    /** No session ends while the machine stands still. */
+    /** Long enough that no session expires during a pause of the machine. */
     private static final int SESSION_MS = 40_000;
 
     private static final HttpClient HTTP = CheckedHttpClient.create();
@@ -59,7 +59,7 @@ public final class EmbeddedNodes implements AutoCloseable {
                 "1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(Ports.free(), Ports.free(), Ports.free()));
     }
 
-    /** @param more settings beside id, ports and peers */
+    /** @param more settings in addition to the ID, ports and peers */
     void start(int id, Path data, Map<Setting<?>, String> more) throws Exception {
         start(id, config(id, data, more));
     }
@@ -68,7 +68,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         start(id, config, NodeEnvironment.local());
     }
 
-    /** Without a disk, and without a key for administrators unless {@code more} has one. */
+    /** Starts a server with in-memory storage, and without an admin key unless {@code more} sets one. */
     public void start(int id, Map<Setting<?>, String> more) throws Exception {
         Map<Setting<?>, String> settings = new HashMap<>(more);
         settings.put(Settings.HTTP_ADMIN_KEY_REQUIRED, Boolean.toString(more.containsKey(Settings.HTTP_ADMIN_KEY)));
@@ -76,8 +76,8 @@ public final class EmbeddedNodes implements AutoCloseable {
         start(id, config(id, Path.of("memory"), settings), disk -> storage);
     }
 
-    private void start(int id, ServerConfig config, NodeEnvironment machine) throws Exception {
-        Waiting.get(deploy(id, config, machine));
+    private void start(int id, ServerConfig config, NodeEnvironment environment) throws Exception {
+        Waiting.get(deploy(id, config, environment));
         if (servers.isEmpty()) {
             Waiting.until("it leads itself", node(id)::isReady);
         }
@@ -88,14 +88,14 @@ public final class EmbeddedNodes implements AutoCloseable {
         return deploy(id, config, NodeEnvironment.local());
     }
 
-    private CompletableFuture<?> deploy(int id, ServerConfig config, NodeEnvironment machine) {
+    private CompletableFuture<?> deploy(int id, ServerConfig config, NodeEnvironment environment) {
         Vertx vertx = NodeProcess.vertx(config);
-        NodeVerticle verticle = new NodeVerticle(config, machine, fatal::add);
+        NodeVerticle verticle = new NodeVerticle(config, environment, fatal::add);
         nodes.put(id, new Node(vertx, verticle));
         return vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture();
     }
 
-    /** What {@link #start} starts a node with. */
+    /** Returns the configuration that {@link #start} uses. */
     ServerConfig config(int id, Path data, Map<Setting<?>, String> more) throws Exception {
         Map<Setting<?>, String> settings = new HashMap<>(Map.of(
                 Settings.ID,
@@ -107,15 +107,15 @@ public final class EmbeddedNodes implements AutoCloseable {
                 Settings.HTTP_PORT,
                 "0",
                 Settings.HTTP_PASSWORD_ROUNDS,
-                "10000", // tests need no protection against guesses
+                "10000", // tests need no brute-force protection
                 Settings.ENGINE_EVENT_LOOPS,
-                Integer.toString(id), // so that all numbers of loops occur
+                Integer.toString(id), // covers different numbers of event loops
                 Settings.ENGINE_IO_URING,
-                Boolean.toString(id != 2))); // and both kinds of them
+                Boolean.toString(id != 2))); // covers both transports
         if (!servers.isEmpty()) {
             settings.put(Settings.PEERS_SERVERS, servers);
             settings.put(Settings.PEERS_SECRET, "only these three know it");
-            // who goes closes its links; on a busy machine, silence does not mean that somebody is gone
+            // A stopped server closes its links. On a busy machine, missed heartbeats do not mean a failure.
             settings.put(Settings.ENGINE_SYNC_LIMIT_MS, "20000");
         }
         settings.putAll(more);
@@ -154,12 +154,12 @@ public final class EmbeddedNodes implements AutoCloseable {
         return connected(clientPort(id));
     }
 
-    /** A client of any node of this machine, with a session. */
+    /** Connects a client with a session to a local server. */
     public static ZooKeeper connected(int clientPort) throws Exception {
         return connected("127.0.0.1:" + clientPort);
     }
 
-    /** @param servers as a stock client takes them */
+    /** @param servers a ZooKeeper connect string */
     static ZooKeeper connected(String servers) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
         ZooKeeper client = new ZooKeeper(servers, SESSION_MS, event -> {
@@ -171,7 +171,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         return client;
     }
 
-    /** Waits until a condition holds that asks servers, a few hundred times a second at most. */
+    /** Waits for a condition that queries servers, polling at most a few hundred times per second. */
     static void until(String what, Callable<Boolean> condition) throws TimeoutException {
         Waiting.until(what, () -> {
             try {
@@ -201,9 +201,9 @@ public final class EmbeddedNodes implements AutoCloseable {
                 URI.create("http://127.0.0.1:" + nodes.get(id).verticle().httpPort() + path));
     }
 
-    static <T> HttpResponse<T> send(int id, HttpRequest.Builder request, HttpResponse.BodyHandler<T> answer) {
+    static <T> HttpResponse<T> send(int id, HttpRequest.Builder request, HttpResponse.BodyHandler<T> handler) {
         try {
-            return HTTP.send(request.build(), answer);
+            return HTTP.send(request.build(), handler);
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("node " + id + " does not answer", e);
         }
@@ -213,7 +213,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         return new JsonObject(http(id, "GET", "/api/v1/cluster").body());
     }
 
-    /** The id of one that leads, 0 if none does. */
+    /** Returns the leader's ID, or 0 if there is no leader. */
     int leader() {
         for (int id : nodes.keySet()) {
             JsonObject cluster = cluster(id);
@@ -230,7 +230,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         return leader.get();
     }
 
-    /** Until each that runs takes writes: a follower may still be joining when the leader does. */
+    /** Waits until every running server accepts writes. A follower may still be syncing when the leader is ready. */
     public void awaitAll() throws TimeoutException {
         Waiting.until(
                 "all of them serve",

@@ -18,7 +18,7 @@ class GeneratedAdminKeyTest {
 
     @Test
     @Tag("access-55")
-    void it_stays_from_start_to_start_and_no_two_servers_have_the_same() throws IOException {
+    void generated_admin_key_is_persistent_unique_and_readable_only_by_its_owner() throws IOException {
         AdminKey key = NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir);
         assertThat(key.file()).isEqualTo(dir.resolve("admin.key"));
         assertThat(AdminKey.isGenerated(key.text())).isTrue();
@@ -32,7 +32,7 @@ class GeneratedAdminKeyTest {
     }
 
     @Test
-    void half_a_key_from_a_start_that_died_does_no_harm() throws IOException {
+    void partial_key_file_from_a_crashed_start_is_replaced() throws IOException {
         Files.writeString(dir.resolve("admin.key.new"), "latchkey-adm");
         assertThat(AdminKey.isGenerated(
                         NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir).text()))
@@ -41,7 +41,7 @@ class GeneratedAdminKeyTest {
     }
 
     @Test
-    void a_file_with_something_else_is_named_and_not_repeated() throws IOException {
+    void invalid_key_file_is_reported_without_its_content() throws IOException {
         Path file = Files.writeString(dir.resolve("admin.key"), "sesame");
         assertThatThrownBy(() -> NodeComponentFactory.GeneratedAdminKey.loadOrCreate(dir))
                 .hasMessageContaining(file.toString())

@@ -57,7 +57,7 @@ class GoldenRecordsTest {
     }
 
     @Test
-    void a_backup_of_f5332747_opens_with_the_same_bytes_and_meaning() throws Exception {
+    void backup_of_an_earlier_release_opens_with_the_same_bytes_and_meaning() throws Exception {
         new BackupRestore(line -> {})
                 .run(golden("f5332747.backup"), dir, dir, new BackupRestore.Options(null, false, false));
         start();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real writes; where the system allows none, a thread writes the journal, and there is nothing to test. */
+/** Real io_uring writes. Without io_uring, a thread writes the journal and these tests are skipped. */
 class IoUringDiskIoTest {
     private static final int BLOCK_BYTES = 4096;
     private static final int BLOCKS = 64;
@@ -57,7 +57,7 @@ class IoUringDiskIoTest {
         return future.toCompletionStage().toCompletableFuture().join();
     }
 
-    /** On any of the event loops, since each has a turn. */
+    /** Runs the action on the next event loop, in round-robin order. */
     private <T> T onLoop(Callable<T> action) {
         Promise<T> result = Promise.promise();
         ((VertxInternal) vertx).createEventLoopContext().runOnContext(here -> {
@@ -84,7 +84,7 @@ class IoUringDiskIoTest {
     }
 
     @Test
-    void all_loops_write_to_one_file() throws IOException {
+    void writes_from_all_event_loops_reach_the_same_file() throws IOException {
         Path path = Files.write(dir.resolve("a+b 100%"), new byte[BLOCKS * BLOCK_BYTES]);
         byte[] expected = new byte[BLOCKS * BLOCK_BYTES];
         new Random(1).nextBytes(expected);
@@ -104,7 +104,7 @@ class IoUringDiskIoTest {
     }
 
     @Test
-    void what_fails_is_told_and_the_next_write_goes_on() throws IOException {
+    void failed_open_and_write_are_reported_and_the_next_write_succeeds() throws IOException {
         assertThatThrownBy(() -> rings.open(dir.resolve("none")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("No such file");

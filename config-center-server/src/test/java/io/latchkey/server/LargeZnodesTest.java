@@ -103,7 +103,7 @@ class LargeZnodesTest {
                 }
             }
 
-            start(nodes, 3, "3", 1 << 20); // A follower replicates whatever its own limit is.
+            start(nodes, 3, "3", 1 << 20); // A follower replicates regardless of its own limit.
             nodes.awaitAll();
             for (int id = 1; id <= 2; id++) {
                 int server = id;

@@ -16,7 +16,9 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.transport.Transport;
 import java.util.List;
 
-/** A loaded server whose writes come on an event loop, few enough for the loop to write them to the journal itself. */
+/**
+ * A server under load whose writes are submitted on an event loop, few enough that the loop writes the journal itself.
+ */
 final class LoadedEventLoopServer extends LoadedServer {
     private static final int OUTSTANDING_MAX = 2;
 

@@ -29,14 +29,14 @@ class LogSetupTest {
     private final LogSetup setup = new LogSetup(new URLClassLoader(new URL[0], null));
 
     @Test
-    void logback_finds_it_and_then_reads_no_file() {
+    void logback_discovers_the_configurator_and_reads_no_config_file() {
         assertThat(ServiceLoader.load(ch.qos.logback.classic.spi.Configurator.class))
                 .hasAtLeastOneElementOfType(LogSetup.class);
         assertThat(setup.configure(logging)).isEqualTo(ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
     }
 
     @Test
-    void a_file_that_somebody_brings_takes_its_place(@TempDir Path dir) throws IOException {
+    void logback_xml_on_the_classpath_replaces_the_built_in_setup(@TempDir Path dir) throws IOException {
         Files.writeString(dir.resolve("logback.xml"), "<configuration/>");
         try (URLClassLoader classes = new URLClassLoader(new URL[] {dir.toUri().toURL()}, null)) {
             assertThat(new LogSetup(classes).configure(logging)).isEqualTo(ExecutionStatus.INVOKE_NEXT_IF_ANY);
@@ -46,7 +46,7 @@ class LogSetupTest {
     }
 
     @Test
-    void we_speak_from_info_and_the_libraries_from_warn() {
+    void server_logs_at_info_and_libraries_at_warn() {
         setup.configure(logging);
         assertThat(logging.getLogger("io.latchkey.zab.runtime").getEffectiveLevel())
                 .isEqualTo(Level.INFO);
@@ -60,7 +60,7 @@ class LogSetupTest {
 
     @Test
     @Tag("access-51")
-    void an_event_is_one_line_on_standard_error_whatever_is_in_it() {
+    void log_event_is_one_sanitized_line_on_standard_error() {
         logging.setMDCAdapter(new LogbackMDCAdapter()); // as SLF4J does
         setup.configure(logging);
         Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class MinimalJsonFactoryTest {
     @Test
-    void vertx_takes_it_and_reads_what_it_writes() {
+    void vertx_uses_the_minimal_codec_and_json_round_trips() {
         assertThat(Json.CODEC).isExactlyInstanceOf(JacksonCodec.class);
         JsonObject json =
                 new JsonObject().put("text", "ü\n").put("long", Long.MAX_VALUE).put("yes", true);

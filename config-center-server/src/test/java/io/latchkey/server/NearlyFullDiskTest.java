@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole nodes on small disks that fill up. Only the superuser can make such: elsewhere this is left out. */
+/** Servers on small disks that fill up. Mounting them requires root; otherwise the tests are skipped. */
 class NearlyFullDiskTest {
     private static final long MIB = 1 << 20;
 
@@ -53,7 +53,7 @@ class NearlyFullDiskTest {
         return dir.resolve("disk-" + id);
     }
 
-    /** On a disk of 80 MiB, of which 16 are to stay free. */
+    /** Starts a server on an 80 MiB disk with a reserve of 16 MiB. */
     private void start(int id) throws Exception {
         Path disk = Files.createDirectories(disk(id));
         boolean mount = run("mount", "-t", "tmpfs", "-o", "size=80m", "tmpfs", disk.toString());
@@ -69,7 +69,7 @@ class NearlyFullDiskTest {
         }
     }
 
-    /** Leaves 8 MiB. */
+    /** Fills the disk until 8 MiB remain. */
     private void fill(int id) throws IOException {
         Path disk = disk(id);
         ByteBuffer zeros = ByteBuffer.allocate((int) MIB);
@@ -92,7 +92,7 @@ class NearlyFullDiskTest {
     }
 
     @Test
-    void a_node_refuses_writes_before_its_disk_is_full_and_takes_them_again_when_there_is_room() throws Exception {
+    void nearly_full_disk_rejects_writes_until_space_is_freed() throws Exception {
         start(1);
         try (ZooKeeper client = nodes.connect(1)) {
             create(client, "/before");
@@ -106,11 +106,11 @@ class NearlyFullDiskTest {
             assertThat(client.getData("/before", false, null)).isNotNull();
             client.delete("/lock", -1);
             assertThat(client.exists("/lock", false)).isNull();
-            HttpResponse<String> refused = nodes.http(1, "PUT", "/api/v1/namespaces/default/keys/key");
-            assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
-            assertThat(refused.body()).contains("read-only", "nearly full");
+            HttpResponse<String> rejected = nodes.http(1, "PUT", "/api/v1/namespaces/default/keys/key");
+            assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(503);
+            assertThat(rejected.body()).contains("read-only", "nearly full");
             assertThat(nodes.http(1, "GET", "/readyz?verbose").body()).contains("\"ready\":true", "\"readOnly\":true");
-            nodes.connect(1).close(); // sessions come and go
+            nodes.connect(1).close(); // sessions can still be opened and closed
 
             free(1);
             awaitReadOnly(1, false);
@@ -119,24 +119,24 @@ class NearlyFullDiskTest {
     }
 
     @Test
-    void a_follower_whose_disk_is_nearly_full_holds_up_nobody_else() throws Exception {
+    void follower_with_a_nearly_full_disk_does_not_block_writes_on_other_servers() throws Exception {
         startThree();
         int follower = nodes.awaitLeader() == 1 ? 2 : 1;
         int other = follower == 1 ? 2 : 1;
         fill(follower);
         awaitReadOnly(follower, true);
-        try (ZooKeeper there = nodes.connect(follower);
+        try (ZooKeeper onFollower = nodes.connect(follower);
                 ZooKeeper elsewhere = nodes.connect(other)) {
-            assertThatThrownBy(() -> create(there, "/x")).isInstanceOf(KeeperException.NotReadOnlyException.class);
+            assertThatThrownBy(() -> create(onFollower, "/x")).isInstanceOf(KeeperException.NotReadOnlyException.class);
             create(elsewhere, "/x");
-            there.sync("/", (code, path, context) -> {}, null);
-            assertThat(there.exists("/x", false)).isNotNull();
+            onFollower.sync("/", (code, path, context) -> {}, null);
+            assertThat(onFollower.exists("/x", false)).isNotNull();
             assertThat(nodes.cluster(follower).getBoolean("serving")).isTrue();
         }
     }
 
     @Test
-    void a_leader_whose_disk_is_nearly_full_hands_over() throws Exception {
+    void leader_with_a_nearly_full_disk_transfers_leadership() throws Exception {
         startThree();
         int leader = nodes.awaitLeader();
         int other = leader == 1 ? 2 : 1;

@@ -16,30 +16,30 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a server takes of its disk follows the disk's size; what operators set reaches the engine. */
+/** Disk usage scales with the disk's size, and operators' settings reach the engine. */
 class NodeComponentFactoryTest {
-    private static final DiskConfig USUAL = DiskConfig.of(Path.of("data"));
+    private static final DiskConfig DEFAULTS = DiskConfig.of(Path.of("data"));
     private static final long MIB = 1 << 20;
 
     @Test
-    void a_claim_of_256_mib_has_room_for_writes() {
+    void small_volume_gets_smaller_segments_and_a_smaller_reserve() {
         long disk = 256 * MIB;
-        long segment = NodeComponentFactory.segmentBytes(USUAL, disk);
-        long free = NodeComponentFactory.freeBytesMin(USUAL, disk);
+        long segment = NodeComponentFactory.segmentBytes(DEFAULTS, disk);
+        long free = NodeComponentFactory.freeBytesMin(DEFAULTS, disk);
         assertThat(segment).isEqualTo(8 * MIB);
         assertThat(free).isBetween(25 * MIB, 26 * MIB);
     }
 
     @Test
-    void a_large_disk_changes_nothing() {
+    void large_volume_keeps_the_default_segment_size_and_reserve() {
         long disk = 100L << 30;
-        assertThat(NodeComponentFactory.segmentBytes(USUAL, disk)).isEqualTo(USUAL.segmentBytes());
-        assertThat(NodeComponentFactory.freeBytesMin(USUAL, disk)).isEqualTo(256 * MIB);
+        assertThat(NodeComponentFactory.segmentBytes(DEFAULTS, disk)).isEqualTo(DEFAULTS.segmentBytes());
+        assertThat(NodeComponentFactory.freeBytesMin(DEFAULTS, disk)).isEqualTo(256 * MIB);
     }
 
     /** In a {@code zoo.cfg} these are globalOutstandingLimit and znode.container.checkIntervalMs. */
     @Test
-    void waiting_writes_and_the_check_of_containers_are_as_operators_set_them() throws Exception {
+    void pending_write_limit_and_container_check_interval_reach_the_engine() throws Exception {
         Map<Setting<?>, String> set =
                 Map.of(Settings.ENGINE_PENDING_MAX, "77", Settings.ENGINE_CONTAINER_CHECK_MS, "5000");
         EngineConfig engine = new NodeComponentFactory(
@@ -49,18 +49,18 @@ class NodeComponentFactoryTest {
         assertThat(engine.containerCheckTicks() * engine.tickMs()).isEqualTo(5_000);
     }
 
-    /** People copy them into commands. */
+    /** Users copy these addresses into commands. */
     @Test
-    void addresses_of_ipv6_are_told_in_brackets() throws Exception {
+    void startup_summary_puts_ipv6_addresses_in_brackets() throws Exception {
         Map<Setting<?>, String> set = Map.of(Settings.CLIENT_ADDRESS, "::1", Settings.HTTP_ADDRESS, "::1");
-        NodeComponentFactory parts = new NodeComponentFactory(
+        NodeComponentFactory factory = new NodeComponentFactory(
                 ServerConfig.of(SettingsLoader.load(null, Map.of(), set)), MemoryBudget.ofProcess());
-        assertThat(parts.summary(2181, 0, 8080, 0)).contains("clients at [::1]:2181", "http://[::1]:8080");
+        assertThat(factory.summary(2181, 0, 8080, 0)).contains("clients at [::1]:2181", "http://[::1]:8080");
     }
 
-    /** Curator and whoever calls reconfig go to these. */
+    /** Curator and callers of reconfig connect to these addresses. */
     @Test
-    void clients_read_the_addresses_that_a_zoo_cfg_names_itself(@TempDir Path dir) throws Exception {
+    void zookeeper_config_lists_the_client_addresses_from_zoo_cfg(@TempDir Path dir) throws Exception {
         Files.writeString(dir.resolve("myid"), "2");
         String servers = """
                 server.1=127.0.0.1:2888:3888:participant;127.0.0.1:2181
@@ -70,9 +70,9 @@ class NodeComponentFactoryTest {
         Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + dir + "\n" + servers);
         Map<String, String> authenticated =
                 Map.of("LATCHKEY_PEERS_CLUSTER", "blue", "LATCHKEY_PEERS_SECRET", "a secret of many characters");
-        NodeComponentFactory parts = new NodeComponentFactory(
+        NodeComponentFactory factory = new NodeComponentFactory(
                 ServerConfig.of(SettingsLoader.load(file, authenticated, Map.of())), MemoryBudget.ofProcess());
-        assertThat(new String(parts.membership().zooKeeperText(DataTree.empty()), StandardCharsets.UTF_8))
+        assertThat(new String(factory.membership().zooKeeperText(DataTree.empty()), StandardCharsets.UTF_8))
                 .startsWith(servers + "version=");
     }
 }

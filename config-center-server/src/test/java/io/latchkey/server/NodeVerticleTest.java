@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole nodes in this process: started, stopped, refused, and together. */
+/** In-process servers: startup, shutdown, startup failures and clustering. */
 class NodeVerticleTest {
     @TempDir
     Path dir;
@@ -90,7 +90,7 @@ class NodeVerticleTest {
     }
 
     @Test
-    void a_node_serves_and_finds_its_data_again() throws Exception {
+    void server_serves_clients_and_recovers_its_data_after_a_restart() throws Exception {
         Running first = start(config(1, Map.of()));
         try (ZooKeeper client = connect(first)) {
             client.create("/kept", bytes("value"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -128,7 +128,7 @@ class NodeVerticleTest {
     }
 
     @Test
-    void a_taken_client_port_is_named_with_its_flag_and_nothing_stays_behind() throws Exception {
+    void client_port_in_use_is_reported_with_its_flag_and_a_retry_can_start() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(() -> start(config(1, Map.of(Settings.CLIENT_PORT, port))))
@@ -138,15 +138,15 @@ class NodeVerticleTest {
         start(config(1, Map.of()));
     }
 
-    /** What still runs when the process ends would fail there, with a stack trace below the one line that says why. */
+    /** A task that still runs at process exit would fail and print a stack trace below the one-line error. */
     @Test
-    void a_start_that_fails_is_over_when_all_that_it_has_begun_is_over() throws Exception {
-        CountDownLatch refused = new CountDownLatch(1);
+    void failed_start_completes_only_after_all_its_startup_tasks() throws Exception {
+        CountDownLatch openFailed = new CountDownLatch(1);
         CountDownLatch warm = new CountDownLatch(1);
-        NodeEnvironment machine = new NodeEnvironment() {
+        NodeEnvironment environment = new NodeEnvironment() {
             @Override
             public Storage open(DiskConfig config) throws IOException {
-                refused.countDown();
+                openFailed.countDown();
                 throw new IOException("in use");
             }
 
@@ -156,11 +156,11 @@ class NodeVerticleTest {
             }
         };
         Vertx vertx = Vertx.vertx();
-        NodeVerticle node = new NodeVerticle(config(1, Map.of()), machine, problem -> {});
+        NodeVerticle node = new NodeVerticle(config(1, Map.of()), environment, problem -> {});
         running.add(new Running(vertx, node));
         Future<String> started = vertx.deployVerticle(node);
-        refused.await();
-        for (int i = 0; i < 100; i++) { // a start that does not wait is over after some five such steps
+        openFailed.await();
+        for (int i = 0; i < 100; i++) { // a start that does not wait completes after about five such steps
             Waiting.get(vertx.executeBlocking(() -> null).toCompletionStage());
         }
         assertThat(started.isComplete()).isFalse();
@@ -168,16 +168,16 @@ class NodeVerticleTest {
         assertThatThrownBy(() -> Waiting.get(started.toCompletionStage())).hasMessageContaining("in use");
     }
 
-    /** Another port would not help. The address is one that documentation may use, and no machine has. */
+    /** Another port would not help. The address is reserved for documentation, so no host has it. */
     @Test
-    void an_address_of_another_machine_is_named_as_such() {
+    void non_local_bind_address_is_reported_as_not_belonging_to_the_host() {
         assertThatThrownBy(() -> start(config(1, Map.of(Settings.CLIENT_ADDRESS, "192.0.2.1"))))
                 .hasMessageEndingWith(
                         "cannot listen for clients at 192.0.2.1:0: the address does not belong to this host");
     }
 
     @Test
-    void a_key_of_another_certificate_is_no_matter_of_ports() throws Exception {
+    void mismatched_tls_key_is_not_reported_as_a_port_error() throws Exception {
         TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
         TestCertificate other = TestCertificate.make(dir, "other", "ip:127.0.0.1");
         Map<Setting<?>, String> tls = Map.of(
@@ -193,29 +193,29 @@ class NodeVerticleTest {
     }
 
     @Test
-    void a_taken_http_port_is_fatal_only_if_it_was_asked_for() throws Exception {
+    void http_port_in_use_is_fatal_only_if_it_was_configured() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            ServerConfig asked = config(1, Map.of(Settings.HTTP_PORT, Integer.toString(port)));
-            assertThatThrownBy(() -> start(asked))
+            ServerConfig explicit = config(1, Map.of(Settings.HTTP_PORT, Integer.toString(port)));
+            assertThatThrownBy(() -> start(explicit))
                     .hasMessageContaining("cannot listen for HTTP at 127.0.0.1:" + port + ": address already in use")
                     .hasMessageContaining("--http-port");
-            ServerConfig usual = new ServerConfig(
-                    asked.settings(),
-                    asked.servers(),
-                    asked.clients(),
-                    asked.http(),
+            ServerConfig optional = new ServerConfig(
+                    explicit.settings(),
+                    explicit.servers(),
+                    explicit.clients(),
+                    explicit.http(),
                     true,
-                    asked.peers(),
-                    asked.protection());
-            Running without = start(usual);
+                    explicit.peers(),
+                    explicit.protection());
+            Running without = start(optional);
             assertThat(without.node().httpPort()).isZero();
             connect(without).close();
         }
     }
 
     @Test
-    void a_port_of_its_own_tells_everybody_about_health_alone() throws Exception {
+    void health_port_serves_only_liveness_and_readiness() throws Exception {
         int port = Ports.free();
         String one = "1=127.0.0.1:%d,2=127.0.0.1:%d".formatted(Ports.free(), Ports.free());
         // no quorum: alive and not ready
@@ -237,7 +237,7 @@ class NodeVerticleTest {
 
     @Test
     @Tag("access-02")
-    void what_other_machines_see_takes_tls_and_a_user() {
+    void non_loopback_http_requires_tls_and_a_user() {
         assertThatThrownBy(() -> config(1, Map.of(Settings.HTTP_ADDRESS, "0.0.0.0")))
                 .hasMessageContaining("set http.tlsCertificate and http.tlsKey")
                 .hasMessageContaining("latchkey users add");
@@ -247,7 +247,7 @@ class NodeVerticleTest {
     }
 
     @Test
-    void a_directory_in_use_or_not_writable_is_named() throws Exception {
+    void locked_or_unusable_data_directory_is_reported_with_its_path() throws Exception {
         start(config(1, Map.of()));
         assertThatThrownBy(() -> start(config(1, Map.of())))
                 .hasMessageContaining(dir.resolve("node-1").toString());
@@ -263,7 +263,7 @@ class NodeVerticleTest {
     }
 
     @Test
-    void three_nodes_elect_a_leader_and_another_one_when_it_stops() throws Exception {
+    void three_servers_keep_serving_when_one_stops_and_it_catches_up_on_restart() throws Exception {
         Map<Setting<?>, String> peers = Map.of(
                 Settings.PEERS_SERVERS,
                 "1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(Ports.free(), Ports.free(), Ports.free()),

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers are upgraded one after the other while somebody publishes; the earliest leads until it is the last. */
+/** A rolling upgrade with writes at each step. A server of the earlier release leads until it is the last one. */
 class ReleasesAndUpgradesTest {
     private static final String KEY = "/api/v1/namespaces/orders/keys/a";
 
@@ -40,7 +40,7 @@ class ReleasesAndUpgradesTest {
     }
 
     @Test
-    void releases_begin_when_the_first_new_server_leads_and_no_version_is_missing() throws Exception {
+    void releases_are_recorded_once_an_upgraded_server_leads_and_no_version_is_lost() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
@@ -73,30 +73,30 @@ class ReleasesAndUpgradesTest {
         }
     }
 
-    /** The file is a backup that an earlier release has made; it has the key {@code orders/a}. */
+    /** The backup is from an earlier release and contains the key {@code orders/a}. */
     @Test
-    void what_was_published_before_the_upgrade_can_be_read_as_it_was() throws Exception {
+    void value_published_before_the_upgrade_is_readable_at_its_zxid() throws Exception {
         Path backup =
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))
                         .toURI());
         new BackupRestore(line -> {}).run(backup, data(1), data(1), new BackupRestore.Options(null, false, false));
         try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             nodes.start(1, data(1), Map.of());
-            JsonObject before = ask(nodes, "GET", "/keys/a", "");
-            assertThat(ask(nodes, "GET", "/releases", "").getJsonArray("releases"))
+            JsonObject before = send(nodes, "GET", "/keys/a", "");
+            assertThat(send(nodes, "GET", "/releases", "").getJsonArray("releases"))
                     .isEmpty();
-            ask(nodes, "PUT", "/keys/a", "after the upgrade");
-            JsonArray releases = ask(nodes, "GET", "/releases", "").getJsonArray("releases");
+            send(nodes, "PUT", "/keys/a", "after the upgrade");
+            JsonArray releases = send(nodes, "GET", "/releases", "").getJsonArray("releases");
             assertThat(releases.getJsonObject(0).getInteger("number")).isEqualTo(1);
-            assertThat(ask(nodes, "GET", "/keys/a?at=" + before.getString("zxid"), ""))
+            assertThat(send(nodes, "GET", "/keys/a?at=" + before.getString("zxid"), ""))
                     .isEqualTo(before);
-            assertThat(ask(nodes, "GET", "/values?at=" + before.getString("zxid"), "")
+            assertThat(send(nodes, "GET", "/values?at=" + before.getString("zxid"), "")
                             .getJsonArray("entries"))
                     .contains(before);
         }
     }
 
-    private static JsonObject ask(EmbeddedNodes nodes, String method, String path, String body) {
+    private static JsonObject send(EmbeddedNodes nodes, String method, String path, String body) {
         String ann =
                 "Basic " + Base64.getEncoder().encodeToString("ann:correct horse".getBytes(StandardCharsets.UTF_8));
         HttpResponse<String> response = EmbeddedNodes.send(

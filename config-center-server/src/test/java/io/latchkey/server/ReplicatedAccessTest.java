@@ -26,29 +26,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one server is told about users counts at the others. All tests share three servers. */
+/** Access control changes on one server apply on the others. All tests share three servers. */
 class ReplicatedAccessTest extends ThreeServerTestBase {
-    /** Nobody learns by trying which users there are. */
+    /** Failed sign-ins must not reveal which users exist. */
     @Test
     @Tag("access-10")
-    void who_is_unknown_disabled_or_mistaken_gets_the_same_answer() {
+    void unknown_user_disabled_user_and_wrong_password_get_the_same_response() {
         assertThat(put(1, ACCESS + "users/off", user("viewer").put("disabled", true), BY_KEY)
                         .statusCode())
                 .isEqualTo(200);
         for (int id : ALL) {
-            List<String> answers = Stream.of(
+            List<String> responses = Stream.of(
                             basic("nobody-here", PASSWORD), basic("ann", "wrong horse"), basic("off", PASSWORD))
-                    .map(who -> send(id, "GET", "/api/v1/namespaces", "", "Authorization", who))
-                    .map(answer -> answer.statusCode() + answer.body())
+                    .map(authorization -> send(id, "GET", "/api/v1/namespaces", "", "Authorization", authorization))
+                    .map(response -> response.statusCode() + response.body())
                     .distinct()
                     .toList();
-            assertThat(answers).singleElement().asString().startsWith("401").contains("invalid user name or password");
+            assertThat(responses)
+                    .singleElement()
+                    .asString()
+                    .startsWith("401")
+                    .contains("invalid user name or password");
         }
     }
 
     @Test
     @Tag("access-12")
-    void a_new_password_ends_sign_ins_and_connections_at_the_other_servers() throws Exception {
+    void password_change_ends_cookies_and_sessions_on_other_servers() throws Exception {
         put(1, ACCESS + "users/hal", user("viewer"), BY_KEY);
         sync(2);
         JsonObject credentials = new JsonObject().put("user", "hal").put("password", PASSWORD);
@@ -73,16 +77,16 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                 } catch (KeeperException.SessionExpiredException e) {
                     return true;
                 } catch (KeeperException.ConnectionLossException e) {
-                    return false; // it is told when it connects again
+                    return false; // the client is notified when it reconnects
                 }
             });
         }
     }
 
-    /** Each change is decided on all that were made before it, wherever they were made. */
+    /** Each change is validated against all earlier changes, on whichever server they were made. */
     @Test
     @Tag("access-13")
-    void of_two_administrators_who_are_removed_at_the_same_time_one_stays() {
+    void concurrent_removal_of_the_last_two_administrators_leaves_one() {
         for (int round = 0; round < 5; round++) {
             assertThat(put(1, ACCESS + "users/bob", user("admin"), BY_KEY).statusCode())
                     .isEqualTo(200);
@@ -99,16 +103,17 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-19")
-    void a_token_that_one_server_has_revoked_administers_nothing_at_another() throws Exception {
-        JsonObject wish = new JsonObject().put("name", "brief").put("roles", new JsonArray(List.of("admin")));
+    void token_revoked_on_one_server_immediately_cannot_administer_on_another() throws Exception {
+        JsonObject requestBody = new JsonObject().put("name", "brief").put("roles", new JsonArray(List.of("admin")));
         JsonObject rules = new JsonObject().put("rules", new JsonArray(List.of("read orders/")));
         for (int round = 0; round < 10; round++) {
-            JsonObject made = new JsonObject(send(1, "POST", ACCESS + "tokens", wish.encode(), "Authorization", BY_KEY)
-                    .body());
-            String token = "Bearer " + made.getString("token");
+            JsonObject applied =
+                    new JsonObject(send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", BY_KEY)
+                            .body());
+            String token = "Bearer " + applied.getString("token");
             assertThat(put(3, ACCESS + "roles/before", rules, token).statusCode())
                     .isEqualTo(200);
-            assertThat(status(1, "DELETE", ACCESS + "tokens/" + made.getString("id"), BY_KEY))
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + applied.getString("id"), BY_KEY))
                     .isEqualTo(204);
             assertThat(put(3, ACCESS + "roles/after", rules, token).statusCode())
                     .as("at once")
@@ -121,13 +126,13 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                 .doesNotContain("after");
     }
 
-    /** The leader decides it, whatever the server knows that was asked. */
+    /** The leader validates the grant, regardless of the state of the server that received the request. */
     @Test
     @Tag("access-21")
-    void nobody_gives_what_another_server_has_just_taken_from_him() throws Exception {
+    void user_cannot_grant_a_role_that_was_just_revoked_on_another_server() throws Exception {
         role("wide", "read orders/", "write orders/");
         role("narrow", "read orders/");
-        String wish = new JsonObject()
+        String requestBody = new JsonObject()
                 .put("name", "mine")
                 .put("roles", new JsonArray(List.of("wide")))
                 .encode();
@@ -136,11 +141,11 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         for (int id : ALL) {
             put(1, ACCESS + "users/fay", user("wide"), BY_KEY);
             sync(id);
-            assertThat(send(id, "POST", ACCESS + "tokens", wish, "Authorization", fay)
+            assertThat(send(id, "POST", ACCESS + "tokens", requestBody, "Authorization", fay)
                             .statusCode())
                     .isEqualTo(201);
             put(1, ACCESS + "users/fay", narrow, BY_KEY);
-            assertThat(send(id, "POST", ACCESS + "tokens", wish, "Authorization", fay)
+            assertThat(send(id, "POST", ACCESS + "tokens", requestBody, "Authorization", fay)
                             .statusCode())
                     .isEqualTo(403);
         }
@@ -156,7 +161,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                 "tree?path=/latchkey/history/orders"
             })
     @Tag("access-24")
-    void each_server_shows_the_same_part_to_who_may_read_it(String list) throws Exception {
+    void every_server_filters_listings_by_read_permission(String list) throws Exception {
         String dan = "Bearer " + token("dan", "read orders/db/").getString("token");
         for (String key : List.of("db/url", "hidden")) {
             assertThat(status(2, "PUT", KEYS + key, BY_KEY)).isIn(200, 201);
@@ -170,10 +175,10 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         }
     }
 
-    /** It is asked at one server, and done at the next. */
+    /** Requests the explanation from one server and sends the operation to the next. */
     @Test
     @Tag("access-29")
-    void what_one_server_explains_happens_at_the_others() throws Exception {
+    void explain_on_one_server_matches_the_decision_on_another() throws Exception {
         String eva = "Bearer "
                 + token("eva", "read orders/", "write orders/a", "administer shop/")
                         .getString("token");
@@ -195,8 +200,8 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-28")
-    void each_server_refuses_the_same_to_who_has_no_rights() throws Exception {
-        String nobody = "Bearer " + token("zoe").getString("token");
+    void every_server_denies_reads_to_a_token_without_permissions() throws Exception {
+        String unprivileged = "Bearer " + token("zoe").getString("token");
         for (PermissionTable.Line line : PermissionTable.read()) {
             for (String request : line.byHttp()) {
                 String path = request.substring(request.indexOf(' ') + 1)
@@ -207,11 +212,11 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                     continue;
                 }
                 for (int id : ALL) {
-                    HttpResponse<String> answer = get(id, "/api/v1" + path, nobody);
-                    assertThat(answer.statusCode())
+                    HttpResponse<String> response = get(id, "/api/v1" + path, unprivileged);
+                    assertThat(response.statusCode())
                             .as("%s at server %d", request, id)
                             .isEqualTo(403);
-                    assertThat(answer.body()).doesNotContain("pbkdf2");
+                    assertThat(response.body()).doesNotContain("pbkdf2");
                 }
             }
         }
@@ -227,7 +232,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
 
     @Test
     @Tag("access-39")
-    void each_change_has_one_record_whichever_way_it_came() throws Exception {
+    void each_change_has_one_audit_record_over_http_and_the_client_port() throws Exception {
         assertThat(status(2, "PUT", KEYS + "by-http", basic("ann", PASSWORD))).isEqualTo(201);
         try (ZooKeeper client = signedIn(3, "ann")) {
             client.create("/config/orders/by-client", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -246,10 +251,10 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         }
     }
 
-    /** An observer that is not there comes and goes, by each of the two ways. */
+    /** Adds an unreachable observer on the client port and removes it over HTTP. */
     @Test
     @Tag("access-39")
-    void each_change_of_members_has_one_record_too() throws Exception {
+    void each_membership_change_has_one_audit_record() throws Exception {
         int before = records(2, "members").size();
         try (ZooKeeperAdmin admin = new ZooKeeperAdmin("127.0.0.1:" + clientPort(3), 40_000, event -> {})) {
             admin.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
@@ -265,51 +270,51 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                 .startsWith("http", "client port");
     }
 
-    /** Who asks again does not know whether the first request was carried out; the records do. */
+    /** The client may not know whether its request was applied, but the audit log must. */
     @Test
     @Tag("access-39")
-    void changes_while_the_leader_goes_have_as_many_records_as_versions() throws Exception {
+    void writes_during_a_leader_failure_are_audited_exactly_if_applied() throws Exception {
         int leader = leader();
         int follower = leader % 3 + 1;
-        List<CompletableFuture<Integer>> answers = new ArrayList<>();
+        List<CompletableFuture<Integer>> responses = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             String path = KEYS + "late" + i;
-            answers.add(CompletableFuture.supplyAsync(() -> status(follower, "PUT", path, basic("ann", PASSWORD))));
+            responses.add(CompletableFuture.supplyAsync(() -> status(follower, "PUT", path, basic("ann", PASSWORD))));
             if (i == 20) {
                 stop(leader);
             }
         }
-        int made = 0;
-        for (int i = 0; i < answers.size(); i++) {
-            int answer = answers.get(i).join();
-            int there =
+        int applied = 0;
+        for (int i = 0; i < responses.size(); i++) {
+            int response = responses.get(i).join();
+            int readStatus =
                     status(follower, "GET", KEYS + "late" + i + "?consistency=linearizable", basic("ann", PASSWORD));
-            assertThat(there)
-                    .as("late" + i + " was answered " + answer)
-                    .isIn(answer == 201 ? List.of(200) : List.of(200, 404));
-            assertThat(records(follower, "config:orders/late" + i)).hasSize(there == 200 ? 1 : 0);
-            made += there == 200 ? 1 : 0;
+            assertThat(readStatus)
+                    .as("late" + i + " was answered " + response)
+                    .isIn(response == 201 ? List.of(200) : List.of(200, 404));
+            assertThat(records(follower, "config:orders/late" + i)).hasSize(readStatus == 200 ? 1 : 0);
+            applied += readStatus == 200 ? 1 : 0;
         }
-        assertThat(made).as("before the leader went, and after").isGreaterThan(20);
+        assertThat(applied).as("before the leader went, and after").isGreaterThan(20);
         start(leader);
         until("it serves again", () -> status(leader, "GET", "/readyz", "") == 200);
     }
 
     @Test
     @Tag("access-41")
-    void a_session_is_not_taken_over_without_its_password() throws Exception {
+    void session_cannot_be_resumed_with_a_wrong_password() throws Exception {
         try (ZooKeeper owner = signedIn(1, "ann")) {
             owner.create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             byte[] wrong = owner.getSessionPasswd().clone();
             wrong[0] ^= 1;
-            CompletableFuture<KeeperState> refused = new CompletableFuture<>();
+            CompletableFuture<KeeperState> rejected = new CompletableFuture<>();
             try (ZooKeeper thief = new ZooKeeper(
                     "127.0.0.1:" + clientPort(2),
                     40_000,
-                    event -> refused.complete(event.getState()),
+                    event -> rejected.complete(event.getState()),
                     owner.getSessionId(),
                     wrong)) {
-                assertThat(Waiting.get(refused)).isEqualTo(KeeperState.Expired);
+                assertThat(Waiting.get(rejected)).isEqualTo(KeeperState.Expired);
             }
             assertThat(owner.exists("/mine", false).getEphemeralOwner()).isEqualTo(owner.getSessionId());
         }
@@ -318,13 +323,13 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"super", "x509", "sasl", "world"})
     @Tag("access-42")
-    void nobody_is_what_he_only_says_he_is(String scheme) throws Exception {
+    void self_asserted_identity_fails_authentication(String scheme) throws Exception {
         expectRefusal(2, scheme, "ann");
     }
 
     @Test
     @Tag("access-47")
-    void without_a_setting_nobody_is_the_super_user() throws Exception {
+    void there_is_no_default_super_user_password() throws Exception {
         for (String password : List.of("super:super", "super:admin", "super:")) {
             try (ZooKeeper client = connect(1)) {
                 client.addAuthInfo("digest", password.getBytes(StandardCharsets.UTF_8));
@@ -334,10 +339,10 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         }
     }
 
-    /** Only proxies that the settings name are believed. */
+    /** Only configured proxies are trusted. */
     @Test
     @Tag("access-49")
-    void an_address_that_a_client_claims_is_not_its_own() {
+    void forwarded_headers_from_an_untrusted_client_are_ignored() {
         for (String claim : List.of("X-Forwarded-For", "Forwarded", "X-Real-IP")) {
             String key = "from-" + claim.toLowerCase(Locale.ROOT);
             assertThat(send(

@@ -23,7 +23,7 @@ class RestartPolicyTest {
     }
 
     @Test
-    void first_the_disk_then_the_peers_then_no_more() {
+    void repeated_divergence_restarts_from_disk_then_from_peers_then_exits() {
         RestartPolicy restarts = new RestartPolicy(false);
         assertThat(restarts.decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.FROM_DISK);
         assertThat(restarts.decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.FROM_PEERS);
@@ -31,7 +31,7 @@ class RestartPolicyTest {
     }
 
     @Test
-    void another_difference_begins_with_the_disk_again_but_not_for_ever() {
+    void each_new_divergence_restarts_from_disk_up_to_ten_times() {
         RestartPolicy restarts = new RestartPolicy(false);
         for (int i = 1; i <= 10; i++) {
             assertThat(restarts.decide(at(Zxid.of(1, i)))).isEqualTo(RestartPolicy.RestartAction.FROM_DISK);
@@ -40,7 +40,7 @@ class RestartPolicyTest {
     }
 
     @Test
-    void a_single_server_ends_and_so_does_one_with_another_problem() {
+    void single_server_divergence_and_other_failures_exit() {
         assertThat(new RestartPolicy(true).decide(at(Zxid.of(1, 5)))).isEqualTo(RestartPolicy.RestartAction.END);
         assertThat(new RestartPolicy(false).decide(new IllegalStateException("the disk failed")))
                 .isEqualTo(RestartPolicy.RestartAction.END);

@@ -22,16 +22,16 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a stock client sees when its cluster gets a backup that is older than what it has seen. */
+/** What a stock client sees when its cluster is restored from a backup that is older than the client's state. */
 class RestoredClusterTest {
     private static final String KEY = "the administrator's own key";
 
     @TempDir
     Path dir;
 
-    /** Users come back with the backup; a token that was revoked since does not, if one wants it so. */
+    /** The restore recovers users, and optionally drops tokens so that a revoked one stays invalid. */
     @Test
-    void a_client_hears_that_its_session_has_expired_and_starts_over() throws Exception {
+    void restore_expires_the_clients_session_and_keeps_zxids_increasing() throws Exception {
         int http = Ports.free();
         Map<Setting<?>, String> settings = Map.of(
                 Settings.CLIENT_PORT,
@@ -56,10 +56,10 @@ class RestoredClusterTest {
             });
             EmbeddedNodes.create(client, "/app");
             client.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            ask(http, "PUT", "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
-            token = new JsonObject(ask(http, "POST", "tokens", "{\"name\": \"a\", \"roles\": [\"viewer\"]}"));
+            sendAsAdmin(http, "PUT", "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
+            token = new JsonObject(sendAsAdmin(http, "POST", "tokens", "{\"name\": \"a\", \"roles\": [\"viewer\"]}"));
             assertThat(download(http, file).statusCode()).isEqualTo(200);
-            ask(http, "DELETE", "tokens/" + token.getString("id"), "");
+            sendAsAdmin(http, "DELETE", "tokens/" + token.getString("id"), "");
             assertThat(status(http, token)).isEqualTo(401);
             EmbeddedNodes.create(client, "/later");
             seen = client.exists("/later", false).getCzxid();
@@ -77,7 +77,7 @@ class RestoredClusterTest {
             assertThat(next.exists("/later", false).getCzxid()).isGreaterThan(seen);
             next.close();
             assertThat(status(http, token)).as("revoked after the backup").isEqualTo(401);
-            assertThat(ask(http, "GET", "users", "")).contains("ann");
+            assertThat(sendAsAdmin(http, "GET", "users", "")).contains("ann");
         }
     }
 
@@ -90,15 +90,15 @@ class RestoredClusterTest {
                 .statusCode();
     }
 
-    /** As the administrator. */
-    private static String ask(int port, String method, String path, String body) throws Exception {
+    /** Sends a request with the admin key. */
+    private static String sendAsAdmin(int port, String method, String path, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/access/" + path))
                 .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        HttpResponse<String> answer = CheckedHttpClient.create().send(request, HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
-        return answer.body();
+        HttpResponse<String> response = CheckedHttpClient.create().send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+        return response.body();
     }
 
     private static HttpResponse<Path> download(int port, Path file) throws Exception {

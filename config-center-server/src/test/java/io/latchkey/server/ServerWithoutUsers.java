@@ -16,10 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * A server as the releases before users had it, without its ports for clients: it votes, leads, and tells about itself
- * what they told.
- */
+/** A server of a release that predates users, without client ports. It votes, leads and sends that release's status. */
 final class ServerWithoutUsers implements AutoCloseable {
     private final Vertx vertx;
     private final ReplicatedServer engine;
@@ -30,13 +27,13 @@ final class ServerWithoutUsers implements AutoCloseable {
     }
 
     static ServerWithoutUsers start(ServerConfig config) throws Exception {
-        NodeComponentFactory parts = new NodeComponentFactory(config, MemoryBudget.ofProcess());
-        Storage storage = NodeEnvironment.local().open(parts.disk());
+        NodeComponentFactory factory = new NodeComponentFactory(config, MemoryBudget.ofProcess());
+        Storage storage = NodeEnvironment.local().open(factory.disk());
         Vertx vertx = NodeProcess.vertx(config);
         PeerConfig links = Objects.requireNonNull(config.peers());
         VertxPeerTransport peers =
                 Waiting.get(VertxPeerTransport.open(vertx, links).toCompletionStage());
-        EngineConfig engineConfig = parts.engine();
+        EngineConfig engineConfig = factory.engine();
         ReplicatedServer engine = ReplicatedServer.create(
                 engineConfig, storage, peers, List.of(new RevisionRule(HistoryLimits.DEFAULT)), problem -> {
                     throw new AssertionError("nothing fatal happens here", problem);
@@ -50,14 +47,14 @@ final class ServerWithoutUsers implements AutoCloseable {
         return engine.status();
     }
 
-    /** Its data stays, for the release after it. */
+    /** Keeps the data for the upgraded server. */
     @Override
     public void close() throws Exception {
         engine.close();
         Waiting.get(vertx.close().toCompletionStage());
     }
 
-    /** What these releases told the others, and that they had no use for more. */
+    /** Sends the status fields of those releases, and ignores the status of other servers. */
     private record Status(ReplicatedServer engine) implements PeerStatus {
         @Override
         public byte[] localStatus() {

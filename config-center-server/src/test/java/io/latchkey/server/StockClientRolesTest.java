@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node with users and a {@code zoo.cfg}, and clients that know nothing of roles. */
+/** A server with users and a {@code zoo.cfg}, and stock clients that are unaware of roles. */
 class StockClientRolesTest {
     private static final String KEY = "the administrator's own key";
     private static final String BEN = "ben:correct horse";
@@ -50,7 +50,7 @@ class StockClientRolesTest {
     @TempDir
     Path dir;
 
-    /** What somebody writes who has kazoo. It prints its version, as the first thing it does. */
+    /** A kazoo program, which first prints kazoo's version. */
     private static final String KAZOO = """
             import sys
             import kazoo
@@ -113,18 +113,18 @@ class StockClientRolesTest {
     }
 
     private void put(String path, JsonObject body) {
-        HttpResponse<String> answer = EmbeddedNodes.send(
+        HttpResponse<String> response = EmbeddedNodes.send(
                 1,
                 nodes.request(1, "/api/v1/access/" + path)
                         .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
                         .PUT(BodyPublishers.ofString(body.encode())),
                 BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     @Test
     @Tag("access-23")
-    void curator_takes_the_locks_of_its_role_and_no_others() throws Exception {
+    void curator_can_acquire_only_the_locks_of_its_role() throws Exception {
         put("roles/anonymous", new JsonObject().put("rules", new JsonArray()));
         try (CuratorFramework curator = CuratorFrameworkFactory.builder()
                 .connectString("127.0.0.1:" + nodes.clientPort(1))
@@ -144,7 +144,7 @@ class StockClientRolesTest {
     }
 
     @Test
-    void who_did_what_is_in_a_file_for_the_server_and_its_group() throws Exception {
+    void audit_file_is_readable_only_by_its_owner_and_group() throws Exception {
         Path audit = dir.resolve("audit.log");
         Waiting.until("a record is written", () -> Files.exists(audit));
         assertThat(Files.getPosixFilePermissions(audit)).isSubsetOf(PosixFilePermissions.fromString("rw-r-----"));
@@ -154,32 +154,32 @@ class StockClientRolesTest {
         assertThat(Files.readAllLines(audit)).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
     }
 
-    /** So that one knows whom the narrower role {@code anonymous} would shut out. */
+    /** Shows an operator which clients a narrower {@code anonymous} role would deny. */
     @Test
-    void the_list_of_sessions_tells_who_has_not_signed_in() throws Exception {
-        try (ZooKeeper nobody = nodes.connect(1);
+    void session_list_shows_each_sessions_user_or_null() throws Exception {
+        try (ZooKeeper anonymous = nodes.connect(1);
                 ZooKeeper ben = nodes.connect(1)) {
             ben.addAuthInfo("digest", BEN.getBytes(StandardCharsets.UTF_8));
-            ben.exists("/", false); // behind it
+            ben.exists("/", false); // waits for the authentication
             Map<String, Object> users = new HashMap<>();
-            HttpResponse<String> answer = EmbeddedNodes.send(
+            HttpResponse<String> response = EmbeddedNodes.send(
                     1,
                     nodes.request(1, "/api/v1/sessions?consistency=linearizable")
                             .header("Authorization", "Bearer " + KEY),
                     BodyHandlers.ofString());
-            for (Object session : new JsonObject(answer.body()).getJsonArray("sessions")) {
+            for (Object session : new JsonObject(response.body()).getJsonArray("sessions")) {
                 users.put(((JsonObject) session).getString("id"), ((JsonObject) session).getValue("user"));
             }
             assertThat(users)
                     .hasSize(2)
                     .containsEntry("0x" + Long.toHexString(ben.getSessionId()), "ben")
-                    .containsEntry("0x" + Long.toHexString(nobody.getSessionId()), null);
+                    .containsEntry("0x" + Long.toHexString(anonymous.getSessionId()), null);
         }
     }
 
     @Test
     @Tag("access-30")
-    void an_acl_names_the_certificate_of_a_stock_client() throws Exception {
+    void x509_acl_matches_a_stock_clients_certificate() throws Exception {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -192,7 +192,7 @@ class StockClientRolesTest {
         try (ZooKeeper robot = new ZooKeeper("127.0.0.1:" + securePort, SESSION_MS, event -> {}, config);
                 ZooKeeper other = nodes.connect(1)) {
             List<ACL> own = Collections.singletonList(
-                    new ACL(ZooDefs.Perms.ALL, new Id("x509", "CN=robot"))); // which may be asked for null
+                    new ACL(ZooDefs.Perms.ALL, new Id("x509", "CN=robot"))); // unlike List.of, supports contains(null)
             robot.create("/of-robot", new byte[] {1}, own, CreateMode.PERSISTENT);
             assertThat(robot.getData("/of-robot", false, null)).containsExactly(1);
             assertThatThrownBy(() -> other.getData("/of-robot", false, null))
@@ -203,7 +203,7 @@ class StockClientRolesTest {
     @Test
     @Tag("e2e")
     @Tag("access-30")
-    void kazoo_connects_by_tls_and_takes_the_locks_of_its_role() throws Exception {
+    void kazoo_connects_over_tls_and_acquires_only_the_locks_of_its_role() throws Exception {
         put("roles/anonymous", new JsonObject().put("rules", new JsonArray()));
         Path program = Files.writeString(dir.resolve("program.py"), KAZOO);
         ProcessBuilder python = new ProcessBuilder(
@@ -217,17 +217,17 @@ class StockClientRolesTest {
                         Long.toString(Waiting.BOUND.toSeconds()))
                 .redirectErrorStream(true);
         Process kazoo = python.start();
-        String said = new String(kazoo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(kazoo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int exitCode = kazoo.waitFor();
-        if (said.contains("No module named 'kazoo'")) {
+        if (output.contains("No module named 'kazoo'")) {
             Tools.missing("kazoo");
         }
-        assertThat(exitCode).as(said).isZero();
-        assertThat(said).contains("held by ['ben']\n", "no other\n");
+        assertThat(exitCode).as(output).isZero();
+        assertThat(output).contains("held by ['ben']\n", "no other\n");
     }
 
     @Test
-    void collectors_of_logs_get_a_line_of_json_for_each_record() throws Exception {
+    void audit_file_has_one_json_line_per_record() throws Exception {
         Path file = dir.resolve("audit.log");
         EmbeddedNodes.until(
                 "the last change is there",

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three servers with users, of whom {@code ann} is administrator; all tests of a class share them. Who has not signed
- * in may do nothing.
+ * Three servers that all tests of a class share, with {@code ann} as administrator. Unauthenticated clients have no
+ * permissions.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ThreeServerTestBase {
@@ -49,17 +49,17 @@ public abstract class ThreeServerTestBase {
     private Path dir;
     private EmbeddedNodes nodes;
 
-    /** Of one server, beside those that all tests need. */
-    protected Map<Setting<?>, String> settings(int id, Path folder) throws Exception {
+    /** Returns one server's settings, in addition to those that all tests need. */
+    protected Map<Setting<?>, String> settings(int id, Path directory) throws Exception {
         return Map.of();
     }
 
     @BeforeAll
-    void startAll(@TempDir Path folder) throws Exception {
-        dir = folder;
+    void startAll(@TempDir Path directory) throws Exception {
+        dir = directory;
         nodes = EmbeddedNodes.three();
         for (int id : ALL) {
-            Map<Setting<?>, String> all = new HashMap<>(settings(id, folder));
+            Map<Setting<?>, String> all = new HashMap<>(settings(id, directory));
             all.put(Settings.CLIENT_PORT, Integer.toString(Ports.free()));
             all.put(Settings.HTTP_ADMIN_KEY, BY_KEY.substring("Bearer ".length()));
             settings.put(id, all);
@@ -81,7 +81,7 @@ public abstract class ThreeServerTestBase {
         nodes.close();
     }
 
-    /** At the same ports as before, if it has been started before. */
+    /** Starts a server, on the same ports if it is a restart. */
     protected final void start(int id) throws Exception {
         nodes.start(id, dir.resolve("node-" + id), settings.get(id));
     }
@@ -118,8 +118,9 @@ public abstract class ThreeServerTestBase {
         return nodes.request(id, path);
     }
 
-    protected static <T> HttpResponse<T> send(int id, HttpRequest.Builder request, HttpResponse.BodyHandler<T> answer) {
-        return EmbeddedNodes.send(id, request, answer);
+    protected static <T> HttpResponse<T> send(
+            int id, HttpRequest.Builder request, HttpResponse.BodyHandler<T> response) {
+        return EmbeddedNodes.send(id, request, response);
     }
 
     protected final HttpResponse<String> send(int id, String method, String path, String body, String... headers) {
@@ -129,21 +130,21 @@ public abstract class ThreeServerTestBase {
         return send(id, headers.length == 0 ? request : request.headers(headers), BodyHandlers.ofString());
     }
 
-    protected final HttpResponse<String> put(int id, String path, JsonObject body, String who) {
-        return send(id, "PUT", path, body.encode(), "Authorization", who);
+    protected final HttpResponse<String> put(int id, String path, JsonObject body, String authorization) {
+        return send(id, "PUT", path, body.encode(), "Authorization", authorization);
     }
 
-    protected final HttpResponse<String> get(int id, String path, String who) {
-        return send(id, "GET", path, "", "Authorization", who);
+    protected final HttpResponse<String> get(int id, String path, String authorization) {
+        return send(id, "GET", path, "", "Authorization", authorization);
     }
 
-    protected final int status(int id, String method, String path, String who) {
-        return send(id, method, path, method.equals("PUT") ? "1" : "", "Authorization", who)
+    protected final int status(int id, String method, String path, String authorization) {
+        return send(id, method, path, method.equals("PUT") ? "1" : "", "Authorization", authorization)
                 .statusCode();
     }
 
-    protected static JsonObject json(HttpResponse<String> answer) {
-        return new JsonObject(answer.body());
+    protected static JsonObject json(HttpResponse<String> response) {
+        return new JsonObject(response.body());
     }
 
     protected static JsonObject user(String... roles) {
@@ -154,21 +155,21 @@ public abstract class ThreeServerTestBase {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives a role these rules, at server 1. */
+    /** Sets a role's rules on server 1. */
     protected final void role(String name, String... rules) {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 put(1, ACCESS + "roles/" + name, new JsonObject().put("rules", new JsonArray(List.of(rules))), BY_KEY);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
-    /** Makes a token with a role of its own, at server 1. */
+    /** Creates a token with a dedicated role on server 1. */
     protected final JsonObject token(String name, String... rules) {
         role("of-" + name, rules);
-        JsonObject wish = new JsonObject().put("name", name).put("roles", new JsonArray(List.of("of-" + name)));
-        return json(send(1, "POST", ACCESS + "tokens", wish.encode(), "Authorization", BY_KEY));
+        JsonObject requestBody = new JsonObject().put("name", name).put("roles", new JsonArray(List.of("of-" + name)));
+        return json(send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", BY_KEY));
     }
 
-    /** The server has then applied all that was answered before. */
+    /** Waits until the server has applied all acknowledged writes. */
     protected final void sync(int id) throws Exception {
         try (ZooKeeper client = signedIn(id, "ann")) {
             CompletableFuture<Integer> synced = new CompletableFuture<>();
@@ -181,7 +182,7 @@ public abstract class ThreeServerTestBase {
         return nodes.connect(id);
     }
 
-    /** @param password of the user, or nothing but the text of a token */
+    /** @param password the credentials for the scheme, or the text of a token */
     protected final ZooKeeper signedIn(int id, String scheme, String password) throws Exception {
         ZooKeeper client = connect(id);
         client.addAuthInfo(scheme, password.getBytes(StandardCharsets.UTF_8));
@@ -192,16 +193,16 @@ public abstract class ThreeServerTestBase {
         return signedIn(id, "digest", name + ":" + PASSWORD);
     }
 
-    /** A client with these credentials is told that they are wrong, and does not try again. */
+    /** Asserts that a client with these credentials gets AuthFailed, and so does not retry. */
     protected final void expectRefusal(int id, String scheme, String credentials) throws Exception {
-        CompletableFuture<Void> refused = new CompletableFuture<>();
+        CompletableFuture<Void> authFailed = new CompletableFuture<>();
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + clientPort(id), 40_000, event -> {
             if (event.getState() == KeeperState.AuthFailed) {
-                refused.complete(null);
+                authFailed.complete(null);
             }
         })) {
             client.addAuthInfo(scheme, credentials.getBytes(StandardCharsets.UTF_8));
-            Waiting.get(refused);
+            Waiting.get(authFailed);
         }
     }
 }

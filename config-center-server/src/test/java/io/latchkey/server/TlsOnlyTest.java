@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server without a port that speaks no TLS. */
+/** A server without a plaintext client port. */
 class TlsOnlyTest {
     @TempDir
     Path dir;
@@ -46,7 +46,7 @@ class TlsOnlyTest {
     }
 
     @Test
-    void clients_and_four_letter_words_are_served_by_tls() throws Exception {
+    void clients_and_four_letter_words_are_served_over_tls() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
             Map<Setting<?>, String> settings = settings(Map.of());
             int port = Integer.parseInt(settings.get(Settings.CLIENT_TLS_PORT));
@@ -73,7 +73,7 @@ class TlsOnlyTest {
     }
 
     @Test
-    void a_taken_port_is_named_with_its_own_flag() throws Exception {
+    void tls_port_in_use_is_reported_with_its_flag() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.alone();
                 java.net.ServerSocket taken = new java.net.ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
@@ -84,27 +84,30 @@ class TlsOnlyTest {
         }
     }
 
-    private void refuses(Map<Setting<?>, String> more, String... parts) {
+    private void assertRejected(Map<Setting<?>, String> more, String... parts) {
         assertThatThrownBy(() -> EmbeddedNodes.alone().config(1, dir.resolve("data"), settings(more)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(parts);
     }
 
     @Test
-    void its_port_collides_with_others() throws IOException {
-        refuses(Map.of(Settings.CLIENT_TLS_PORT, "2281", Settings.CLIENT_PORT, "2281"), "port 2281", "must differ");
-        refuses(Map.of(Settings.CLIENT_TLS_PORT, "8080", Settings.HTTP_PORT, "8080"), "port 8080", "must differ");
-        refuses(Map.of(Settings.CLIENT_TLS_PORT, "8081", Settings.HTTP_HEALTH_PORT, "8081"), "must differ");
-        refuses(
+    void tls_port_must_differ_from_all_other_ports() throws IOException {
+        assertRejected(
+                Map.of(Settings.CLIENT_TLS_PORT, "2281", Settings.CLIENT_PORT, "2281"), "port 2281", "must differ");
+        assertRejected(
+                Map.of(Settings.CLIENT_TLS_PORT, "8080", Settings.HTTP_PORT, "8080"), "port 8080", "must differ");
+        assertRejected(Map.of(Settings.CLIENT_TLS_PORT, "8081", Settings.HTTP_HEALTH_PORT, "8081"), "must differ");
+        assertRejected(
                 Map.of(Settings.CLIENT_TLS_PORT, "9080", Settings.HTTP_PORT, "8080", HTTP_CLIENTS_OF, "nacos"),
                 "http.nacosGrpcPort",
                 "port 9080");
         String peers = "1=127.0.0.1:2888,2=127.0.0.1:2889";
-        refuses(Map.of(Settings.CLIENT_TLS_PORT, "2888", Settings.PEERS_SERVERS, peers), "port 2888", "must differ");
+        assertRejected(
+                Map.of(Settings.CLIENT_TLS_PORT, "2888", Settings.PEERS_SERVERS, peers), "port 2888", "must differ");
     }
 
     @Test
-    void at_another_address_it_may_have_the_same_number() throws Exception {
+    void tls_port_may_equal_the_client_port_on_another_address() throws Exception {
         Map<Setting<?>, String> settings = settings(Map.of(
                 Settings.CLIENT_TLS_PORT,
                 "2281",
@@ -120,7 +123,7 @@ class TlsOnlyTest {
     }
 
     @Test
-    void without_any_port_for_clients_it_does_not_start() {
+    void config_without_any_client_port_is_rejected() {
         assertThatThrownBy(() ->
                         EmbeddedNodes.alone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
                 .hasMessageContaining("client.tlsPort must be set");

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Somebody publishes numbers all the time, each as a key of its own, so that none can stand for another, while one
- * server after the other is upgraded. An earlier one leads until it is the last.
+ * A client publishes numbers continuously during a rolling upgrade, each as a separate key so that none can hide
+ * another. A server of the earlier release leads until it is the last one.
  */
 class UpgradeUnderPublishingTest {
     private static final int NUMBERS_IN_BETWEEN = 20;
@@ -49,7 +49,7 @@ class UpgradeUnderPublishingTest {
     }
 
     @Test
-    void who_follows_misses_nothing_and_sees_all_in_order() throws Exception {
+    void subscriber_receives_every_change_in_order_during_a_rolling_upgrade() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 ports.put(id, Integer.toString(Ports.free()));
@@ -96,7 +96,7 @@ class UpgradeUnderPublishingTest {
                         .join();
                 published.set(number);
             } catch (CompletionException e) {
-                // a server went: the same number is published again
+                // A server has stopped. The same number is published again.
                 assertThat(e.getCause())
                         .isInstanceOfAny(OutcomeUnknownException.class, ServiceUnavailableException.class);
             }

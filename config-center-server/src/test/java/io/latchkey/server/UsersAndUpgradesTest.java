@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An upgrade from a release that had no users, and one from a release that had them. */
+/** Upgrades from a release without users, and from a release with users. */
 class UsersAndUpgradesTest {
     private static final String KEY = "the administrator's own key";
     private static final String PASSWORD = "correct horse";
@@ -51,12 +51,12 @@ class UsersAndUpgradesTest {
         }
     }
 
-    /** An earlier server would show the hashes of passwords, and take changes from everybody. */
+    /** A server of an earlier release would expose password hashes and accept writes from any client. */
     @Test
     @Tag("access-01")
     @Tag("access-05")
     @Tag("access-06")
-    void no_user_can_be_made_before_the_last_server_is_new_and_nobody_is_locked_out() throws Exception {
+    void users_cannot_be_created_until_all_servers_are_upgraded_and_clients_keep_working() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
@@ -70,18 +70,18 @@ class UsersAndUpgradesTest {
             try (ZooKeeper client = nodes.connect(1)) {
                 client.create("/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 expectOpen(nodes, 1, client, 201);
-                expectRefusal(nodes, 1, "server 2, 3");
+                expectUserCreationRejected(nodes, 1, "server 2, 3");
 
                 upgrade(nodes, 2, Map.of());
                 expectOpen(nodes, 2, client, 200);
-                expectRefusal(nodes, 1, "server 3");
-                expectRefusal(nodes, 2, "server 3");
+                expectUserCreationRejected(nodes, 1, "server 3");
+                expectUserCreationRejected(nodes, 2, "server 3");
 
                 upgrade(nodes, 3, Map.of());
                 expectOpen(nodes, 3, client, 200);
                 EmbeddedNodes.until(
-                        "a user can be made", () -> makeUser(nodes, 3).statusCode() == 200);
-                client.setData("/me", new byte[] {1}, -1); // who has not signed in goes on
+                        "a user can be made", () -> createUser(nodes, 3).statusCode() == 200);
+                client.setData("/me", new byte[] {1}, -1); // the unauthenticated client keeps working
                 assertThat(nodes.http(1, "GET", VALUE).statusCode()).isEqualTo(401);
             }
         }
@@ -96,12 +96,12 @@ class UsersAndUpgradesTest {
             }
             EmbeddedNodes.until(
                     "a key exists", () -> nodes.http(1, "PUT", VALUE).statusCode() / 100 == 2);
-            EmbeddedNodes.until("a user exists", () -> makeUser(nodes, 1).statusCode() == 200);
+            EmbeddedNodes.until("a user exists", () -> createUser(nodes, 1).statusCode() == 200);
             nodes.stop(3);
             earlier.put(3, ServerWithoutUsers.start(nodes.config(3, data(3), Map.of())));
             EmbeddedNodes.until(
                     "the level has dropped",
-                    () -> answer(nodes, 1, "cluster", basic("ann")).body().contains("\"featureLevel\":0"));
+                    () -> get(nodes, 1, "cluster", basic("ann")).body().contains("\"featureLevel\":0"));
             assertThat(asAnn(nodes, "PUT", "settings", "{\"review\": true}").body())
                     .contains("feature level 2", "server 3");
             assertThat(asAnn(nodes, "POST", "approvals", "{}").body()).contains("feature level 2");
@@ -124,16 +124,17 @@ class UsersAndUpgradesTest {
     }
 
     /**
-     * The file is a backup that an earlier release has made, of {@code ann}, who is an administrator, {@code ben}, who
-     * may take the locks {@code orders/}, and two tokens, one of them revoked. Who has not signed in may do nothing.
+     * The backup is from an earlier release. It contains the administrator {@code ann}, the user {@code ben}, who may
+     * acquire the locks under {@code orders/}, and two tokens, one of them revoked. Unauthenticated clients have no
+     * permissions.
      *
-     * @param withoutTokens whether all tokens shall be dead
+     * @param withoutTokens whether the restore drops all tokens
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("access-07")
     @Tag("access-09")
-    void who_could_sign_in_before_the_upgrade_still_can_and_nobody_else(boolean withoutTokens) throws Exception {
+    void credentials_and_permissions_from_an_earlier_release_are_preserved(boolean withoutTokens) throws Exception {
         Path backup =
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))
                         .toURI());
@@ -162,7 +163,7 @@ class UsersAndUpgradesTest {
                         status(nodes, id, "namespaces", "Bearer " + REVOKED),
                         status(nodes, id, "namespaces", "Basic YW5uOndyb25n"))) // ann:wrong
                 .containsExactly(200, 403, 200, forToken, 401, 401);
-        assertThat(answer(nodes, id, "access/explain?who=ben&verb=lock&target=orders/17", ann)
+        assertThat(get(nodes, id, "access/explain?who=ben&verb=lock&target=orders/17", ann)
                         .body())
                 .contains("role locker allows: lock lock:orders");
         try (ZooKeeper client = nodes.connect(id)) {
@@ -177,13 +178,15 @@ class UsersAndUpgradesTest {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static int status(EmbeddedNodes nodes, int id, String path, String who) {
-        return answer(nodes, id, path, who).statusCode();
+    private static int status(EmbeddedNodes nodes, int id, String path, String authorization) {
+        return get(nodes, id, path, authorization).statusCode();
     }
 
-    private static HttpResponse<String> answer(EmbeddedNodes nodes, int id, String path, String who) {
+    private static HttpResponse<String> get(EmbeddedNodes nodes, int id, String path, String authorization) {
         return EmbeddedNodes.send(
-                id, nodes.request(id, "/api/v1/" + path).header("Authorization", who), BodyHandlers.ofString());
+                id,
+                nodes.request(id, "/api/v1/" + path).header("Authorization", authorization),
+                BodyHandlers.ofString());
     }
 
     private Path data(int id) {
@@ -198,28 +201,28 @@ class UsersAndUpgradesTest {
         EmbeddedNodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
     }
 
-    /** All may do what they could before. */
+    /** Asserts that unauthenticated clients can still read and write. */
     private static void expectOpen(EmbeddedNodes nodes, int id, ZooKeeper client, int status) throws Exception {
         assertThat(nodes.http(id, "PUT", VALUE).statusCode()).isEqualTo(status);
         assertThat(nodes.http(id, "GET", VALUE).statusCode()).isEqualTo(200);
         client.setData("/config/orders/a", new byte[] {1}, -1);
     }
 
-    private static void expectRefusal(EmbeddedNodes nodes, int id, String which) throws Exception {
+    private static void expectUserCreationRejected(EmbeddedNodes nodes, int id, String servers) throws Exception {
         EmbeddedNodes.until(
                 "server " + id + " has heard the others",
                 () -> !nodes.http(id, "GET", "/api/v1/cluster").body().contains("UNKNOWN"));
         EmbeddedNodes.until("only earlier servers are in the way", () -> {
-            HttpResponse<String> refused = makeUser(nodes, id);
-            assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
-            return refused.body().contains("start or upgrade " + which + "\"");
+            HttpResponse<String> rejected = createUser(nodes, id);
+            assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
+            return rejected.body().contains("start or upgrade " + servers + "\"");
         });
         assertThat(nodes.http(id, "GET", VALUE).statusCode())
                 .as("nothing was stored")
                 .isEqualTo(200);
     }
 
-    private static HttpResponse<String> makeUser(EmbeddedNodes nodes, int id) {
+    private static HttpResponse<String> createUser(EmbeddedNodes nodes, int id) {
         JsonObject ann = new JsonObject().put("password", PASSWORD).put("roles", List.of("admin"));
         return EmbeddedNodes.send(
                 id,

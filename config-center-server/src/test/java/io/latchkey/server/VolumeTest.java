@@ -11,18 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class VolumeTest {
     @Test
-    void a_directory_is_on_the_disk_of_the_one_above_until_it_is_made(@TempDir Path dir) {
+    void missing_directory_has_the_size_of_its_nearest_existing_ancestor(@TempDir Path dir) {
         assertThat(NodeComponentFactory.Volume.bytes(dir.resolve("not/yet")))
                 .isEqualTo(dir.toFile().getTotalSpace())
                 .isPositive();
     }
 
     @Test
-    void a_file_system_that_does_not_tell_its_size_is_named() {
-        Path place = Path.of("/proc");
-        assumeTrue(Files.isDirectory(place), "only Linux has such a place at hand");
+    void file_system_without_a_size_is_logged_and_treated_as_unlimited() {
+        Path proc = Path.of("/proc");
+        assumeTrue(Files.isDirectory(proc), "only Linux has such a place at hand");
         try (LogCapture log = new LogCapture(NodeComponentFactory.Volume.class)) {
-            assertThat(NodeComponentFactory.Volume.bytes(place)).isEqualTo(Long.MAX_VALUE);
+            assertThat(NodeComponentFactory.Volume.bytes(proc)).isEqualTo(Long.MAX_VALUE);
             assertThat(log.messages()).singleElement().asString().contains("/proc");
         }
     }
