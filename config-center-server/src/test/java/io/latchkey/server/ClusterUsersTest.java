@@ -153,11 +153,7 @@ class ClusterUsersTest {
             }
             start(nodes, others);
             expectUsers(nodes, others.get(0), token, revoked);
-            assertStartFails(
-                    nodes,
-                    leader,
-                    "the address does not belong to this host"); // not "no user exists", because the server has the
-                                                                 // users
+            assertStartFails(nodes, leader, "the address does not belong to this host"); // passes the check for users
         }
     }
 
