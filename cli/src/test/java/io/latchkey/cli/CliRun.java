@@ -12,11 +12,11 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * A command that ran in this process.
+ * The result of a command that ran in this process.
  *
- * @param exitCode what the shell would get
- * @param out      its results
- * @param err      what it said besides
+ * @param exitCode the exit code
+ * @param out standard output
+ * @param err standard error
  */
 public record CliRun(int exitCode, String out, String err) {
     /** Runs a command without input. */
@@ -24,7 +24,7 @@ public record CliRun(int exitCode, String out, String err) {
         return withInput("", arguments);
     }
 
-    /** Runs a command that may read the given text. */
+    /** Runs a command with the given text as its standard input. */
     public static CliRun withInput(String input, String... arguments) {
         return withInput(input.getBytes(StandardCharsets.UTF_8), arguments);
     }
@@ -40,9 +40,9 @@ public record CliRun(int exitCode, String out, String err) {
         return new CliRun(exitCode, out.toString(), err.toString());
     }
 
-    /** The command line of a program that reads this. */
+    /** Returns the root command line with the given standard input. */
     public static CommandLine commandLine(InputStream stdin) {
         return LatchkeyCommand.commandLine(
-                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List::of, end -> {}));
+                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List::of, action -> {}));
     }
 }

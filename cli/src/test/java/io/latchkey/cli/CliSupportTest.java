@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** The pieces that need no server. */
+/** Tests the CLI's support classes that need no server. */
 class CliSupportTest {
 
     private static List<Event> parse(String... lines) {
@@ -42,19 +42,19 @@ class CliSupportTest {
     }
 
     @Test
-    void events_are_put_together_from_lines() {
+    void event_parser_assembles_events_from_lines() {
         assertThat(parse("id: 7", "event: put", "data: {\"a\":1}", "", ": still here", "", "data:x", "data: y", ""))
                 .containsExactly(new Event("7", "put", "{\"a\":1}"), new Event("7", "message", "x\ny"));
     }
 
     @Test
-    void an_event_that_is_not_finished_is_none() {
+    void event_parser_emits_nothing_for_an_incomplete_event() {
         assertThat(parse("id: 7", "data: {")).isEmpty();
         assertThat(parse("", "", "retry: 1000", "")).isEmpty();
     }
 
     @Test
-    void an_id_without_an_event_is_remembered() {
+    void event_parser_remembers_an_id_that_has_no_event() {
         EventParser parser = new EventParser();
         for (String line : new String[] {"id: 7", "data: x", "", "id: 9", ": beat", ""}) {
             parser.accept(line);
@@ -65,7 +65,7 @@ class CliSupportTest {
     }
 
     @Test
-    void the_environment_gives_defaults_that_options_override() {
+    void options_override_defaults_from_the_environment() {
         CommandLine root = CliRun.commandLine(InputStream.nullInputStream())
                 .setDefaultValueProvider(new EnvironmentDefaults(
                         Map.of("LATCHKEY_OUTPUT", "json", "LATCHKEY_API", "ftp://wrong", "USER", "ann"), "root"));
@@ -79,7 +79,7 @@ class CliSupportTest {
     }
 
     @Test
-    void a_silent_server_stands_for_no_other_on_its_machine() throws IOException {
+    void unreachable_server_does_not_fall_back_to_another_on_the_same_host() throws IOException {
         String server = "127.0.0.1:" + Ports.free();
         StringWriter err = new StringWriter();
         CommandLine root = CliRun.commandLine(InputStream.nullInputStream())
@@ -98,7 +98,7 @@ class CliSupportTest {
     }
 
     @Test
-    void a_key_is_a_namespace_and_levels() {
+    void key_name_parses_into_namespace_and_path() {
         KeyName key = KeyName.parse("orders/db/pool max.ü");
         assertThat(key.namespace()).isEqualTo("orders");
         assertThat(key.apiPath("keys")).isEqualTo("/namespaces/orders/keys/db/pool%20max.%C3%BC");
@@ -119,33 +119,33 @@ class CliSupportTest {
         "🎉/a, emoji and other characters above U+FFFF are not allowed",
         "orders/../a, must not contain a . or .. segment"
     })
-    void what_is_no_key_is_told_before_anybody_is_asked(String text, String why) {
+    void invalid_key_name_is_rejected_with_the_reason(String text, String reason) {
         assertThatThrownBy(() -> KeyName.parse(text))
                 .hasMessageStartingWith("'" + text + "' ")
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     @Test
-    void a_condition_is_a_version_or_absence() {
+    void expected_version_maps_to_if_match_and_zero_to_if_none_match() {
         assertThat(ChangeOptions.conditions(null)).isEmpty();
         assertThat(ChangeOptions.conditions(0L)).isEqualTo(Map.of("If-None-Match", "*"));
         assertThat(ChangeOptions.conditions(3L)).isEqualTo(Map.of("If-Match", "\"3\""));
     }
 
     @Test
-    void durations_are_read_as_people_write_them() {
-        DurationConverter text = new DurationConverter();
-        assertThat(text.convert("250ms")).isEqualTo(Duration.ofMillis(250));
-        assertThat(text.convert("30s")).isEqualTo(Duration.ofSeconds(30));
-        assertThat(text.convert("5m")).isEqualTo(Duration.ofMinutes(5));
-        assertThat(text.convert("1h")).isEqualTo(Duration.ofHours(1));
-        assertThat(text.convert("PT1M30S")).isEqualTo(Duration.ofSeconds(90));
-        assertThatThrownBy(() -> text.convert("5 apples")).hasMessageContaining("250ms");
-        assertThatThrownBy(() -> text.convert("5")).hasMessageStartingWith("'5' has no unit");
+    void duration_converter_parses_unit_suffixes_and_iso_8601() {
+        DurationConverter converter = new DurationConverter();
+        assertThat(converter.convert("250ms")).isEqualTo(Duration.ofMillis(250));
+        assertThat(converter.convert("30s")).isEqualTo(Duration.ofSeconds(30));
+        assertThat(converter.convert("5m")).isEqualTo(Duration.ofMinutes(5));
+        assertThat(converter.convert("1h")).isEqualTo(Duration.ofHours(1));
+        assertThat(converter.convert("PT1M30S")).isEqualTo(Duration.ofSeconds(90));
+        assertThatThrownBy(() -> converter.convert("5 apples")).hasMessageContaining("250ms");
+        assertThatThrownBy(() -> converter.convert("5")).hasMessageStartingWith("'5' has no unit");
     }
 
     @Test
-    void columns_are_aligned_and_control_characters_do_not_reach_the_terminal() {
+    void table_aligns_columns_and_escapes_control_characters() {
         Table table = new Table("KEY", "COMMENT");
         table.row("a", "\u001b[31mred\n");
         table.row("longer", "");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a user sees of the commands before any node answers: help, wrong usage, nobody there. */
+/** Tests command output without a server: help, usage errors and connection failures. */
 class CliTest {
     @TempDir
     Path dir;
@@ -58,7 +58,7 @@ class CliTest {
     }
 
     @Test
-    void nobody_there_is_one_line_that_says_what_to_do() throws IOException {
+    void unreachable_server_prints_one_line_with_advice() throws IOException {
         String api = "http://127.0.0.1:" + Ports.free();
         for (String[] command : new String[][] {
             {"get", "a/b"},
@@ -80,7 +80,7 @@ class CliTest {
     }
 
     @Test
-    void all_nodes_that_were_tried_in_vain_are_named() {
+    void connection_error_lists_every_server_tried() {
         String one = "127.0.0.1:" + Ports.free();
         String other = "127.0.0.1:" + Ports.free();
         assertThat(CliRun.of("ls", "--api", one + "," + other).err())
@@ -88,14 +88,14 @@ class CliTest {
     }
 
     @Test
-    void a_key_wants_a_namespace() {
+    void key_without_a_namespace_is_a_usage_error() {
         CliRun run = CliRun.of("get", "pool.max");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("NAMESPACE/KEY");
     }
 
     @Test
-    void what_contradicts_itself_is_wrong_usage() {
+    void conflicting_or_invalid_arguments_are_usage_errors() {
         assertThat(CliRun.of("put", "a/b", "c", "--file", "d").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("put", "a/b", "c", "--if-version", "-1").exitCode())
                 .isEqualTo(ExitCode.USAGE);
@@ -136,14 +136,14 @@ class CliTest {
     }
 
     @Test
-    void a_file_that_is_not_there_is_named() {
+    void missing_input_file_is_reported_by_name() {
         CliRun run = CliRun.of("put", "a/b", "--file", dir.resolve("none").toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err()).contains("not found").contains("none");
     }
 
     @Test
-    void a_program_that_cannot_be_run_is_named_once_with_what_to_do() throws IOException {
+    void missing_or_non_executable_program_is_reported_with_advice() throws IOException {
         String plain = Files.createFile(dir.resolve("plain")).toString();
         for (Map.Entry<String, String> wrong : Map.of("no-such-program", "program not found", plain, "chmod +x")
                 .entrySet()) {
@@ -155,7 +155,7 @@ class CliTest {
     }
 
     @Test
-    void an_http_api_that_is_silent_stands_for_no_other_server() throws IOException {
+    void unreachable_http_url_in_server_option_does_not_fall_back() throws IOException {
         String api = "http://127.0.0.1:" + Ports.free();
         CliRun run = CliRun.of("lock", "a", "--server", api, "--", "true");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -163,7 +163,7 @@ class CliTest {
     }
 
     @Test
-    void a_lock_without_servers_says_where_it_looked() throws IOException {
+    void lock_and_elect_report_the_unreachable_server_address() throws IOException {
         String server = "127.0.0.1:" + Ports.free();
         for (String command : List.of("lock", "elect")) {
             CliRun run = CliRun.of(command, "a", "--server", server, "--", "true");
@@ -174,7 +174,7 @@ class CliTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bash", "zsh"})
-    void completion_is_a_script_that_completes(String shell) throws Exception {
+    void completion_prints_a_valid_shell_script(String shell) throws Exception {
         Path script = dir.resolve("completion");
         Files.writeString(script, CliRun.of("completion", shell).out());
         if (shell.equals("bash")) {

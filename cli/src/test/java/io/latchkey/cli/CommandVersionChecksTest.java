@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What each command that changes something says of the versions that somebody has seen; the table is complete. */
+/** Lists how each mutating command checks the version that the user last read. The table must be complete. */
 class CommandVersionChecksTest {
     private static final String READS = """
             access explain, access status, audit, backup, completion, config, delivery, diff, drafts diff, drafts list, encrypt, export,
@@ -79,20 +79,21 @@ class CommandVersionChecksTest {
     @TempDir
     private Path dir;
 
-    private static void leaves(String name, CommandLine command, TreeSet<String> all) {
+    private static void collectLeafCommands(String name, CommandLine command, TreeSet<String> all) {
         if (command.getSubcommands().isEmpty()
                 || command.getCommandSpec().positionalParameters().size() > 0) {
             all.add(name);
         }
-        command.getSubcommands().forEach((word, below) -> leaves((name + " " + word).strip(), below, all));
+        command.getSubcommands()
+                .forEach((word, subcommand) -> collectLeafCommands((name + " " + word).strip(), subcommand, all));
     }
 
     @Test
-    void no_command_is_missing_in_the_table() {
+    void version_check_table_lists_every_command() {
         ProcessContext context =
                 new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List::of, action -> {});
         TreeSet<String> all = new TreeSet<>();
-        leaves("", LatchkeyCommand.commandLine(context), all);
+        collectLeafCommands("", LatchkeyCommand.commandLine(context), all);
         all.remove("");
         Map<String, String> changes = new TreeMap<>();
         CHANGES.lines().map(line -> line.split(": ", 2)).forEach(row -> changes.put(row[0], row[1]));
@@ -102,28 +103,28 @@ class CommandVersionChecksTest {
     }
 
     @Test
-    void whoever_was_faster_is_not_overwritten() throws Exception {
-        Path folder = Files.createDirectory(dir.resolve("folder"));
-        Files.writeString(folder.resolve("pool"), "mine");
-        try (EmbeddedServer node = new EmbeddedServer(dir.resolve("data"))) {
-            node.done("put", "shop/pool", "1");
-            node.done("drafts", "save", "shop/pool", "draft");
-            node.done("drafts", "save", "shop/pool", "draft of others");
-            node.done("gray", "start", "shop/pool", "gray", "--percent", "10");
-            node.done("put", "shop/pool", "2");
-            node.done("put", "shop/pool", "3");
-            for (List<String> late : List.of(
+    void commands_do_not_overwrite_a_concurrent_update() throws Exception {
+        Path directory = Files.createDirectory(dir.resolve("folder"));
+        Files.writeString(directory.resolve("pool"), "mine");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.done("put", "shop/pool", "1");
+            server.done("drafts", "save", "shop/pool", "draft");
+            server.done("drafts", "save", "shop/pool", "draft of others");
+            server.done("gray", "start", "shop/pool", "gray", "--percent", "10");
+            server.done("put", "shop/pool", "2");
+            server.done("put", "shop/pool", "3");
+            for (List<String> stale : List.of(
                     List.of("put", "shop/pool", "mine", "--if-version", "1"),
                     List.of("rm", "shop/pool", "--if-version", "1"),
                     List.of("rollback", "shop/pool", "1", "--if-version", "2"),
                     List.of("rollback", "shop", "--release", "2"),
-                    List.of("import", "shop", folder.toString()),
+                    List.of("import", "shop", directory.toString()),
                     List.of("drafts", "save", "shop/pool", "mine", "--if-version", "1"),
                     List.of("drafts", "publish", "shop"),
                     List.of("gray", "promote", "shop", "1"))) {
-                CliRun run = node.run(late.toArray(String[]::new));
-                assertThat(run.exitCode()).as(late + ": " + run.err()).isEqualTo(ExitCode.CONFLICT);
-                assertThat(node.done("get", "shop/pool")).as(late + "").isEqualTo("3\n");
+                CliRun run = server.run(stale.toArray(String[]::new));
+                assertThat(run.exitCode()).as(stale + ": " + run.err()).isEqualTo(ExitCode.CONFLICT);
+                assertThat(server.done("get", "shop/pool")).as(stale + "").isEqualTo("3\n");
             }
         }
     }

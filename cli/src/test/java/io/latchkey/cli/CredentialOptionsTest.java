@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What commands show to a node that has users; it writes down what it is sent. */
+/** Tests the credentials that commands send, using a stub server that records each request. */
 class CredentialOptionsTest {
     @TempDir
     Path dir;
@@ -37,30 +37,30 @@ class CredentialOptionsTest {
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final List<String> paths = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
-    private HttpServer node;
+    private HttpServer server;
     private URI api;
-    private volatile String answer = "{}";
+    private volatile String responseBody = "{}";
 
     @BeforeEach
     void start() throws IOException {
-        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.createContext("/", this::answer);
-        node.start();
-        api = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::respond);
+        server.start();
+        api = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         environment.put("LATCHKEY_API", api.toString());
         environment.put("HOME", dir.toString());
     }
 
     @AfterEach
     void stop() {
-        node.stop(0);
+        server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         paths.add(exchange.getRequestURI().getPath());
         sent.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
         exchange.getRequestBody().readAllBytes();
-        byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+        byte[] body = responseBody.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -82,7 +82,7 @@ class CredentialOptionsTest {
     }
 
     @Test
-    void what_was_typed_wins_over_the_environment_and_this_over_a_login() throws IOException {
+    void credential_options_override_the_environment_which_overrides_a_login() throws IOException {
         TokenStore logins = new TokenStore(dir.resolve(".config/latchkey/logins.json"));
         logins.save(List.of(api), new TokenStore.Login("ann", "a", "lk_kept", null));
         run("ls");
@@ -100,14 +100,14 @@ class CredentialOptionsTest {
     }
 
     @Test
-    void a_password_within_the_address_of_a_node_is_in_no_message() {
-        answer = "no JSON";
+    void password_in_the_server_url_is_not_printed() {
+        responseBody = "no JSON";
         CliRun run = run("ls", "--api", "http://ann:hunter2@" + api.getAuthority());
         assertThat(run.err()).contains(api + "/api/v1", "is not JSON").doesNotContain("hunter2");
     }
 
     @Test
-    void a_login_is_for_one_server_and_for_its_owner() throws IOException {
+    void stored_login_is_per_server_and_readable_only_by_its_owner() throws IOException {
         Path file = dir.resolve("new/logins.json");
         TokenStore logins = new TokenStore(file);
         logins.save(List.of(api), new TokenStore.Login("ann", "a", "lk_a", dir.resolve("ca")));
@@ -132,26 +132,26 @@ class CredentialOptionsTest {
     }
 
     @Test
-    void the_variable_for_ones_own_password_gives_nobody_else_a_password() throws IOException {
+    void users_add_does_not_use_the_password_file_variable_for_the_new_user() throws IOException {
         environment.put("LATCHKEY_PASSWORD_FILE", file("own", "my own password"));
         environment.put("LATCHKEY_USER", "ann");
-        answer = "{\"users\": []}";
+        responseBody = "{\"users\": []}";
         CliRun run = run("users", "add", "ben", "--role", "viewer");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("pass the new password with --password-file FILE");
         assertThat(sent).containsOnly(new ClientCredentials("ann", "my own password").header());
     }
 
-    /** As it stands in examples with curl. */
+    /** The curl examples use this form of the URL. */
     @Test
-    void the_address_may_end_with_the_path_of_the_api() {
+    void api_url_may_include_the_api_path() {
         environment.put("LATCHKEY_API", api + "/api/v1/");
         assertThat(run("ls").exitCode()).isZero();
         assertThat(paths).containsExactly("/api/v1/namespaces");
     }
 
     @Test
-    void a_file_that_is_not_there_is_one_plain_line() throws IOException {
+    void missing_or_oversized_credential_file_prints_a_one_line_error() throws IOException {
         Path none = dir.resolve("none");
         assertThat(run("ls", "--ca", none.toString()).err())
                 .isEqualTo("latchkey ls: file " + none + " does not exist\n");
@@ -162,9 +162,9 @@ class CredentialOptionsTest {
         assertThat(sent).isEmpty();
     }
 
-    /** As Notepad and PowerShell save it. */
+    /** Notepad and PowerShell save files in these encodings. */
     @Test
-    void a_token_may_come_out_of_a_file_of_windows() throws IOException {
+    void token_file_may_have_a_bom_and_crlf_but_must_be_utf_8() throws IOException {
         assertThat(run("ls", "--token-file", file("marked", "\uFEFFlk_a_b\r\n")).exitCode())
                 .isZero();
         assertThat(sent).containsExactly("Bearer lk_a_b");
@@ -176,8 +176,8 @@ class CredentialOptionsTest {
     }
 
     @Test
-    void a_new_token_is_alone_on_standard_output() {
-        answer = "{\"id\": \"abc\", \"token\": \"lk_abc_secret\", \"expiresMs\": null}";
+    void tokens_create_prints_only_the_token_on_standard_output() {
+        responseBody = "{\"id\": \"abc\", \"token\": \"lk_abc_secret\", \"expiresMs\": null}";
         CliRun run = run("tokens", "create", "app", "--role", "service");
         assertThat(run.out()).isEqualTo("lk_abc_secret\n");
         assertThat(run.err()).contains("abc for app", "never").doesNotContain("secret");

@@ -17,16 +17,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three servers of one ensemble in this process, for commands that ask each. */
+/** An in-process cluster of three servers, for commands that query each server. */
 public final class EmbeddedCluster implements AutoCloseable {
     private static final int SIZE = 3;
 
-    private record Node(Vertx vertx, NodeVerticle verticle) {}
+    private record Server(Vertx vertx, NodeVerticle verticle) {}
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Server> servers = new ArrayList<>();
 
-    /** @param more settings of all beside id, ports and peers */
-    public EmbeddedCluster(Path dir, Map<Setting<?>, String> more) throws Exception {
+    /** @param extraSettings settings for all servers, in addition to the ID, ports and peers */
+    public EmbeddedCluster(Path dir, Map<Setting<?>, String> extraSettings) throws Exception {
         List<String> peers = new ArrayList<>();
         for (int id = 1; id <= SIZE; id++) {
             peers.add(id + "=127.0.0.1:" + Ports.free());
@@ -46,8 +46,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                     Settings.PEERS_SECRET,
                     "only these three know it",
                     Settings.ENGINE_SYNC_LIMIT_MS,
-                    "20000")); // on a busy machine, silence does not mean that somebody is gone
-            settings.putAll(more);
+                    "20000")); // on a busy machine, a missed heartbeat does not mean that the peer has failed
+            settings.putAll(extraSettings);
             start(ServerConfig.of(SettingsLoader.load(null, Map.of(), settings)));
         }
     }
@@ -57,13 +57,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         NodeVerticle verticle = new NodeVerticle(config, problem -> {
             throw new AssertionError("nothing fatal happens here", problem);
         });
-        nodes.add(new Node(vertx, verticle));
+        servers.add(new Server(vertx, verticle));
         Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
     }
 
-    /** Of one, as {@code --api} takes it; they count from 1. */
+    /** Returns one server's URL in the format of {@code --api}. Server IDs start at 1. */
     public String api(int id) {
-        return "http://127.0.0.1:" + nodes.get(id - 1).verticle().httpPort();
+        return "http://127.0.0.1:" + servers.get(id - 1).verticle().httpPort();
     }
 
     public String api() {
@@ -71,23 +71,23 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     public String clients(int id) {
-        return "127.0.0.1:" + nodes.get(id - 1).verticle().clientPort();
+        return "127.0.0.1:" + servers.get(id - 1).verticle().clientPort();
     }
 
-    /** Of all, as a client takes it. */
+    /** Returns the connect string of all servers. */
     public String clients() {
         return IntStream.rangeClosed(1, SIZE).mapToObj(this::clients).collect(Collectors.joining(","));
     }
 
-    /** Ends one of them for good. */
+    /** Stops one server permanently. */
     public void stop(int id) throws Exception {
-        Waiting.get(nodes.get(id - 1).vertx().close().toCompletionStage());
+        Waiting.get(servers.get(id - 1).vertx().close().toCompletionStage());
     }
 
     @Override
     public void close() throws Exception {
-        for (Node node : nodes) {
-            Waiting.get(node.vertx().close().toCompletionStage());
+        for (Server server : servers) {
+            Waiting.get(server.vertx().close().toCompletionStage());
         }
     }
 }

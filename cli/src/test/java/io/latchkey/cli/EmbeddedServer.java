@@ -16,24 +16,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A server in this process, for commands that ask one. */
+/** An in-process server for commands to connect to. */
 public final class EmbeddedServer implements AutoCloseable {
     private final Vertx vertx;
     private final String api;
     private final String clientAddress;
 
-    /** @param data made by the server */
+    /** @param data the data directory, which the server creates */
     public EmbeddedServer(Path data) throws Exception {
         this(data, 0);
     }
 
-    /** @param httpPort 0 for any */
+    /** @param httpPort the HTTP port, or 0 for a free port */
     public EmbeddedServer(Path data, int httpPort) throws Exception {
         this(data, Map.of(Settings.HTTP_PORT, Integer.toString(httpPort)));
     }
 
-    /** @param more settings beside the data's place; without ports, any */
-    public EmbeddedServer(Path data, Map<Setting<?>, String> more) throws Exception {
+    /** @param extraSettings settings in addition to the data directory; ports default to free ports */
+    public EmbeddedServer(Path data, Map<Setting<?>, String> extraSettings) throws Exception {
         Map<Setting<?>, String> all = new HashMap<>(Map.of(
                 Settings.DATA_DIR,
                 data.toString(),
@@ -41,20 +41,19 @@ public final class EmbeddedServer implements AutoCloseable {
                 "0",
                 Settings.HTTP_PORT,
                 "0",
-                // a password costs half a second of processor time otherwise, and on a busy machine more than commands
-                // wait
+                // the default costs 0.5 s of CPU time per password, which times out commands on a busy machine
                 Settings.HTTP_PASSWORD_ROUNDS,
                 "10000"));
-        all.putAll(more);
+        all.putAll(extraSettings);
         ServerConfig config = ServerConfig.of(SettingsLoader.load(null, Map.of(), all));
         vertx = NodeProcess.vertx(config);
-        NodeVerticle node = new NodeVerticle(config, problem -> {
+        NodeVerticle verticle = new NodeVerticle(config, problem -> {
             throw new AssertionError("nothing fatal happens here", problem);
         });
-        Waiting.get(vertx.deployVerticle(node).toCompletionStage());
-        Waiting.until("it leads itself", node::isReady);
-        api = "http://127.0.0.1:" + node.httpPort();
-        clientAddress = "127.0.0.1:" + node.clientPort();
+        Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
+        Waiting.until("it leads itself", verticle::isReady);
+        api = "http://127.0.0.1:" + verticle.httpPort();
+        clientAddress = "127.0.0.1:" + verticle.clientPort();
     }
 
     public String clientAddress() {
@@ -65,16 +64,16 @@ public final class EmbeddedServer implements AutoCloseable {
         return api;
     }
 
-    /** Runs a command that asks this server. */
-    public CliRun run(String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    /** Runs a command against this server. */
+    public CliRun run(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--api", api));
         return CliRun.of(all.toArray(String[]::new));
     }
 
-    /** What a command prints that succeeds. */
-    public String done(String... words) {
-        CliRun run = run(words);
+    /** Runs a command that must succeed, and returns its standard output. */
+    public String done(String... arguments) {
+        CliRun run = run(arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out();
     }

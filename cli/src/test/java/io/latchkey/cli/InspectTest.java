@@ -64,7 +64,7 @@ class InspectTest {
         return new DiskConfig(data, data, 1 << 18, 8 << 10, false, 0);
     }
 
-    /** One life of a server alone that creates these znodes; leaves a snapshot of the last tree. */
+    /** Starts a standalone server, creates these znodes, stops it and writes a snapshot of the final tree. */
     private static void write(Path data, String... paths) throws Exception {
         Storage storage = DiskStorage.open(config(data));
         EngineConfig engine = EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1)));
@@ -121,13 +121,13 @@ class InspectTest {
         throw new AssertionError(znode + " is not in the journal");
     }
 
-    /** With its length before it, as the format writes it: two bytes alone are among the random ones now and then. */
+    /** Includes the length prefix in the search, because two bytes alone sometimes occur in the random data. */
     private static int offset(Path file, String znode) throws IOException {
         String journal = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         return journal.indexOf((char) (znode.length() << 1) + znode) + 1;
     }
 
-    private static void damage(Path data, String znode) throws IOException {
+    private static void corrupt(Path data, String znode) throws IOException {
         Path file = journalFile(data, znode);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.wrap(new byte[] {'?'}), offset(file, znode));
@@ -158,7 +158,7 @@ class InspectTest {
     }
 
     @Test
-    void list_tells_segments_snapshots_and_what_they_amount_to() throws Exception {
+    void list_prints_segments_snapshots_and_a_history_summary() throws Exception {
         Map<String, Long> before = files(dir);
         CliRun table = run("inspect", "list", data.toString());
         assertThat(table.exitCode()).as(table.err()).isZero();
@@ -174,15 +174,15 @@ class InspectTest {
     }
 
     @Test
-    void verify_replays_everything() {
-        CliRun sound = run("inspect", "verify", data.toString());
-        assertThat(sound.exitCode()).as(sound.out()).isZero();
-        assertThat(sound.out()).startsWith("OK: no corruption found; 3 transactions replayed, up to 1:3, ");
+    void verify_replays_every_transaction() {
+        CliRun run = run("inspect", "verify", data.toString());
+        assertThat(run.exitCode()).as(run.out()).isZero();
+        assertThat(run.out()).startsWith("OK: no corruption found; 3 transactions replayed, up to 1:3, ");
     }
 
     @Test
-    void verify_names_damage_to_the_journal_and_to_a_snapshot() throws Exception {
-        damage(data, "/b");
+    void verify_reports_a_corrupt_journal_and_a_corrupt_snapshot() throws Exception {
+        corrupt(data, "/b");
         CliRun journal = run("inspect", "verify", data.toString());
         assertThat(journal.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(journal.out()).contains("the journal is corrupt: in " + journalFile(data, "/c"), "CORRUPT: 1 ");
@@ -199,7 +199,7 @@ class InspectTest {
     }
 
     @Test
-    void verify_finds_a_snapshot_that_does_not_fit_the_journal() throws Exception {
+    void verify_reports_a_digest_mismatch_between_snapshot_and_journal() throws Exception {
         write(dir.resolve("other"), "/a", "/b", "/other");
         String name = "snapshots/snapshot-0000000100000003";
         Files.copy(dir.resolve("other").resolve(name), data.resolve(name), StandardCopyOption.REPLACE_EXISTING);
@@ -209,7 +209,7 @@ class InspectTest {
     }
 
     @Test
-    void what_was_set_aside_can_be_looked_at() throws Exception {
+    void verify_reads_a_quarantined_directory() throws Exception {
         try (Storage storage = DiskStorage.open(config(data))) {
             storage.recover();
             storage.quarantine("a test says so");
@@ -220,7 +220,7 @@ class InspectTest {
     }
 
     @Test
-    void diff_names_the_first_transaction_that_differs() throws Exception {
+    void diff_reports_the_first_diverging_transaction() throws Exception {
         Path longer = dir.resolve("longer");
         copy(data, longer);
         write(longer, "/d");
@@ -245,7 +245,7 @@ class InspectTest {
     }
 
     @Test
-    void show_tells_what_a_transaction_did() throws Exception {
+    void show_prints_the_details_of_a_transaction() throws Exception {
         CliRun run = run("inspect", "show", "1:2", data.toString());
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.out())
@@ -259,23 +259,23 @@ class InspectTest {
     }
 
     @Test
-    void mistakes_are_answered_with_what_is_right() throws Exception {
+    void invalid_arguments_are_reported_with_the_correct_usage() throws Exception {
         assertThat(run("inspect").exitCode()).isEqualTo(ExitCode.USAGE);
         CliRun unknown = run("inspect", "show", "9:9", data.toString());
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(unknown.err()).contains("transaction 9:9 not found", "inspect list");
-        CliRun strange = run("inspect", "show", "ninety", data.toString());
-        assertThat(strange.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(strange.err()).contains("such as 3:1042 or 0x300000412");
+        CliRun malformed = run("inspect", "show", "ninety", data.toString());
+        assertThat(malformed.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(malformed.err()).contains("such as 3:1042 or 0x300000412");
         CliRun large = run("inspect", "show", "4294967296:1", data.toString());
         assertThat(large.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(large.err()).contains("must not exceed 4294967295");
-        CliRun above = run("inspect", "list", dir.toString());
-        assertThat(above.err()).contains("is not a data directory; use " + data);
-        CliRun nothing = run(
+        CliRun parent = run("inspect", "list", dir.toString());
+        assertThat(parent.err()).contains("is not a data directory; use " + data);
+        CliRun empty = run(
                 "inspect", "list", Files.createDirectory(dir.resolve("empty")).toString());
-        assertThat(nothing.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(nothing.err()).contains("contains no journal or snapshots", "data.dir");
+        assertThat(empty.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(empty.err()).contains("contains no journal or snapshots", "data.dir");
         for (String command : List.of("list", "verify", "diff", "show")) {
             assertThat(run("inspect", command, "--help").out()).contains("Examples:", "Exit codes: 0");
         }

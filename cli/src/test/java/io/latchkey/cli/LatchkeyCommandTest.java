@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The whole command line, as far as it needs no running node. */
+/** Tests the parts of the command line that need no running server. */
 class LatchkeyCommandTest {
     @TempDir
     Path dir;
@@ -51,7 +51,7 @@ class LatchkeyCommandTest {
     }
 
     @Test
-    void without_a_command_there_is_help_and_it_counts_as_wrong_usage() {
+    void missing_command_prints_help_and_is_a_usage_error() {
         CliRun run = run();
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("latchkey dev --nodes 3", "server", "lock");
@@ -59,9 +59,9 @@ class LatchkeyCommandTest {
         assertThat(run("--version").out()).startsWith("Latchkey ");
     }
 
-    /** Or {@code lock x -- curl -d @body.json} would send something else. */
+    /** Otherwise {@code lock x -- curl -d @body.json} would send different data. */
     @Test
-    void words_that_name_a_file_with_an_at_sign_are_left_alone() throws IOException {
+    void at_file_arguments_are_not_expanded() throws IOException {
         String word = "@" + Files.writeString(dir.resolve("words"), "--help");
         assertThat(run(word).err()).contains(word);
     }
@@ -112,14 +112,14 @@ class LatchkeyCommandTest {
                 "sync",
                 "completion"
             })
-    void every_command_explains_itself_with_examples(String command) {
+    void every_command_has_help_with_examples(String command) {
         CliRun run = run(command, "--help");
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).contains("latchkey " + command, "Examples:").doesNotContain("${");
     }
 
     @Test
-    void the_list_of_commands_has_whole_sentences() {
+    void every_command_summary_ends_with_a_period() {
         for (CommandLine command : commands()) {
             CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
             assertThat(usage.description()[0])
@@ -146,7 +146,7 @@ class LatchkeyCommandTest {
         }
     }
 
-    /** All, with those below others. */
+    /** Returns all commands and their subcommands. */
     private List<CommandLine> commands() {
         List<CommandLine> commands = new ArrayList<>();
         for (CommandLine command : commandLine(Map.of()).getSubcommands().values()) {
@@ -178,7 +178,7 @@ class LatchkeyCommandTest {
         "rollback a/b last, latchkey rollback: VERSION: 'last' is not an integer",
         "put a/b c --if-version v3, latchkey put: --if-version: 'v3' is not an integer"
     })
-    void what_is_wrong_is_said_last_with_what_is_near(String line, String last) {
+    void usage_error_is_printed_last_with_a_suggestion(String line, String last) {
         CliRun run = run(line.split(" "));
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         List<String> lines = run.err().lines().toList();
@@ -193,13 +193,13 @@ class LatchkeyCommandTest {
         "ls --api https://ann:hunter2@, https://'; expected a URL",
         "ls --api ann:hunter2@localhost:x, localhost:x'; expected a URL"
     })
-    void a_password_that_was_typed_is_not_repeated(String line, String said) {
-        assertThat(run(line.split(" ")).err()).contains(said).doesNotContain("hunter2");
+    void error_messages_do_not_echo_a_password(String line, String expected) {
+        assertThat(run(line.split(" ")).err()).contains(expected).doesNotContain("hunter2");
     }
 
-    /** Nobody looks for a variable when an option is named that was not typed. */
+    /** A user would not suspect the variable if the error named an option that they did not pass. */
     @Test
-    void a_wrong_value_from_the_environment_is_named_as_such() {
+    void invalid_environment_value_is_reported_with_the_variable_name() {
         Map<String, String> environment = Map.of("LATCHKEY_OUTPUT", "yaml");
         assertThat(run(environment, "ls").err())
                 .contains(
@@ -208,7 +208,7 @@ class LatchkeyCommandTest {
     }
 
     @Test
-    void a_place_where_no_file_can_be_made_is_named() {
+    void backup_reports_a_missing_or_unwritable_directory() {
         assertThat(run("backup", dir.resolve("none/x").toString()).err()).contains("does not exist");
         assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
         assertThat(run("backup", "/proc/x").err()).contains("cannot create a file in /proc: ");
@@ -223,7 +223,7 @@ class LatchkeyCommandTest {
     }
 
     @Test
-    void config_prints_what_comes_of_all_sources() throws Exception {
+    void config_effective_prints_merged_settings_with_their_sources() throws Exception {
         Path file = Files.writeString(dir.resolve("a.yaml"), "client:\n  port: 1\nhttp:\n  port: 2\n");
         CliRun run = run(
                 Map.of("LATCHKEY_HTTP_PORT", "3"), "config", "--config", file.toString(), "--effective", "--id", "7");
@@ -281,7 +281,7 @@ class LatchkeyCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"config", "server"})
-    void a_wrong_configuration_is_a_line_for_each_problem(String command) throws Exception {
+    void invalid_configuration_prints_one_line_per_problem(String command) throws Exception {
         Path file = Files.writeString(dir.resolve("a.yaml"), "client:\n  prot: 1\nid: x\n");
         CliRun run = run(command, "--config", file.toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -292,9 +292,9 @@ class LatchkeyCommandTest {
                         "latchkey " + command + ": id in a.yaml, line 3: \"x\" must be a whole number from 1 to 254");
     }
 
-    /** Not also that servers must prove something, which they would if only the file were there. */
+    /** It must not also report that peer authentication is required, because the missing file would provide it. */
     @Test
-    void a_secret_that_is_not_there_is_one_problem() throws Exception {
+    void missing_peer_secret_file_is_reported_as_one_problem() throws Exception {
         Path file = Files.writeString(dir.resolve("a.yaml"), """
                 id: 1
                 peers:
@@ -310,14 +310,14 @@ class LatchkeyCommandTest {
     }
 
     @Test
-    void a_value_that_stands_for_a_section_is_one_problem() throws Exception {
+    void mapping_instead_of_a_scalar_is_reported_as_one_problem() throws Exception {
         Path file = Files.writeString(dir.resolve("a.yaml"), "peers:\n  servers:\n    1: {host: a}\n    2: b:1\n");
         assertThat(run("config", "--config", file.toString()).err())
                 .isEqualTo("latchkey config: a.yaml, line 3: expected a single value\n");
     }
 
     @Test
-    void dev_says_which_flag_helps_before_anything_starts() throws Exception {
+    void dev_startup_errors_name_the_flag_to_change() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             CliRun busy = run("dev", "--client-port", Integer.toString(port), "--http-port", "20000");

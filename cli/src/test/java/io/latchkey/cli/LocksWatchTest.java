@@ -22,32 +22,32 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code latchkey locks --watch} against a node that counts what it is asked. */
+/** Runs {@code latchkey locks --watch} against a stub server that records its requests. */
 class LocksWatchTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final BlockingQueue<String> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final AtomicInteger holders = new AtomicInteger();
-    private HttpServer node;
+    private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
-        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.setExecutor(threads);
-        node.createContext("/api/v1/locks", this::answer);
-        node.createContext("/api/v1/locks/events", this::stream);
-        node.start();
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(threads);
+        server.createContext("/api/v1/locks", this::respond);
+        server.createContext("/api/v1/locks/events", this::stream);
+        server.start();
     }
 
     @AfterEach
     void stop() {
         threads.shutdownNow();
-        node.stop(0);
+        server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         byte[] body = ("{\"locks\":[{\"name\":\"holder " + holders + "\"}]}").getBytes(StandardCharsets.UTF_8);
-        asked.add("locks"); // before the answer, since the next request may follow at once
+        requests.add("locks"); // before responding, because the next request may follow immediately
         exchange.sendResponseHeaders(200, body.length);
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(body);
@@ -55,7 +55,7 @@ class LocksWatchTest {
     }
 
     private void stream(HttpExchange exchange) throws IOException {
-        asked.add("events");
+        requests.add("events");
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
             while (true) {
@@ -63,37 +63,37 @@ class LocksWatchTest {
                 out.flush();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the end
+            Thread.currentThread().interrupt(); // the test has finished
         }
     }
 
-    private String next() throws InterruptedException {
-        return String.valueOf(asked.poll(5, TimeUnit.MINUTES));
+    private String nextRequest() throws InterruptedException {
+        return String.valueOf(requests.poll(5, TimeUnit.MINUTES));
     }
 
     @Test
-    void a_node_is_asked_when_it_says_that_locks_have_changed() throws Exception {
-        StringWriter said = new StringWriter();
-        String api = "http://127.0.0.1:" + node.getAddress().getPort();
+    void watch_fetches_the_locks_once_per_lock_event() throws Exception {
+        StringWriter out = new StringWriter();
+        String api = "http://127.0.0.1:" + server.getAddress().getPort();
         Thread command = new Thread(() -> CliRun.commandLine(InputStream.nullInputStream())
-                .setOut(new PrintWriter(said, true))
+                .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(new StringWriter()))
                 .execute("locks", "--watch", "-o", "json", "--api", api));
         command.start();
-        assertThat(next()).isEqualTo("locks");
-        assertThat(next()).isEqualTo("events");
+        assertThat(nextRequest()).isEqualTo("locks");
+        assertThat(nextRequest()).isEqualTo("events");
         for (int i = 1; i <= 3; i++) {
             holders.set(i);
             events.add("deadlocks");
             events.add("locks");
-            assertThat(next()).isEqualTo("locks");
+            assertThat(nextRequest()).isEqualTo("locks");
         }
         events.add("locks");
-        assertThat(next()).isEqualTo("locks");
+        assertThat(nextRequest()).isEqualTo("locks");
         command.interrupt();
         command.join();
-        assertThat(asked).as("once for each event").isEmpty();
-        assertThat(said.toString().lines())
+        assertThat(requests).as("once for each event").isEmpty();
+        assertThat(out.toString().lines())
                 .as("only what is new")
                 .hasSize(4)
                 .last()

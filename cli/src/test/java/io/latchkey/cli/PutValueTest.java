@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is typed as a value is what is published, or nothing is. */
+/** {@code latchkey put} publishes exactly the value that the user typed, or nothing. */
 class PutValueTest {
     private record Published(String value, String comment) {}
 
@@ -41,10 +41,10 @@ class PutValueTest {
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8),
                         comment == null ? "" : URLDecoder.decode(comment, StandardCharsets.UTF_8)));
             }
-            byte[] answer = "{\"version\": 2}".getBytes(StandardCharsets.UTF_8);
+            byte[] response = "{\"version\": 2}".getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         server.start();
@@ -55,16 +55,16 @@ class PutValueTest {
         server.stop(0);
     }
 
-    private CliRun put(String input, String... words) {
+    private CliRun put(String input, String... arguments) {
         List<String> all = new ArrayList<>(List.of(
                 "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "jvm/flags"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         return CliRun.withInput(input, all.toArray(String[]::new));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx512m", "-1", "-0.5", "-", "@file", "", "a=b", "-Dkey=value", "-z"})
-    void a_value_that_can_be_nothing_else_is_published_as_it_is(String value) {
+    void unambiguous_value_is_published_verbatim(String value) {
         assertThat(put("from standard input", value).exitCode()).isEqualTo(ExitCode.OK);
         assertThat(put("", "-m", "why", value).exitCode()).isEqualTo(ExitCode.OK);
         assertThat(published).containsExactly(new Published(value, ""), new Published(value, "why"));
@@ -72,7 +72,7 @@ class PutValueTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-mx512m", "-hello", "-ojson", "-h2"})
-    void what_can_be_the_value_or_an_option_is_refused_with_both_ways_to_say_it(String value) {
+    void value_that_looks_like_an_option_is_rejected_unless_it_follows_two_dashes(String value) {
         CliRun run = put("from standard input", value);
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err())
@@ -84,7 +84,7 @@ class PutValueTest {
     }
 
     @Test
-    void options_go_on_to_be_read_beside_a_value() {
+    void options_are_still_parsed_in_the_value_position_and_after_it() {
         assertThat(put("", "30", "-mBlack Friday", "-ojson").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(published).containsExactly(new Published("30", "Black Friday"));
         assertThat(put("", "--dry-run").exitCode()).isEqualTo(ExitCode.USAGE);
@@ -93,7 +93,7 @@ class PutValueTest {
     }
 
     @Test
-    void who_writes_key_and_value_in_one_word_is_told_how_to_write_them() {
+    void key_equals_value_syntax_is_rejected_with_the_correct_command() {
         CliRun run = CliRun.withInput(
                 "", "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "orders/pool.max=30");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -103,7 +103,7 @@ class PutValueTest {
     }
 
     @Test
-    void a_text_that_is_not_in_utf_8_is_published_with_a_warning_and_other_bytes_without() throws IOException {
+    void non_utf_8_text_is_published_with_a_warning_and_binary_data_without() throws IOException {
         Path file = dir.resolve("app.yml");
         for (String encoding : List.of("GBK", "UTF-16")) {
             Files.write(file, "# 数据库\r\n\tport: 1\n".getBytes(Charset.forName(encoding)));
@@ -119,9 +119,9 @@ class PutValueTest {
         assertThat(published).hasSize(4);
     }
 
-    /** As in a job whose variable is not set, or behind a command that has failed. */
+    /** Empty input typically comes from an unset variable in a job, or from a failed command in a pipeline. */
     @Test
-    void an_empty_value_has_to_be_meant() throws IOException {
+    void empty_standard_input_is_rejected_but_an_empty_file_is_published() throws IOException {
         for (CliRun run : List.of(put(""), put("", "--file", "-"))) {
             assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
             assertThat(run.err()).contains("nothing was changed", "latchkey put jvm/flags ''");

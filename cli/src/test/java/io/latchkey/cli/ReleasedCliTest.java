@@ -25,31 +25,31 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Scripts and monitoring that were written for an earlier program go on working. */
+/** Scripts and monitoring that were written for an earlier release keep working. */
 class ReleasedCliTest {
     @TempDir
     private Path dir;
 
-    /** As they stand in files; the options and variables for them follow from that. */
+    /** Checks the names used in configuration files; flags and environment variables are derived from them. */
     @Test
-    void no_setting_is_gone() {
+    void no_released_setting_is_removed() {
         ApiBaseline.check("settings", Settings.ALL.stream().map(Setting::name).toList());
     }
 
     @Test
-    void no_command_option_or_exit_code_is_gone() throws IllegalAccessException {
+    void no_released_command_option_or_exit_code_is_removed() throws IllegalAccessException {
         ProcessContext context =
                 new ProcessContext(Map.of(), "ann", dir, InputStream.nullInputStream(), List::of, action -> {});
-        ApiBaseline.check("commands", offered(LatchkeyCommand.commandLine(context), ExitCode.class));
+        ApiBaseline.check("commands", describeCli(LatchkeyCommand.commandLine(context), ExitCode.class));
     }
 
     @Test
-    void no_metric_is_gone() throws Exception {
+    void no_released_metric_is_removed() throws Exception {
         SortedSet<String> lines = new TreeSet<>();
-        try (EmbeddedServer node = new EmbeddedServer(dir)) {
-            node.done("put", "limited/key", "value");
-            node.done("namespace", "limited", "--nodes", "100");
-            get(node, "/metrics").lines().forEach(line -> {
+        try (EmbeddedServer server = new EmbeddedServer(dir)) {
+            server.done("put", "limited/key", "value");
+            server.done("namespace", "limited", "--nodes", "100");
+            get(server, "/metrics").lines().forEach(line -> {
                 String[] words = line.split(" ");
                 if (line.startsWith("# TYPE")) {
                     lines.add(words[2] + " " + words[3]);
@@ -57,7 +57,7 @@ class ReleasedCliTest {
                     lines.addAll(series(line));
                 }
             });
-            new JsonObject(get(node, "/commands/monitor")).fieldNames().forEach(name -> lines.add("mntr zk_" + name));
+            new JsonObject(get(server, "/commands/monitor")).fieldNames().forEach(name -> lines.add("mntr zk_" + name));
         }
         ApiBaseline.check("metrics", lines);
     }
@@ -74,16 +74,16 @@ class ReleasedCliTest {
                         .toList();
     }
 
-    private static String get(EmbeddedServer node, String path) throws Exception {
+    private static String get(EmbeddedServer server, String path) throws Exception {
         HttpRequest request =
-                HttpRequest.newBuilder(URI.create(node.api() + path)).build();
+                HttpRequest.newBuilder(URI.create(server.api() + path)).build();
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
     }
 
     /** A line for each command, option, argument and exit code. */
-    static SortedSet<String> offered(CommandLine program, Class<?> exitCodes) throws IllegalAccessException {
+    static SortedSet<String> describeCli(CommandLine root, Class<?> exitCodes) throws IllegalAccessException {
         SortedSet<String> lines = new TreeSet<>();
-        add("latchkey", program, lines);
+        add("latchkey", root, lines);
         for (Field code : exitCodes.getDeclaredFields()) {
             if (code.getType() == int.class) {
                 code.setAccessible(true);
@@ -113,6 +113,6 @@ class ReleasedCliTest {
                 lines.add(name + ApiBaseline.NEEDS + place);
             }
         }
-        command.getSubcommands().forEach((word, below) -> add(name + " " + word, below, lines));
+        command.getSubcommands().forEach((word, subcommand) -> add(name + " " + word, subcommand, lines));
     }
 }

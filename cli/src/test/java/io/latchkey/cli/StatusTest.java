@@ -12,17 +12,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code status} asks each node that {@code --api} names. */
+/** {@code status} queries each server listed in {@code --api}. */
 class StatusTest {
-    private static HttpServer node(int id, String role) throws IOException {
+    private static HttpServer stubServer(int id, String role) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        byte[] answer = "{\"serverId\": %d, \"role\": \"%s\", \"serving\": true, \"epoch\": 5}"
+        byte[] response = "{\"serverId\": %d, \"role\": \"%s\", \"serving\": true, \"epoch\": 5}"
                 .formatted(id, role)
                 .getBytes(StandardCharsets.UTF_8);
         server.createContext("/api/v1/cluster", exchange -> {
             exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         server.start();
@@ -30,9 +30,9 @@ class StatusTest {
     }
 
     @Test
-    void several_machines_are_a_line_each_and_one_that_is_not_there_is_told() throws IOException {
-        HttpServer first = node(1, "LEADING");
-        HttpServer second = node(2, "FOLLOWING");
+    void status_prints_one_row_per_server_and_reports_an_unreachable_one() throws IOException {
+        HttpServer first = stubServer(1, "LEADING");
+        HttpServer second = stubServer(2, "FOLLOWING");
         try {
             String both = "127.0.0.1:" + first.getAddress().getPort() + ",127.0.0.1:"
                     + second.getAddress().getPort();
@@ -43,11 +43,11 @@ class StatusTest {
             assertThat(lines.get(1)).startsWith("1 ").contains("leader", "yes");
             assertThat(lines.get(2)).startsWith("2 ").contains("follower", "yes");
 
-            String nobody = "127.0.0.1:" + Ports.free();
-            CliRun one = CliRun.of("status", "--api", both + "," + nobody);
+            String unreachable = "127.0.0.1:" + Ports.free();
+            CliRun one = CliRun.of("status", "--api", both + "," + unreachable);
             assertThat(one.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-            assertThat(one.out().lines().toList().get(3)).contains(nobody, "unreachable", "NO");
-            assertThat(one.err()).contains("cannot connect to http://" + nobody);
+            assertThat(one.out().lines().toList().get(3)).contains(unreachable, "unreachable", "NO");
+            assertThat(one.err()).contains("cannot connect to http://" + unreachable);
 
             first.createContext("/wrong", exchange -> {
                 exchange.sendResponseHeaders(404, -1);

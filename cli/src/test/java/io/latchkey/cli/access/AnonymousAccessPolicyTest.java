@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client port is shut to strangers in one step, and opened again, while stock clients are connected to each server. */
+/** Disables and re-enables anonymous access to the client port while ZooKeeper clients are connected to each server. */
 @Tag("e2e")
 class AnonymousAccessPolicyTest {
     private static final String KEY = "the administrator's own key";
@@ -38,64 +38,65 @@ class AnonymousAccessPolicyTest {
     private static Path dir;
 
     private static Path password;
-    private static EmbeddedCluster nodes;
-    /** What was said before there were users. */
-    private static CliRun early;
+    private static EmbeddedCluster cluster;
+    /** The result of {@code access close} before any user existed. */
+    private static CliRun closeWithoutUsers;
 
-    private static CliRun first;
+    private static CliRun firstUserAdded;
 
     private final List<ZooKeeper> clients = new ArrayList<>();
 
     @BeforeAll
     static void start() throws Exception {
-        nodes = new EmbeddedCluster(dir, Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
+        cluster =
+                new EmbeddedCluster(dir, Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
         password = Files.writeString(dir.resolve("password"), PASSWORD + "\n");
         Path key = Files.writeString(dir.resolve("key"), KEY + "\n");
         String[] add = {
-            "users", "add", "ann", "--role", "admin", "--password-file", password.toString(), "--api", nodes.api()
+            "users", "add", "ann", "--role", "admin", "--password-file", password.toString(), "--api", cluster.api()
         };
         String[] withKey = {"--admin-key-file", key.toString()};
-        early = CliRun.of("access", "close", "--yes", "--api", nodes.api());
+        closeWithoutUsers = CliRun.of("access", "close", "--yes", "--api", cluster.api());
         Waiting.until("all servers have said that they know users", () -> {
-            first = CliRun.of(joined(add, withKey));
-            return first.exitCode() != ExitCode.CONFLICT;
+            firstUserAdded = CliRun.of(concat(add, withKey));
+            return firstUserAdded.exitCode() != ExitCode.CONFLICT;
         });
-        assertThat(first.exitCode()).as(first.err()).isZero();
+        assertThat(firstUserAdded.exitCode()).as(firstUserAdded.err()).isZero();
     }
 
     @AfterAll
     static void stop() throws Exception {
-        nodes.close();
+        cluster.close();
     }
 
     @AfterEach
-    void leave() throws Exception {
+    void resetAccess() throws Exception {
         for (ZooKeeper client : clients) {
             client.close();
         }
-        ann("", "roles", "set", "anonymous", "--no-rules");
-        ann("", "roles", "remove", "anonymous");
+        runAsAnn("", "roles", "set", "anonymous", "--no-rules");
+        runAsAnn("", "roles", "remove", "anonymous");
     }
 
-    private static String[] joined(String[] words, String... more) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static String[] concat(String[] arguments, String... more) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of(more));
         return all.toArray(String[]::new);
     }
 
-    private static CliRun ann(String typed, String... words) {
-        return by("ann", typed, words);
+    private static CliRun runAsAnn(String input, String... arguments) {
+        return runAs("ann", input, arguments);
     }
 
-    private static CliRun by(String user, String typed, String... words) {
-        String own = words[0].equals("users") ? "--own-password-file" : "--password-file";
-        String[] who = {"--api", nodes.api(), "--user", user, own, password.toString()};
-        return CliRun.withInput(typed, joined(words, who));
+    private static CliRun runAs(String user, String input, String... arguments) {
+        String passwordOption = arguments[0].equals("users") ? "--own-password-file" : "--password-file";
+        String[] credentials = {"--api", cluster.api(), "--user", user, passwordOption, password.toString()};
+        return CliRun.withInput(input, concat(arguments, credentials));
     }
 
     private ZooKeeper connect(int server) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(nodes.clients(server), SESSION_MS, event -> {
+        ZooKeeper client = new ZooKeeper(cluster.clients(server), SESSION_MS, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.complete(null);
             }
@@ -105,14 +106,14 @@ class AnonymousAccessPolicyTest {
         return client;
     }
 
-    /** What its server does from now on is as new as all that was answered before. */
+    /** Ensures that the client's server has applied every write that was acknowledged before this call. */
     private static void sync(ZooKeeper client) throws Exception {
         CompletableFuture<Integer> synced = new CompletableFuture<>();
         client.sync("/", (code, path, context) -> synced.complete(code), null);
         Waiting.get(synced);
     }
 
-    private static void expectRefused(ZooKeeper client) throws Exception {
+    private static void expectDenied(ZooKeeper client) throws Exception {
         sync(client);
         assertThatThrownBy(() -> client.getChildren("/config", false))
                 .isInstanceOf(KeeperException.NoAuthException.class);
@@ -127,129 +128,137 @@ class AnonymousAccessPolicyTest {
     }
 
     @Test
-    void without_users_it_would_shut_out_everybody() {
-        assertThat(early.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(early.err()).contains("no users exist", "latchkey users add NAME --role admin");
+    void close_is_rejected_while_no_users_exist() {
+        assertThat(closeWithoutUsers.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(closeWithoutUsers.err()).contains("no users exist", "latchkey users add NAME --role admin");
     }
 
     @Test
-    void who_makes_the_first_user_is_told_what_is_still_open() {
-        assertThat(first.err())
-                .contains("latchkey login --api " + nodes.api(1))
+    void adding_a_user_warns_that_the_client_port_is_still_open() {
+        assertThat(firstUserAdded.err())
+                .contains("latchkey login --api " + cluster.api(1))
                 .contains("the client port is still open")
-                .contains("latchkey access close --api " + nodes.api(1));
-        assertThat(ann("", "users", "add", "ben", "--role", "viewer", "--password-file", password.toString())
+                .contains("latchkey access close --api " + cluster.api(1));
+        assertThat(runAsAnn("", "users", "add", "ben", "--role", "viewer", "--password-file", password.toString())
                         .err())
                 .contains("the client port is still open")
                 .doesNotContain("latchkey login");
-        assertThat(ann("", "access", "explain", "ben", "write", "orders/a").err())
+        assertThat(runAsAnn("", "access", "explain", "ben", "write", "orders/a").err())
                 .contains("on the client port, unauthenticated clients can also read and write all configuration");
     }
 
     @Test
-    void connected_clients_feel_it_at_once_on_all_servers_and_get_back_what_they_had() throws Exception {
-        List<ZooKeeper> strangers = new ArrayList<>();
+    void close_and_open_apply_immediately_to_connected_clients_on_all_servers() throws Exception {
+        List<ZooKeeper> anonymousClients = new ArrayList<>();
         for (int server = 1; server <= 3; server++) {
-            strangers.add(connect(server));
+            anonymousClients.add(connect(server));
         }
-        strangers.get(1).create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        ZooKeeper known = connect(2);
-        known.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-        expectServed(known);
+        anonymousClients.get(1).create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        ZooKeeper authenticated = connect(2);
+        authenticated.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        expectServed(authenticated);
 
-        CliRun shown = ann("", "access", "close", "--dry-run");
-        assertThat(shown.exitCode()).as(shown.err()).isZero();
-        for (ZooKeeper stranger : strangers) {
-            assertThat(shown.out()).contains("0x" + Long.toHexString(stranger.getSessionId()));
-            expectServed(stranger);
+        CliRun dryRun = runAsAnn("", "access", "close", "--dry-run");
+        assertThat(dryRun.exitCode()).as(dryRun.err()).isZero();
+        for (ZooKeeper anonymous : anonymousClients) {
+            assertThat(dryRun.out()).contains("0x" + Long.toHexString(anonymous.getSessionId()));
+            expectServed(anonymous);
         }
-        assertThat(shown.out())
+        assertThat(dryRun.out())
                 .containsPattern("2 +127.0.0.1:\\d+ +0x[0-9a-f]+ +/mine")
-                .doesNotContain(Long.toHexString(known.getSessionId()))
+                .doesNotContain(Long.toHexString(authenticated.getSessionId()))
                 .contains("nothing was changed");
-        CliRun unconfirmed = ann("no\n", "access", "close");
+        CliRun unconfirmed = runAsAnn("no\n", "access", "close");
         assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unconfirmed.err())
                 .contains("Requests from 3 connected clients will be denied", "nothing was changed");
-        expectServed(strangers.get(0));
-        assertThat(ann("", "access", "status").exitCode()).isEqualTo(ExitCode.NOT_ALLOWED);
+        expectServed(anonymousClients.get(0));
+        assertThat(runAsAnn("", "access", "status").exitCode()).isEqualTo(ExitCode.NOT_ALLOWED);
 
-        assertThat(ann("yes\n", "access", "close").exitCode()).isZero();
-        for (ZooKeeper stranger : strangers) {
-            expectRefused(stranger);
+        assertThat(runAsAnn("yes\n", "access", "close").exitCode()).isZero();
+        for (ZooKeeper anonymous : anonymousClients) {
+            expectDenied(anonymous);
         }
-        expectServed(known);
-        assertThat(known.exists("/mine", false))
+        expectServed(authenticated);
+        assertThat(authenticated.exists("/mine", false))
                 .as("stays until its session ends")
                 .isNotNull();
-        CliRun status = ann("", "access", "status");
+        CliRun status = runAsAnn("", "access", "status");
         assertThat(status.exitCode()).isZero();
         assertThat(status.out()).contains("requires authentication", "/mine");
-        assertThat(ann("", "access", "close", "--yes").out()).contains("already requires authentication");
+        assertThat(runAsAnn("", "access", "close", "--yes").out()).contains("already requires authentication");
 
-        CliRun opened = ann("", "access", "open", "--yes", "-o", "json");
+        CliRun opened = runAsAnn("", "access", "open", "--yes", "-o", "json");
         assertThat(opened.out()).contains("\"open\" : true", "\"changed\" : true");
-        for (ZooKeeper stranger : strangers) {
-            expectServed(stranger);
+        for (ZooKeeper anonymous : anonymousClients) {
+            expectServed(anonymous);
         }
-        assertThat(ann("", "roles", "list").out()).doesNotContain(AnonymousAccessPolicy.BACKUP_ROLE);
-        assertThat(ann("", "roles", "remove", "anonymous").err()).contains("already has its default rules");
+        assertThat(runAsAnn("", "roles", "list").out()).doesNotContain(AnonymousAccessPolicy.BACKUP_ROLE);
+        assertThat(runAsAnn("", "roles", "remove", "anonymous").err()).contains("already has its default rules");
     }
 
-    /** Whoever opens the port again gives no more than there was. */
+    /** Reopening the port grants no more permissions than it had before. */
     @Test
-    void rules_of_ones_own_come_back_as_they_were() throws Exception {
-        assertThat(ann("", "roles", "set", "anonymous", "read config:orders").exitCode())
+    void open_restores_the_custom_rules_of_the_anonymous_role() throws Exception {
+        assertThat(runAsAnn("", "roles", "set", "anonymous", "read config:orders")
+                        .exitCode())
                 .isZero();
-        assertThat(ann("", "access", "close", "--yes", "-o", "json").out())
+        assertThat(runAsAnn("", "access", "close", "--yes", "-o", "json").out())
                 .contains("\"open\" : false", "\"rulesWhenOpen\" : [ \"read config:orders\" ]");
-        assertThat(ann("", "roles", "list").out())
+        assertThat(runAsAnn("", "roles", "list").out())
                 .containsPattern(AnonymousAccessPolicy.BACKUP_ROLE + " +own +read config:orders")
                 .containsPattern("anonymous +own +-");
-        assertThat(ann("", "access", "open", "--dry-run").out()).contains("nothing was changed", "read config:orders");
-        assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
-        assertThat(ann("", "roles", "list").out())
+        assertThat(runAsAnn("", "access", "open", "--dry-run").out())
+                .contains("nothing was changed", "read config:orders");
+        assertThat(runAsAnn("", "access", "open", "--yes").out()).contains("can read config:orders");
+        assertThat(runAsAnn("", "roles", "list").out())
                 .containsPattern("anonymous +own +read config:orders")
                 .doesNotContain(AnonymousAccessPolicy.BACKUP_ROLE);
-        assertThat(ann("", "access", "open").out()).contains("is already open");
+        assertThat(runAsAnn("", "access", "open").out()).contains("is already open");
     }
 
-    /** What either command leaves behind when it dies between its two steps. */
+    /** Sets up the states that either command leaves if it crashes between its two steps. */
     @Test
-    void half_a_change_leaves_the_port_no_more_open_than_it_was() throws Exception {
-        ann("", "roles", "set", "anonymous", "read config:orders");
-        ann("", "roles", "set", AnonymousAccessPolicy.BACKUP_ROLE, "read config:", "write config:"); // of another time
-        assertThat(ann("", "access", "close", "--yes").exitCode()).isZero();
-        assertThat(ann("", "access", "open", "--yes").out()).contains("can read config:orders");
-        ann("", "roles", "set", "anonymous", "--no-rules");
-        CliRun unknown = ann("", "access", "open", "--yes");
+    void interrupted_close_or_open_never_widens_anonymous_access() throws Exception {
+        runAsAnn("", "roles", "set", "anonymous", "read config:orders");
+        runAsAnn(
+                "",
+                "roles",
+                "set",
+                AnonymousAccessPolicy.BACKUP_ROLE,
+                "read config:",
+                "write config:"); // a stale backup from an earlier run
+        assertThat(runAsAnn("", "access", "close", "--yes").exitCode()).isZero();
+        assertThat(runAsAnn("", "access", "open", "--yes").out()).contains("can read config:orders");
+        runAsAnn("", "roles", "set", "anonymous", "--no-rules");
+        CliRun unknown = runAsAnn("", "access", "open", "--yes");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(unknown.err()).contains("latchkey roles set anonymous");
-        expectRefused(connect(1));
+        expectDenied(connect(1));
     }
 
     @Test
-    void who_has_not_all_rights_is_told_what_is_missing_and_nothing_changes() throws Exception {
-        ann("", "roles", "set", "keeper", "administer server", "read server");
-        ann("", "users", "add", "eve", "--role", "keeper", "--password-file", password.toString());
-        CliRun refused = by("eve", "", "access", "close", "--yes");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("is still open", "eve cannot grant", "role admin");
+    void close_and_open_without_admin_role_fail_and_name_the_missing_role() throws Exception {
+        runAsAnn("", "roles", "set", "keeper", "administer server", "read server");
+        runAsAnn("", "users", "add", "eve", "--role", "keeper", "--password-file", password.toString());
+        CliRun denied = runAs("eve", "", "access", "close", "--yes");
+        assertThat(denied.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(denied.err()).contains("is still open", "eve cannot grant", "role admin");
         expectServed(connect(3));
-        ann("", "roles", "set", "anonymous", "read config:orders");
-        ann("", "access", "close", "--yes");
-        CliRun shut = by("eve", "", "access", "open", "--yes");
-        assertThat(shut.exitCode()).as(shut.out()).isEqualTo(ExitCode.FAILED);
-        assertThat(shut.err()).contains("may still require authentication", "role admin");
-        ann("", "access", "open", "--yes");
+        runAsAnn("", "roles", "set", "anonymous", "read config:orders");
+        runAsAnn("", "access", "close", "--yes");
+        CliRun deniedOpen = runAs("eve", "", "access", "open", "--yes");
+        assertThat(deniedOpen.exitCode()).as(deniedOpen.out()).isEqualTo(ExitCode.FAILED);
+        assertThat(deniedOpen.err()).contains("may still require authentication", "role admin");
+        runAsAnn("", "access", "open", "--yes");
     }
 
     @Test
-    void servers_that_were_not_asked_are_named() throws Exception {
+    void status_lists_the_servers_that_were_not_queried() throws Exception {
         connect(3);
         CliRun one = CliRun.of(
-                "access", "status", "--api", nodes.api(1), "--user", "ann", "--password-file", password.toString());
+                "access", "status", "--api", cluster.api(1), "--user", "ann", "--password-file", password.toString());
         assertThat(one.err()).contains("server 2, 3 was not queried");
-        assertThat(ann("", "access", "status").err()).doesNotContain("not queried");
+        assertThat(runAsAnn("", "access", "status").err()).doesNotContain("not queried");
     }
 }

@@ -15,22 +15,24 @@ class ApolloAccessKeyCommandTest {
     private static final String KEY = "key-of-the-administrator";
 
     @Test
-    void a_secret_for_an_application_on_apollo_is_printed_once(@TempDir Path dir) throws Exception {
+    void apollo_secret_is_printed_once_and_requires_the_apollo_key_setting(@TempDir Path dir) throws Exception {
         String key = Files.writeString(dir.resolve("key"), KEY).toString();
-        try (EmbeddedServer node = new EmbeddedServer(
+        try (EmbeddedServer server = new EmbeddedServer(
                 dir.resolve("data"),
                 Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_APOLLO_KEY, "the same on all servers"))) {
-            node.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
-            String secret = node.done("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
+            server.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
+            String secret =
+                    server.done("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
             assertThat(secret).matches("[0-9a-f]{32}\n");
-            assertThat(node.done("tokens", "list", "--token-file", key))
+            assertThat(server.done("tokens", "list", "--token-file", key))
                     .contains("shop")
                     .doesNotContain(secret.strip());
         }
-        try (EmbeddedServer node = new EmbeddedServer(dir.resolve("other"), Map.of(Settings.HTTP_ADMIN_KEY, KEY))) {
-            node.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
-            CliRun refused = node.run("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
-            assertThat(refused.err()).contains("http.apolloKeyFile");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("other"), Map.of(Settings.HTTP_ADMIN_KEY, KEY))) {
+            server.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
+            CliRun rejected =
+                    server.run("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
+            assertThat(rejected.err()).contains("http.apolloKeyFile");
         }
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The trail is asked for a key, an action and a time. */
+/** Queries the audit log by key, action and time. */
 class AuditCommandTest {
     private static final String KEY = "the administrator's own key";
 
@@ -44,16 +44,16 @@ class AuditCommandTest {
         server.close();
     }
 
-    private static CliRun run(String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static CliRun run(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--user", "ann", "--password-file", password.toString()));
         return server.run(all.toArray(String[]::new));
     }
 
-    private static List<String> found(String... filter) {
-        List<String> words = new ArrayList<>(List.of("audit"));
-        words.addAll(List.of(filter));
-        CliRun run = run(words.toArray(String[]::new));
+    private static List<String> query(String... filter) {
+        List<String> arguments = new ArrayList<>(List.of("audit"));
+        arguments.addAll(List.of(filter));
+        CliRun run = run(arguments.toArray(String[]::new));
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out()
                 .lines()
@@ -64,21 +64,21 @@ class AuditCommandTest {
     }
 
     @Test
-    void by_key_action_and_time() {
-        String made = "make config:orders/db/url";
+    void audit_filters_by_key_action_and_time() {
+        String created = "make config:orders/db/url";
         String deleted = "delete config:orders/db/url";
-        assertThat(found("orders/db/url")).containsExactly(deleted, made);
-        assertThat(found("orders/db/")).containsExactly(deleted, made);
-        assertThat(found("orders")).contains(deleted, made, "make config:orders/pool.max");
-        assertThat(found("orders", "--action", "delete", "--since", "1h")).containsExactly(deleted);
-        assertThat(found("orders", "--since", "2020-01-01", "--until", "2020-01-02 18:30"))
+        assertThat(query("orders/db/url")).containsExactly(deleted, created);
+        assertThat(query("orders/db/")).containsExactly(deleted, created);
+        assertThat(query("orders")).contains(deleted, created, "make config:orders/pool.max");
+        assertThat(query("orders", "--action", "delete", "--since", "1h")).containsExactly(deleted);
+        assertThat(query("orders", "--since", "2020-01-01", "--until", "2020-01-02 18:30"))
                 .isEmpty();
-        assertThat(found("orders", "--until", "2020-01-01T00:00:00Z")).isEmpty();
-        assertThat(found("orders/db/", "--since", "2020-01-01T08:00:00+08:00")).hasSize(2);
+        assertThat(query("orders", "--until", "2020-01-01T00:00:00Z")).isEmpty();
+        assertThat(query("orders/db/", "--since", "2020-01-01T08:00:00+08:00")).hasSize(2);
     }
 
     @Test
-    void what_is_no_time_or_action_is_said() {
+    void invalid_time_action_or_option_is_reported_with_advice() {
         CliRun time = run("audit", "--until", "yesterday");
         assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(time.err()).contains("invalid time 'yesterday'; use an age such as 2d");

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bulk operation is checked before its first write, can be resumed, and is either reversible or says that it is not. */
+/**
+ * A bulk operation is checked before its first write, can be resumed, and is either reversible or reported as
+ * irreversible.
+ */
 class BulkOperationsTest {
     /** Three such values fit into one release. */
     private static final int LARGE = 450_000;
@@ -44,11 +47,12 @@ class BulkOperationsTest {
     }
 
     private static Path largeFiles(String name, char content, int count) throws IOException {
-        Path folder = Files.createDirectories(dir.resolve(name + content));
+        Path directory = Files.createDirectories(dir.resolve(name + content));
         for (int i = 0; i < count; i++) {
-            Files.writeString(folder.resolve("k" + i), String.valueOf(content).repeat(LARGE));
+            Files.writeString(
+                    directory.resolve("k" + i), String.valueOf(content).repeat(LARGE));
         }
-        return folder;
+        return directory;
     }
 
     private static void importLarge(String namespace, char content, int count) throws IOException {

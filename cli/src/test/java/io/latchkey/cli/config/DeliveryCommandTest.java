@@ -22,10 +22,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code latchkey put --wait} and {@code latchkey delivery}, with applications at each of three servers. */
+/**
+ * Tests {@code latchkey put --wait} and {@code latchkey delivery} with instances connected to each of three servers.
+ */
 class DeliveryCommandTest {
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final String PATIENCE = "300s";
+    private static final String WAIT_TIMEOUT = "300s";
 
     @TempDir
     private Path dir;
@@ -43,34 +45,34 @@ class DeliveryCommandTest {
     }
 
     @Test
-    void each_application_is_counted_wherever_it_is_and_though_a_server_dies() throws Exception {
+    void instances_on_every_server_are_counted_even_after_a_server_stops() throws Exception {
         List<Application> applications = new ArrayList<>();
-        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
-            applications.add(Application.start(nodes.clients(1) + "," + nodes.clients(2), "shop"));
-            applications.add(Application.start(nodes.clients(2) + "," + nodes.clients(1), "pay"));
-            applications.add(Application.start(nodes.clients(3) + "," + nodes.clients(1), "mail"));
-            String api = nodes.api(); // a server that has just lost its leader is passed over
+        try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
+            applications.add(Application.start(cluster.clients(1) + "," + cluster.clients(2), "shop"));
+            applications.add(Application.start(cluster.clients(2) + "," + cluster.clients(1), "pay"));
+            applications.add(Application.start(cluster.clients(3) + "," + cluster.clients(1), "mail"));
+            String api = cluster.api(); // a server that has just lost its leader is skipped
 
-            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
+            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(put.out()).as(put.err()).contains("3 of 3 instances have version 1");
             for (Application each : applications) {
                 assertThat(each.view().getInt("pool.max", 0)).isEqualTo(20);
             }
             for (int id = 1; id <= 3; id++) {
-                awaitDelivery(nodes.api(id), "3 applied, 0 pending, 0 refused, 0 offline");
+                awaitDelivery(cluster.api(id), "3 applied, 0 pending, 0 refused, 0 offline");
             }
             assertThat(CliRun.of("delivery", "orders", "--api", api).out())
                     .contains("shop@host", "pay@host", "mail@host");
 
-            CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", PATIENCE, "--api", api);
+            CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(refused.err())
                     .contains(
                             "0 of 3 instances have version 2",
                             "mail (mail@host): refused: pool.max cannot be converted");
 
-            nodes.stop(3);
-            CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", PATIENCE, "--api", api);
+            cluster.stop(3);
+            CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(after.out() + after.err()).contains("3 of 3 instances have version 3");
             applications.forEach(each -> each.client().close());
         }
@@ -78,8 +80,8 @@ class DeliveryCommandTest {
 
     @Test
     void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
-        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(nodes.clients(1), "shop");
+        try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
+            Application shop = Application.start(cluster.clients(1), "shop");
             ConfigView view = shop.view();
             view.onChange(change -> {
                 if (change.key().equals("pool.max")) {
@@ -88,14 +90,14 @@ class DeliveryCommandTest {
                     view.markUnread(change.key(), "nothing has read it");
                 }
             });
-            String api = nodes.api(2);
+            String api = cluster.api(2);
             assertThat(CliRun.of("put", "orders/pool.max", "1", "--strict", "--api", api)
                             .exitCode())
                     .isEqualTo(ExitCode.USAGE);
             CliRun.of("put", "orders/pool.max", "10", "--api", api);
             awaitDelivery(api, "1 unconfirmed");
 
-            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api);
+            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(put.exitCode()).as(put.err()).isZero();
             assertThat(put.out()).contains("1 of 1 instance has version 2 (1 unconfirmed)");
             assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
@@ -115,7 +117,7 @@ class DeliveryCommandTest {
             view.accept("pool.max");
             awaitDelivery(api, "1 applied");
 
-            CliRun typo = CliRun.of("put", "orders/pool.mxa", "30", "--wait", PATIENCE, "--strict", "--api", api);
+            CliRun typo = CliRun.of("put", "orders/pool.mxa", "30", "--wait", WAIT_TIMEOUT, "--strict", "--api", api);
             assertThat(typo.exitCode()).as(typo.err()).isZero();
             assertThat(typo.err()).contains("WARNING: pool.mxa: nothing has read it");
             shop.client().close();
@@ -143,10 +145,10 @@ class DeliveryCommandTest {
 
     @Test
     void gray_commands_warn_about_unknown_dropped_and_rejecting_instances() throws Exception {
-        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(nodes.clients(1), "shop");
-            Application pay = Application.start(nodes.clients(1), "pay");
-            String api = nodes.api(1);
+        try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
+            Application shop = Application.start(cluster.clients(1), "shop");
+            Application pay = Application.start(cluster.clients(1), "pay");
+            String api = cluster.api(1);
             CliRun.of("put", "orders/pool.max", "20", "--api", api);
             awaitDelivery(api, "2 applied");
 
@@ -180,25 +182,25 @@ class DeliveryCommandTest {
         return run.err();
     }
 
-    private static void awaitDelivery(String api, String wanted) throws Exception {
+    private static void awaitDelivery(String api, String expected) throws Exception {
         Waiting.until(
-                api + " says " + wanted,
-                () -> CliRun.of("delivery", "orders", "--api", api).out().contains(wanted));
+                api + " says " + expected,
+                () -> CliRun.of("delivery", "orders", "--api", api).out().contains(expected));
     }
 
     @Test
-    void a_change_is_tried_on_some_first() throws Exception {
-        try (EmbeddedCluster nodes = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(nodes.clients(), "shop");
-            String api = nodes.api();
-            assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", PATIENCE, "--api", api)
+    void gray_release_is_started_retargeted_and_promoted() throws Exception {
+        try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
+            Application shop = Application.start(cluster.clients(), "shop");
+            String api = cluster.api();
+            assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api)
                             .out())
                     .contains("1 of 1 instance has version 1");
             CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
             assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 instance receives it");
             Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
             assertThat(CliRun.of("gray", "list", "orders", "--api", api).out()).contains("pool.max", "127.0.0.1");
-            CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", PATIENCE, "--api", api);
+            CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(other.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(other.err())
                     .contains("0 of 1 instance has version 2", "pool.max has a different value from gray release 1");

@@ -26,7 +26,7 @@ class EncryptCommandTest {
     }
 
     @Test
-    void an_application_with_the_key_reads_what_was_encrypted() throws Exception {
+    void encrypted_value_decrypts_with_the_same_key_and_a_short_key_is_rejected() throws Exception {
         Path key = Files.writeString(dir.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]) + "\n");
         CliRun run = CliRun.withInput("correct horse\n", "encrypt", "--key-file", key.toString());
         assertThat(run.exitCode()).as(run.err()).isZero();

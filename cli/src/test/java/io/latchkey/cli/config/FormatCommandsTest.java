@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people see of formats at the command line. */
+/** Tests format validation through the command line. */
 class FormatCommandsTest {
     @TempDir
     private Path dir;
 
     @Test
-    void what_is_no_document_is_refused_unless_it_is_meant() throws Exception {
+    void malformed_document_is_rejected_unless_forced() throws Exception {
         String broken =
                 Files.writeString(dir.resolve("app.yaml"), "a: 1\n b: 2").toString();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            CliRun refused = server.run("put", "orders/app.yaml", "--file", broken);
-            assertThat(refused.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
+            CliRun rejected = server.run("put", "orders/app.yaml", "--file", broken);
+            assertThat(rejected.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
             assertThat(server.run("put", "orders/app.yaml", "--file", broken, "--force")
                             .err())
                     .contains("WARNING: 'app.yaml' is not valid YAML");

@@ -61,8 +61,8 @@ class GitRolloutTest {
         clients.forEach(ConfigClient::close);
     }
 
-    private static String run(int exitCode, String... words) {
-        CliRun run = server.run(words);
+    private static String run(int exitCode, String... arguments) {
+        CliRun run = server.run(arguments);
         assertThat(run.exitCode()).as(run::toString).isEqualTo(exitCode);
         return run.out() + run.err();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Folders and whole namespaces are deleted, and the command that is named brings them back. */
+/** Deletes key prefixes and whole namespaces, and restores them with the printed undo command. */
 class RecursiveRmTest {
     @TempDir
     static Path dir;
@@ -45,7 +45,7 @@ class RecursiveRmTest {
                 .replace("\n", " ");
     }
 
-    private static void takeBack(String output) {
+    private static void undo(String output) {
         String command = output.lines()
                 .filter(line -> line.startsWith("undo with: latchkey "))
                 .findFirst()
@@ -54,28 +54,28 @@ class RecursiveRmTest {
     }
 
     @Test
-    void a_folder_goes_as_one_release_and_comes_back() {
+    void prefix_is_deleted_in_one_release_and_can_be_restored() {
         fill("shop");
-        CliRun asked = server.run("rm", "shop/db/", "--recursive");
-        assertThat(asked.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(asked.err()).contains("delete 2 keys of shop/db/?", "nothing was changed");
+        CliRun unconfirmed = server.run("rm", "shop/db/", "--recursive");
+        assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(unconfirmed.err()).contains("delete 2 keys of shop/db/?", "nothing was changed");
         assertThat(server.done("rm", "shop/db/", "-r", "--dry-run"))
                 .contains("- shop/db/url  (version 1)", "this would delete 2 keys of shop/db/");
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
 
-        String folder = server.done("rm", "shop/db/", "-r", "--yes", "-m", "moved");
-        assertThat(folder).contains("shop release 6, 2 keys changed");
+        String output = server.done("rm", "shop/db/", "-r", "--yes", "-m", "moved");
+        assertThat(output).contains("shop release 6, 2 keys changed");
         assertThat(keys("shop")).isEqualTo("db dbx rate ");
-        takeBack(folder);
+        undo(output);
         String withItsOwnValue = server.done("rm", "shop/db", "-r", "--yes");
         assertThat(keys("shop")).isEqualTo("dbx rate ");
-        takeBack(withItsOwnValue);
+        undo(withItsOwnValue);
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
         assertThat(server.done("get", "shop/db")).isEqualTo("of db\n");
     }
 
     @Test
-    void a_namespace_goes_with_all_that_it_has_and_comes_back() {
+    void namespace_is_deleted_and_restored_with_drafts_gray_releases_and_settings() {
         fill("bank");
         server.done("namespace", "bank", "--description", "ours");
         server.done("drafts", "save", "bank/rate", "2");
@@ -85,7 +85,7 @@ class RecursiveRmTest {
                 .contains("the namespace bank with 5 keys, 1 draft, 1 gray release and its settings?");
         String all = server.done("rm", "bank", "-r", "--yes");
         assertThat(server.done("ls")).doesNotContain("bank");
-        takeBack(all);
+        undo(all);
         assertThat(keys("bank")).isEqualTo("db db/url db/user dbx rate ");
         assertThat(server.done("namespace", "bank")).contains("ours");
         assertThat(server.done("drafts", "list", "bank")).contains("rate");
@@ -93,24 +93,24 @@ class RecursiveRmTest {
 
         server.done("rm", "bank/", "-r", "--yes");
         assertThat(server.done("namespace", "bank")).contains("ours");
-        takeBack(server.done("rm", "bank", "-r", "--yes"));
+        undo(server.done("rm", "bank", "-r", "--yes"));
         assertThat(server.done("namespace", "bank")).as("without keys too").contains("ours");
     }
 
     @Test
-    void what_one_release_deletes_another_one_can_bring_back() {
+    void large_deletion_is_split_into_releases_that_can_be_undone() {
         for (String key : new String[] {"a", "b", "c"}) {
             server.done("put", "big/" + key, key.repeat(900_000));
         }
         String all = server.done("rm", "big", "-r", "--yes");
         assertThat(all).contains("--release 6,5,4 --with-settings");
-        takeBack(all);
+        undo(all);
         assertThat(server.done("get", "big/c")).hasSize(900_001);
     }
 
-    /** Whoever answers has seen the versions of before. */
+    /** The user confirms the versions that existed when the prompt was shown. */
     @Test
-    void what_changes_before_the_answer_is_not_deleted() {
+    void key_changed_during_the_confirmation_prompt_aborts_the_deletion() {
         server.done("put", "race/a", "1");
         server.done("put", "race/b", "1");
         InputStream slow = new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
@@ -130,7 +130,7 @@ class RecursiveRmTest {
     }
 
     @Test
-    void what_can_not_be_meant_is_refused() {
+    void invalid_option_combinations_and_missing_targets_are_rejected() {
         server.done("put", "odd/a", "1");
         assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run requires --recursive");
         assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err())

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases as people use them at the command line, with a server. */
+/** Tests the release commands against a server. */
 class ReleaseCommandsTest {
     @TempDir
     static Path dir;
@@ -41,12 +41,12 @@ class ReleaseCommandsTest {
                         Settings.CLIENT_PORT, "0",
                         Settings.HTTP_PORT, "0")));
         vertx = NodeProcess.vertx(config);
-        NodeVerticle node = new NodeVerticle(config, problem -> {
+        NodeVerticle verticle = new NodeVerticle(config, problem -> {
             throw new AssertionError("nothing fatal happens here", problem);
         });
-        Waiting.get(vertx.deployVerticle(node).toCompletionStage());
-        Waiting.until("it leads itself", node::isReady);
-        api = "http://127.0.0.1:" + node.httpPort();
+        Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
+        Waiting.until("it leads itself", verticle::isReady);
+        api = "http://127.0.0.1:" + verticle.httpPort();
     }
 
     @AfterAll
@@ -54,14 +54,14 @@ class ReleaseCommandsTest {
         Waiting.get(vertx.close().toCompletionStage());
     }
 
-    private static CliRun run(String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static CliRun run(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--api", api));
         return CliRun.of(all.toArray(String[]::new));
     }
 
-    private static String done(String... words) {
-        CliRun run = run(words);
+    private static String runOk(String... arguments) {
+        CliRun run = run(arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out();
     }
@@ -71,93 +71,93 @@ class ReleaseCommandsTest {
     }
 
     @Test
-    void files_are_published_together_looked_at_and_taken_back() throws Exception {
+    void files_are_published_as_one_release_inspected_and_rolled_back() throws Exception {
         String yaml = file("app.yaml", "pool: 10\nurl: a\n");
         String json = file("limits.json", "{}\n");
-        assertThat(done("put", "orders", "-f", yaml, "-f", json, "-m", "first"))
+        assertThat(runOk("put", "orders", "-f", yaml, "-f", json, "-m", "first"))
                 .isEqualTo("orders release 1, 2 keys changed\n");
         file("app.yaml", "pool: 20\nurl: a\n");
-        assertThat(done("put", "orders/", "-f", yaml, "--author", "ann", "-m", "more room"))
+        assertThat(runOk("put", "orders/", "-f", yaml, "--author", "ann", "-m", "more room"))
                 .isEqualTo("orders release 2, 1 key changed\n");
-        assertThat(done("put", "orders", "-f", yaml)).contains("nothing was changed");
-        assertThat(done("releases", "orders")).contains("ann", "more room", "app.yaml", "limits.json");
-        assertThat(done("release", "orders", "2"))
+        assertThat(runOk("put", "orders", "-f", yaml)).contains("nothing was changed");
+        assertThat(runOk("releases", "orders")).contains("ann", "more room", "app.yaml", "limits.json");
+        assertThat(runOk("release", "orders", "2"))
                 .contains("by ann: more room", "--- orders/app.yaml version 1", "-pool: 10", "+pool: 20", " url: a");
-        assertThat(done("get", "orders/app.yaml", "--at", "1")).isEqualTo("pool: 10\nurl: a\n");
+        assertThat(runOk("get", "orders/app.yaml", "--at", "1")).isEqualTo("pool: 10\nurl: a\n");
 
-        done("put", "orders/app.yaml", "pool: 30");
+        runOk("put", "orders/app.yaml", "pool: 30");
         CliRun conflict = run("rollback", "orders", "--release", "2");
         assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(conflict.err()).contains("'app.yaml' (now version 3)");
-        assertThat(done("rollback", "orders", "--release", "2", "--force")).contains("release 4, 1 key changed");
-        assertThat(done("rollback", "orders", "--to-release", "3")).contains("release 5");
-        assertThat(done("get", "orders/app.yaml")).isEqualTo("pool: 30\n");
-        JsonNode listed = new ObjectMapper().readTree(done("releases", "orders", "-o", "json"));
+        assertThat(runOk("rollback", "orders", "--release", "2", "--force")).contains("release 4, 1 key changed");
+        assertThat(runOk("rollback", "orders", "--to-release", "3")).contains("release 5");
+        assertThat(runOk("get", "orders/app.yaml")).isEqualTo("pool: 30\n");
+        JsonNode listed = new ObjectMapper().readTree(runOk("releases", "orders", "-o", "json"));
         assertThat(listed.path("releases").path(0).path("restores").asInt()).isEqualTo(3);
     }
 
     @Test
     void drafts_save_and_diff_show_the_version_of_every_draft() {
-        done("put", "stock/level", "1");
-        done("drafts", "save", "stock/level", "2");
-        done("drafts", "discard", "stock/level");
-        assertThat(done("drafts", "save", "stock/level", "--delete")).startsWith("stock/level draft 2;");
-        assertThat(done("drafts", "diff", "stock")).endsWith("level draft 2 deletes the key\n");
-        done("drafts", "save", "stock/level", "1", "--percent", "5");
-        assertThat(done("drafts", "diff", "stock")).isEqualTo("level draft 3 changes no lines\ngray rule: 5%\n");
+        runOk("put", "stock/level", "1");
+        runOk("drafts", "save", "stock/level", "2");
+        runOk("drafts", "discard", "stock/level");
+        assertThat(runOk("drafts", "save", "stock/level", "--delete")).startsWith("stock/level draft 2;");
+        assertThat(runOk("drafts", "diff", "stock")).endsWith("level draft 2 deletes the key\n");
+        runOk("drafts", "save", "stock/level", "1", "--percent", "5");
+        assertThat(runOk("drafts", "diff", "stock")).isEqualTo("level draft 3 changes no lines\ngray rule: 5%\n");
     }
 
     @Test
     void drafts_are_compared_and_published() throws Exception {
-        done("put", "shop/rate", "1");
-        assertThat(done("drafts", "save", "shop/rate", "2", "-m", "more")).startsWith("shop/rate draft 1");
-        done("drafts", "save", "shop/new.txt", "-f", file("new.txt", "hello\n"));
-        assertThat(done("drafts", "list", "shop")).contains("rate", "more", "new.txt");
-        assertThat(done("drafts", "diff", "shop", "rate"))
+        runOk("put", "shop/rate", "1");
+        assertThat(runOk("drafts", "save", "shop/rate", "2", "-m", "more")).startsWith("shop/rate draft 1");
+        runOk("drafts", "save", "shop/new.txt", "-f", file("new.txt", "hello\n"));
+        assertThat(runOk("drafts", "list", "shop")).contains("rate", "more", "new.txt");
+        assertThat(runOk("drafts", "diff", "shop", "rate"))
                 .isEqualTo("--- rate version 1\n+++ rate draft 1\n@@ -1,1 +1,1 @@\n-1\n+2\n");
         assertThat(run("drafts", "approve", "shop", "rate").err()).contains("must have the form KEY=N");
         assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed-in user");
-        done("put", "shop/rate", "3");
+        runOk("put", "shop/rate", "3");
         CliRun outdated = run("drafts", "publish", "shop");
         assertThat(outdated.exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(outdated.err()).contains("'rate' (now version 2)");
-        done("drafts", "discard", "shop/rate");
-        assertThat(done("drafts", "publish", "shop", "-m", "go")).isEqualTo("shop release 3, 1 key changed\n");
-        done("drafts", "save", "shop/rate", "9", "--percent", "5", "--label", "zone=a");
-        assertThat(done("drafts", "list", "shop")).contains("zone=a 5%");
-        assertThat(done("drafts", "publish", "shop"))
+        runOk("drafts", "discard", "shop/rate");
+        assertThat(runOk("drafts", "publish", "shop", "-m", "go")).isEqualTo("shop release 3, 1 key changed\n");
+        runOk("drafts", "save", "shop/rate", "9", "--percent", "5", "--label", "zone=a");
+        assertThat(runOk("drafts", "list", "shop")).contains("zone=a 5%");
+        assertThat(runOk("drafts", "publish", "shop"))
                 .isEqualTo(
                         "shop gray release 1 started; publish it to all instances with: latchkey gray promote shop 1\n");
         assertThat(run("gray", "promote", "shop", "1", "--override").err()).contains("requires a reason");
-        assertThat(done("gray", "promote", "shop", "1")).contains("promoted to all instances", "1 key changed");
-        assertThat(done("get", "shop/new.txt")).isEqualTo("hello\n");
-        assertThat(done("search", "HELLO", "shop")).isEqualTo("shop/new.txt:1: hello\n");
+        assertThat(runOk("gray", "promote", "shop", "1")).contains("promoted to all instances", "1 key changed");
+        assertThat(runOk("get", "shop/new.txt")).isEqualTo("hello\n");
+        assertThat(runOk("search", "HELLO", "shop")).isEqualTo("shop/new.txt:1: hello\n");
         assertThat(run("search", "nothing-has-this").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(done("namespace", "shop", "--revisions", "5", "--description", "ours"))
+        assertThat(runOk("namespace", "shop", "--revisions", "5", "--description", "ours"))
                 .contains("revisions", "5", "ours");
         assertThat(run("namespace", "shop", "--review", "true").err()).contains("create users and sign in first");
     }
 
     @Test
-    void a_gray_release_replaces_what_came_meanwhile_by_force_alone() {
-        done("put", "bank/rate", "20");
+    void promoting_a_gray_release_over_a_concurrent_update_requires_force() {
+        runOk("put", "bank/rate", "20");
         assertThat(run("gray", "start", "bank/rate", "50", "--percent", "100").err())
                 .contains("--percent below 100", "latchkey put");
-        done("gray", "start", "bank/rate", "50", "--percent", "10");
-        done("put", "bank/rate", "5", "--author", "ben", "-m", "incident");
-        CliRun late = run("gray", "promote", "bank", "1");
-        assertThat(late.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(late.err()).contains("'rate' (now version 2)", "force the promotion");
-        assertThat(late.out())
+        runOk("gray", "start", "bank/rate", "50", "--percent", "10");
+        runOk("put", "bank/rate", "5", "--author", "ben", "-m", "incident");
+        CliRun conflict = run("gray", "promote", "bank", "1");
+        assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(conflict.err()).contains("'rate' (now version 2)", "force the promotion");
+        assertThat(conflict.out())
                 .isEqualTo("--- rate version 2 by ben incident\n+++ rate gray release 1\n@@ -1,1 +1,1 @@\n-5\n+50\n");
-        assertThat(done("get", "bank/rate")).isEqualTo("5\n");
-        assertThat(done("gray", "promote", "bank", "1", "--force", "-o", "json"))
+        assertThat(runOk("get", "bank/rate")).isEqualTo("5\n");
+        assertThat(runOk("gray", "promote", "bank", "1", "--force", "-o", "json"))
                 .startsWith("{");
-        assertThat(done("get", "bank/rate")).isEqualTo("50\n");
+        assertThat(runOk("get", "bank/rate")).isEqualTo("50\n");
     }
 
     @Test
-    void what_can_not_be_meant_is_said() throws Exception {
+    void invalid_arguments_are_reported_with_advice() throws Exception {
         String one = file("one", "1");
         assertThat(run("put", "orders/key", "-f", one, "-f", one).err())
                 .contains("orders/key must be a namespace or end with a slash");

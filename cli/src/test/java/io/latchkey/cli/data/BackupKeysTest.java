@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys of a running server get back what they have in a backup. */
+/** Restores keys from a backup into a running server. */
 class BackupKeysTest {
     @TempDir
     static Path dir;
@@ -37,9 +37,9 @@ class BackupKeysTest {
         return file;
     }
 
-    private static void refused(CliRun run, int exitCode, String... words) {
+    private static void assertFails(CliRun run, int exitCode, String... messages) {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
-        assertThat(run.err()).contains(words);
+        assertThat(run.err()).contains(messages);
     }
 
     @Test
@@ -71,7 +71,7 @@ class BackupKeysTest {
     }
 
     @Test
-    void one_key_comes_back_and_can_be_taken_back() {
+    void single_key_is_restored_and_the_restore_can_be_rolled_back() {
         server.done("put", "shop/pool", "20\n");
         server.done("put", "shop/pool.size", "1");
         String file = backup("key.backup");
@@ -94,7 +94,7 @@ class BackupKeysTest {
     }
 
     @Test
-    void a_folder_or_a_namespace_comes_back_as_one_release() throws Exception {
+    void prefix_or_namespace_is_restored_as_one_release() throws Exception {
         server.done("put", "bank/db/url", "a");
         server.done("put", "bank/db/user", "b");
         server.done("put", "bank/rate", "1");
@@ -116,9 +116,9 @@ class BackupKeysTest {
                         "\"key\":\"db/url\",\"version\":0,\"before\":null,\"after\":{\"value\":\"a\"}",
                         "\"before\":{\"value\":\"x\"},\"after\":{\"value\":\"b\"}");
 
-        CliRun folder = server.run("restore", file, "--only", "bank/db/");
-        assertThat(folder.out()).contains("2 keys changed");
-        assertThat(folder.err()).contains("1 key is missing from", "--prune deletes");
+        CliRun prefix = server.run("restore", file, "--only", "bank/db/");
+        assertThat(prefix.out()).contains("2 keys changed");
+        assertThat(prefix.err()).contains("1 key is missing from", "--prune deletes");
         assertThat(server.done("get", "bank/db/new")).isEqualTo("n\n");
         assertThat(server.done("get", "bank/rate")).isEqualTo("2\n");
         assertThat(server.done("restore", file, "--only", "bank", "--prune")).contains("2 keys changed");
@@ -127,7 +127,7 @@ class BackupKeysTest {
     }
 
     @Test
-    void what_is_too_much_for_one_release_is_taken_back_by_one_command() {
+    void restore_split_into_several_releases_is_undone_by_one_command() {
         for (String key : new String[] {"a", "b", "c"}) {
             server.done("put", "big/" + key, key.repeat(900_000));
         }
@@ -142,23 +142,23 @@ class BackupKeysTest {
     }
 
     @Test
-    void what_can_not_be_meant_is_refused() throws Exception {
+    void invalid_restore_arguments_are_rejected_and_change_nothing() throws Exception {
         server.done("put", "odd/db/url", "1");
         String file = backup("odd.backup");
-        refused(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
-        refused(
+        assertFails(server.run("restore", file, "--only", "none"), ExitCode.NOT_FOUND, "no namespace 'none'", "odd");
+        assertFails(
                 server.run("restore", file, "--only", "odd/db"),
                 ExitCode.NOT_FOUND,
                 "no key odd/db; it contains db/url");
-        refused(server.run("restore", file, "--only", ""), ExitCode.USAGE, "is not a valid namespace");
-        refused(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");
-        refused(
+        assertFails(server.run("restore", file, "--only", ""), ExitCode.USAGE, "is not a valid namespace");
+        assertFails(server.run("restore", file, "--only", "odd/db/url", "--prune"), ExitCode.USAGE, "is a key");
+        assertFails(
                 server.run("restore", file, "--only", "odd", "--replace"),
                 ExitCode.USAGE,
                 "--replace applies to the data directory");
-        refused(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "requires --only");
+        assertFails(CliRun.of("restore", file, "--dry-run"), ExitCode.USAGE, "requires --only");
         Path broken = Files.write(dir.resolve("broken"), new byte[] {1, 2, 3});
-        refused(server.run("restore", broken.toString(), "--only", "odd"), ExitCode.FAILED, broken.toString());
+        assertFails(server.run("restore", broken.toString(), "--only", "odd"), ExitCode.FAILED, broken.toString());
         assertThat(server.done("releases", "odd").lines())
                 .as("the header and one release")
                 .hasSize(2);

@@ -20,20 +20,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Commands on the files of a stopped server find those that its service reads, or say that they don't know. */
+/**
+ * Offline commands find the data directories that the installed service uses, or fail if they cannot determine them.
+ */
 class ServerDataOptionsTest {
     @TempDir
     Path dir;
 
     private Path installed = Path.of("");
     private Path home = Path.of("");
-    private Path here = Path.of("");
+    private Path workingDir = Path.of("");
 
     @BeforeEach
-    void makeDirectories() throws IOException {
+    void createDirectories() throws IOException {
         installed = dir.resolve("latchkey.yaml");
         home = Files.createDirectory(dir.resolve("home"));
-        here = Files.createDirectory(dir.resolve("here"));
+        workingDir = Files.createDirectory(dir.resolve("here"));
     }
 
     private DataDirectories find(String... options) {
@@ -42,7 +44,7 @@ class ServerDataOptionsTest {
 
     private DataDirectories find(Map<String, String> environment, String... options) {
         ProcessContext context =
-                new ProcessContext(environment, "", here, InputStream.nullInputStream(), List::of, action -> {});
+                new ProcessContext(environment, "", workingDir, InputStream.nullInputStream(), List::of, action -> {});
         ServerDataOptions data = new ServerDataOptions(
                 new Service(installed, home, dir.resolve("systemctl").toString()));
         new CommandLine(data).parseArgs(options);
@@ -54,7 +56,7 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void the_data_of_the_service_is_where_the_service_looks_for_it() throws Exception {
+    void data_directories_default_to_those_of_the_installed_service() throws Exception {
         install("  dir: data\n  logDir: /journal\n");
         assertThat(find())
                 .isEqualTo(new DataDirectories(
@@ -68,7 +70,7 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void a_directory_around_that_of_the_service_is_refused() throws Exception {
+    void service_home_is_rejected_as_the_data_directory() throws Exception {
         install("  dir: data\n");
         assertThatThrownBy(() -> find("--data-dir", home.toString()))
                 .isInstanceOf(CliException.class)
@@ -79,7 +81,7 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void any_other_directory_is_taken_as_it_was_typed() throws Exception {
+    void unrelated_data_directory_is_used_as_given() throws Exception {
         install("  dir: data\n");
         DataDirectories copy = find("--data-dir", "/copy", "--data-log-dir", "/logs");
         assertThat(copy)
@@ -92,27 +94,27 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void where_two_places_have_data_one_has_to_be_typed() throws Exception {
+    void data_in_two_locations_requires_an_explicit_directory() throws Exception {
         install("  dir: data\n");
-        Files.createDirectories(here.resolve("data/snapshots"));
+        Files.createDirectories(workingDir.resolve("data/snapshots"));
         assertThatThrownBy(this::find)
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining(home + "/data")
-                .hasMessageContaining(here + "/data")
+                .hasMessageContaining(workingDir + "/data")
                 .hasMessageContaining("--data-dir DIR");
     }
 
-    /** A machine whose systemd says this of the service. */
+    /** Installs a stub {@code systemctl} that prints these properties of the service. */
     private void systemd(String command, String... more) throws IOException {
-        String said = "LoadState=loaded\nExecStart={ path=/usr/bin/latchkey ; argv[]=" + command
+        String output = "LoadState=loaded\nExecStart={ path=/usr/bin/latchkey ; argv[]=" + command
                 + " ; ignore_errors=no ; start_time=[n/a] ; stop_time=[n/a] ; pid=0 ; code=(null) ; status=0/0 }\n"
                 + String.join("\n", more);
-        Path systemctl = Files.writeString(dir.resolve("systemctl"), "#!/bin/sh\ncat <<'END'\n" + said + "\nEND\n");
+        Path systemctl = Files.writeString(dir.resolve("systemctl"), "#!/bin/sh\ncat <<'END'\n" + output + "\nEND\n");
         assertThat(systemctl.toFile().setExecutable(true)).isTrue();
     }
 
     @Test
-    void a_changed_unit_has_its_data_where_systemd_says() throws Exception {
+    void data_directories_follow_a_customized_systemd_unit() throws Exception {
         install("  dir: data\n");
         String usual = "latchkey server --config " + installed;
         systemd(usual, "WorkingDirectory=/srv", "Environment=JAVA_HOME=/opt/jdk-25 LATCHKEY_HTTP_PORT=8081");
@@ -129,14 +131,14 @@ class ServerDataOptionsTest {
                 "Environment=A=b \"LATCHKEY_DATA_DIR=/a b\" LATCHKEY_DATA_LOG_DIR=logs");
         assertThat(find().dataDir()).isEqualTo(Path.of("/a b"));
         assertThat(find().logDir()).isEqualTo(Path.of("/srv/logs"));
-        systemd("/opt/latchkey/bin/latchkey server --data-dir=/flag -c other.yaml", "WorkingDirectory=" + here);
-        Files.writeString(here.resolve("other.yaml"), "data:\n  dir: /file\n  logDir: /journal\n");
+        systemd("/opt/latchkey/bin/latchkey server --data-dir=/flag -c other.yaml", "WorkingDirectory=" + workingDir);
+        Files.writeString(workingDir.resolve("other.yaml"), "data:\n  dir: /file\n  logDir: /journal\n");
         assertThat(find().dataDir()).isEqualTo(Path.of("/flag"));
         assertThat(find().logDir()).isEqualTo(Path.of("/journal"));
     }
 
     @Test
-    void files_with_variables_count_as_they_do_for_the_service() throws Exception {
+    void environment_files_override_the_unit_environment() throws Exception {
         install("  dir: data\n");
         Path file = Files.writeString(
                 dir.resolve("variables"), "LATCHKEY_JAVA_OPTS=\"-Da='b c'\"\nLATCHKEY_DATA_DIR='/by file'\n");
@@ -152,7 +154,7 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void a_service_of_which_not_all_is_known_is_no_reason_to_guess() throws Exception {
+    void unit_that_cannot_be_parsed_requires_an_explicit_directory() throws Exception {
         install("  dir: data\n");
         systemd("env LATCHKEY_DATA_DIR=/srv latchkey server --config " + installed);
         assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("--data-dir DIR");
@@ -178,14 +180,14 @@ class ServerDataOptionsTest {
     }
 
     @Test
-    void settings_that_can_not_be_read_are_no_reason_to_guess() throws Exception {
+    void invalid_service_configuration_fails_instead_of_using_a_default() throws Exception {
         install("  dri: data\n");
         assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("dri");
     }
 
     @Test
-    void without_a_service_it_is_what_a_server_would_take_here() {
-        assertThat(find().dataDir()).isEqualTo(here.resolve("data"));
+    void without_a_service_the_server_defaults_apply() {
+        assertThat(find().dataDir()).isEqualTo(workingDir.resolve("data"));
         assertThat(find(Map.of("LATCHKEY_DATA_DIR", "/volume")).dataDir()).isEqualTo(Path.of("/volume"));
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Archives of others: as Nacos and Apollo write them, as Windows does, and as nobody should. */
+/** Reads archives written by Nacos, Apollo and Windows, and rejects malicious ones. */
 class ArchiveReaderTest {
     @TempDir
     private Path dir;
@@ -46,13 +46,13 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void names_are_read_as_windows_writes_them() throws IOException {
+    void gbk_entry_names_with_backslashes_are_decoded() throws IOException {
         assertThat(read(Charset.forName("GBK"), Map.of("db\\\u914d\u7f6e.txt", "1", "__MACOSX/._a", "x")))
                 .isEqualTo(Map.of("db/\u914d\u7f6e.txt", "1"));
     }
 
     @Test
-    void names_from_europe_are_read_or_refused() throws IOException {
+    void entry_names_in_european_code_pages_are_decoded_or_rejected() throws IOException {
         assertThat(read(Charset.forName("IBM850"), Map.of("Gr\u00f6\u00dfen.yaml", "1", "configuraci\u00f3n", "2")))
                 .isEqualTo(Map.of("Gr\u00f6\u00dfen.yaml", "1", "configuraci\u00f3n", "2"));
         for (String name :
@@ -67,7 +67,7 @@ class ArchiveReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"../a", "a/../../b", "/etc/a", "C:\\a", "..\\a"})
-    void paths_that_lead_out_are_refused(String path) throws IOException {
+    void path_traversal_entries_are_rejected(String path) throws IOException {
         Path file = zip(UTF_8, Map.of(path, "1"));
         assertThatThrownBy(() -> InputFiles.read(file))
                 .isInstanceOf(CliException.class)
@@ -75,7 +75,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void a_bomb_is_not_unpacked() throws IOException {
+    void zip_bomb_and_non_zip_file_are_rejected() throws IOException {
         Path file = zip(UTF_8, Map.of("a", "0".repeat(50_000_000)));
         assertThat(Files.size(file)).isLessThan(60_000);
         assertThatThrownBy(() -> InputFiles.read(file))

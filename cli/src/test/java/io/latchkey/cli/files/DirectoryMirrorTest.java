@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A release is in the folder as a whole or not at all. */
+/** A release is applied to the directory atomically. */
 class DirectoryMirrorTest {
     @TempDir
     private Path dir;
@@ -42,7 +42,7 @@ class DirectoryMirrorTest {
         return mirror.update(contents);
     }
 
-    /** Without what the mirror keeps for itself. */
+    /** Returns the files in the directory, excluding the mirror's state file. */
     private Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(dir)) {
@@ -55,7 +55,7 @@ class DirectoryMirrorTest {
     }
 
     @Test
-    void what_cannot_be_changed_as_a_whole_stays_as_it_is() throws IOException {
+    void conflict_with_an_unmanaged_file_leaves_the_directory_unchanged() throws IOException {
         DirectoryMirror mirror = open();
         update(mirror, Map.of("a", "1", "old", "1", "z", "1"));
         Files.writeString(dir.resolve("theirs"), "of somebody else");
@@ -72,7 +72,7 @@ class DirectoryMirrorTest {
     }
 
     @Test
-    void files_become_folders_and_folders_files() throws IOException {
+    void files_can_become_directories_and_directories_files() throws IOException {
         DirectoryMirror mirror = open();
         update(mirror, Map.of("a", "1", "b/c/d", "1", "b/e", "1"));
         update(mirror, Map.of("a/x/y", "2", "b", "2"));
@@ -89,10 +89,10 @@ class DirectoryMirrorTest {
     }
 
     @Test
-    void the_next_process_does_what_a_killed_one_has_left() throws IOException {
+    void next_process_completes_an_interrupted_update() throws IOException {
         update(open(), Map.of("a", "1", "b", "1"));
         Path stage = Files.createDirectory(dir.resolve(".latchkey-sync.new"));
-        Files.writeString(stage.resolve("1"), "2"); // the first is in its place already
+        Files.writeString(stage.resolve("1"), "2"); // the first file has already been moved into place
         Files.writeString(dir.resolve("a"), "2");
         Files.writeString(dir.resolve(".latchkey-sync.json"), """
                 {"v": 1, "source": "web", "files": ["a", "b", "c/d"], "folders": ["c"],
@@ -105,7 +105,7 @@ class DirectoryMirrorTest {
     }
 
     @Test
-    void a_file_keeps_its_owner_group_and_mode_and_comes_back() throws Exception {
+    void file_keeps_its_owner_group_and_mode_and_is_recreated_if_deleted() throws Exception {
         DirectoryMirror mirror = open();
         Path file = Files.createFile(dir.resolve("tls.key"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
@@ -130,34 +130,36 @@ class DirectoryMirrorTest {
         assertThat(file).content().isEqualTo("2");
     }
 
-    /** As containers have them; root may do the same in a namespace of its own. */
+    /** Containers have bind-mounted files; root can create one in a private mount namespace. */
     @Test
-    void a_mounted_file_is_written_in_place() throws Exception {
-        Path theirs = Files.createFile(dir.resolve("theirs"));
+    void bind_mounted_file_is_written_in_place() throws Exception {
+        Path mountSource = Files.createFile(dir.resolve("theirs"));
         Path conf = Files.createDirectory(dir.resolve("conf"));
         Files.createFile(conf.resolve("a"));
         String mounts = "mount --bind \"$0\" \"$1/a\" && shift && exec \"$@\"";
-        List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", mounts, theirs.toString()));
+        List<String> command =
+                new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", mounts, mountSource.toString()));
         command.addAll(List.of(conf.toString(), "java", "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(OnMount.class.getName(), conf.toString()));
         command.set(
                 command.indexOf("java"),
                 ProcessHandle.current().info().command().orElse("java"));
-        assumeTrue(runs(List.of("unshare", "--mount", "sh", "-c", mounts, theirs.toString(), conf.toString(), "true")));
+        assumeTrue(runs(
+                List.of("unshare", "--mount", "sh", "-c", mounts, mountSource.toString(), conf.toString(), "true")));
         assertThat(runs(command)).isTrue();
-        assertThat(theirs).content().isEqualTo("2");
-        assertThat(Files.getPosixFilePermissions(theirs)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(mountSource).content().isEqualTo("2");
+        assertThat(Files.getPosixFilePermissions(mountSource)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     private static boolean runs(List<String> command) throws Exception {
         try {
             return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
         } catch (IOException e) {
-            return false; // there is no such program
+            return false; // the program is not installed
         }
     }
 
-    /** Keeps a folder in which one file is a mount. */
+    /** Mirrors a directory in which one file is a bind mount. */
     static final class OnMount {
         private OnMount() {}
 

@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Folders of Windows and macOS, in memory. */
+/** Tests directory mirroring on in-memory Windows and macOS file systems. */
 class ForeignFileSystemsTest {
-    private final List<String> said = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private static SortedMap<String, FileContent> values(Map<String, String> texts) {
         SortedMap<String, FileContent> values = new TreeMap<>();
@@ -26,61 +26,61 @@ class ForeignFileSystemsTest {
         return values;
     }
 
-    private static Path folder(FileSystem files) {
+    private static Path directory(FileSystem files) {
         return files.getPath("work").resolve("Größe und Maß").toAbsolutePath();
     }
 
-    private static Map<String, String> read(Path folder) {
+    private static Map<String, String> read(Path directory) {
         Map<String, String> texts = new TreeMap<>();
-        InputFiles.read(folder)
+        InputFiles.read(directory)
                 .files()
                 .forEach((path, value) -> texts.put(path, new String(value, StandardCharsets.UTF_8)));
         return texts;
     }
 
     @Test
-    void paths_have_slashes_on_windows_too() throws IOException {
+    void paths_use_forward_slashes_on_windows() throws IOException {
         try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
-            Path folder = folder(windows);
-            DirectoryMirror mirror = DirectoryMirror.open(folder, "web", false, said::add);
+            Path directory = directory(windows);
+            DirectoryMirror mirror = DirectoryMirror.open(directory, "web", false, warnings::add);
             assertThat(mirror.update(values(Map.of("a/b/c", "1", "a/b/d", "2"))))
                     .containsExactly("a/b/c", "a/b/d");
-            assertThat(read(folder)).isEqualTo(Map.of("a/b/c", "1", "a/b/d", "2"));
-            DirectoryMirror next = DirectoryMirror.open(folder, "web", false, said::add);
+            assertThat(read(directory)).isEqualTo(Map.of("a/b/c", "1", "a/b/d", "2"));
+            DirectoryMirror next = DirectoryMirror.open(directory, "web", false, warnings::add);
             assertThat(next.update(values(Map.of("a/b", "3")))).containsExactly("a/b/c", "a/b/d", "a/b");
-            assertThat(read(folder)).isEqualTo(Map.of("a/b", "3"));
-            assertThat(said).isEmpty();
+            assertThat(read(directory)).isEqualTo(Map.of("a/b", "3"));
+            assertThat(warnings).isEmpty();
         }
     }
 
     @Test
-    void names_that_windows_does_not_have_are_told_and_the_rest_is_kept() throws IOException {
+    void names_invalid_on_windows_are_skipped_with_one_warning() throws IOException {
         try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
-            Path folder = folder(windows);
-            DirectoryMirror mirror = DirectoryMirror.open(folder, "web", false, said::add);
+            Path directory = directory(windows);
+            DirectoryMirror mirror = DirectoryMirror.open(directory, "web", false, warnings::add);
             mirror.update(values(Map.of("a", "1", "a:b", "2", "x/con.txt", "3")));
             mirror.update(values(Map.of("a", "2", "a:b", "2", "x/con.txt", "3")));
-            assertThat(read(folder)).isEqualTo(Map.of("a", "2"));
-            assertThat(said).singleElement().asString().contains("'a:b', 'x/con.txt'; rename these keys");
+            assertThat(read(directory)).isEqualTo(Map.of("a", "2"));
+            assertThat(warnings).singleElement().asString().contains("'a:b', 'x/con.txt'; rename these keys");
         }
     }
 
     @Test
-    void of_names_that_differ_in_letter_case_only_the_one_that_is_there_stays() throws IOException {
+    void case_conflict_keeps_the_existing_file_and_warns() throws IOException {
         try (FileSystem mac = Jimfs.newFileSystem(Configuration.osX())) {
-            Path folder = folder(mac);
-            DirectoryMirror mirror = DirectoryMirror.open(folder, "web", false, said::add);
+            Path directory = directory(mac);
+            DirectoryMirror mirror = DirectoryMirror.open(directory, "web", false, warnings::add);
             mirror.update(values(Map.of("site.conf", "1")));
             mirror.update(values(Map.of("site.conf", "2", "Site.conf", "other")));
-            assertThat(read(folder)).isEqualTo(Map.of("site.conf", "2"));
-            assertThat(said)
+            assertThat(read(directory)).isEqualTo(Map.of("site.conf", "2"));
+            assertThat(warnings)
                     .singleElement()
                     .asString()
                     .contains("'Site.conf' (conflicts with 'site.conf' on this file system)");
             mirror.update(values(Map.of("Site.conf", "3"))); // renamed
-            assertThat(Files.readString(folder.resolve("Site.conf"))).isEqualTo("3");
+            assertThat(Files.readString(directory.resolve("Site.conf"))).isEqualTo("3");
             mirror.update(values(Map.of()));
-            assertThat(read(folder)).isEmpty();
+            assertThat(read(directory)).isEmpty();
         }
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files for a namespace whose values change by approved drafts only. */
+/** Tests the file commands on a namespace that requires review. */
 class ReviewedFilesTest {
     private static final String KEY = "the administrator's own key";
 
@@ -48,8 +48,8 @@ class ReviewedFilesTest {
             Files.createDirectories(files.resolve(name).getParent());
             Files.writeString(files.resolve(name), "2");
         }
-        done("put", "bank/rate", "1");
-        done("namespace", "bank", "--review", "true");
+        runOk("put", "bank/rate", "1");
+        runOk("namespace", "bank", "--review", "true");
     }
 
     @AfterAll
@@ -57,32 +57,41 @@ class ReviewedFilesTest {
         server.close();
     }
 
-    private static CliRun run(String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static CliRun run(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--user", "ann", "--password-file", password.toString()));
         return server.run(all.toArray(String[]::new));
     }
 
-    private static String done(String... words) {
-        CliRun run = run(words);
+    private static String runOk(String... arguments) {
+        CliRun run = run(arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out();
     }
 
     @Test
-    void a_dry_run_says_that_a_review_is_needed() {
-        String folder = files.resolve("bank").toString();
-        assertThat(done("import", "bank", folder, "--on-conflict", "overwrite", "--dry-run"))
+    void dry_run_reports_that_a_review_is_required() {
+        String directory = files.resolve("bank").toString();
+        assertThat(runOk("import", "bank", directory, "--on-conflict", "overwrite", "--dry-run"))
                 .contains("~ bank/rate", "bank: requires a review", "nothing was changed");
-        assertThat(done("apply", "-f", files.toString(), "--dry-run"))
+        assertThat(runOk("apply", "-f", files.toString(), "--dry-run"))
                 .contains("+ anybody/a", "bank: requires a review")
                 .doesNotContain("anybody: needs");
-        assertThat(done("apply", "-f", files.toString(), "--dry-run", "-o", "json"))
+        assertThat(runOk("apply", "-f", files.toString(), "--dry-run", "-o", "json"))
                 .containsPattern("\"reviewNeeded\" ?: ?false")
                 .containsPattern("\"reviewNeeded\" ?: ?true");
-        assertThat(done("import", "bank", folder, "--on-conflict", "overwrite", "--dry-run", "--override", "-m", "now"))
+        assertThat(runOk(
+                        "import",
+                        "bank",
+                        directory,
+                        "--on-conflict",
+                        "overwrite",
+                        "--dry-run",
+                        "--override",
+                        "-m",
+                        "now"))
                 .doesNotContain("review");
-        assertThat(done("import", "bank", folder, "--on-conflict", "skip", "--dry-run"))
+        assertThat(runOk("import", "bank", directory, "--on-conflict", "skip", "--dry-run"))
                 .as("nothing would be changed")
                 .doesNotContain("review");
     }
@@ -96,16 +105,16 @@ class ReviewedFilesTest {
     }
 
     @Test
-    void a_reviewed_namespace_is_deleted_and_brought_back_past_its_review() {
-        done("put", "vault/rate", "1");
-        done("namespace", "vault", "--review", "true");
+    void reviewed_namespace_is_deleted_and_restored_with_override() {
+        runOk("put", "vault/rate", "1");
+        runOk("namespace", "vault", "--review", "true");
         assertThat(run("rm", "vault", "-r", "--yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(done("rm", "vault", "-r", "--yes", "--override", "-m", "moved"))
+        assertThat(runOk("rm", "vault", "-r", "--yes", "--override", "-m", "moved"))
                 .contains("latchkey rollback vault --release 2 --override -m REASON --with-settings\n");
-        done("rollback", "vault", "--release", "2", "--override", "-m", "WHY", "--with-settings");
-        assertThat(done("releases", "vault")).contains("ROLLBACK+OVERRIDE");
-        assertThat(done("release", "vault", "3")).contains("review bypassed by ");
-        assertThat(done("get", "vault/rate")).isEqualTo("1\n");
+        runOk("rollback", "vault", "--release", "2", "--override", "-m", "WHY", "--with-settings");
+        assertThat(runOk("releases", "vault")).contains("ROLLBACK+OVERRIDE");
+        assertThat(runOk("release", "vault", "3")).contains("review bypassed by ");
+        assertThat(runOk("get", "vault/rate")).isEqualTo("1\n");
         assertThat(run("put", "vault/rate", "2").err()).contains("requires review");
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that follow keys. Pipes tell when a command has run, so nobody waits for time to pass. */
+/** Tests {@code latchkey sync}. Named pipes signal when a command has run, so no test sleeps. */
 @Tag("e2e")
 class SyncCommandTest {
     @TempDir
@@ -42,11 +42,11 @@ class SyncCommandTest {
         return pipe;
     }
 
-    private static String line(Path pipe) throws IOException {
+    private static String readLine(Path pipe) throws IOException {
         while (true) {
             try (BufferedReader reader = Files.newBufferedReader(pipe)) {
                 String line = reader.readLine();
-                if (line != null) { // else who has written the one before had not closed it yet
+                if (line != null) { // null means that the previous writer had not yet closed the pipe
                     return line;
                 }
             }
@@ -54,7 +54,7 @@ class SyncCommandTest {
     }
 
     @Test
-    void files_follow_through_releases_and_restarts_and_others_are_left_alone() throws Exception {
+    void files_follow_releases_across_restarts_and_unmanaged_files_are_kept() throws Exception {
         Path runs = pipe("runs");
         Path conf = Files.createDirectories(dir.resolve("conf"));
         Files.writeString(conf.resolve("mine"), "of somebody else");
@@ -66,7 +66,7 @@ class SyncCommandTest {
             server.done("put", "web/more/a.conf", "a");
             background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
-            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(readLine(runs)).isEqualTo("ran");
             assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("one");
             CliRun second = server.run("sync", "web", conf.toString(), "--once");
             assertThat(second.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -75,19 +75,19 @@ class SyncCommandTest {
                             + ProcessHandle.current().pid() + " since ");
 
             Path two = Files.writeString(dir.resolve("site.conf"), "two");
-            Path new_ = Files.writeString(dir.resolve("new.conf"), "new");
-            server.done("put", "web", "-f", two.toString(), "-f", new_.toString());
-            line(runs);
+            Path added = Files.writeString(dir.resolve("new.conf"), "new");
+            server.done("put", "web", "-f", two.toString(), "-f", added.toString());
+            readLine(runs);
             assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("two");
             assertThat(Files.readString(conf.resolve("new.conf"))).isEqualTo("new");
 
             server.close();
-            try (EmbeddedServer again = new EmbeddedServer(dir.resolve("data"), port)) {
-                again.done("rm", "web/more/a.conf");
-                line(runs);
+            try (EmbeddedServer restarted = new EmbeddedServer(dir.resolve("data"), port)) {
+                restarted.done("rm", "web/more/a.conf");
+                readLine(runs);
                 assertThat(conf.resolve("more")).doesNotExist();
-                again.done("put", "web/site.conf", "three");
-                line(runs);
+                restarted.done("put", "web/site.conf", "three");
+                readLine(runs);
                 assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("three");
             }
             assertThat(Files.readString(conf.resolve("mine"))).isEqualTo("of somebody else");
@@ -97,7 +97,7 @@ class SyncCommandTest {
     }
 
     @Test
-    void once_it_writes_and_ends_and_knows_its_files_again() throws Exception {
+    void once_writes_the_files_exits_and_tracks_them_across_runs() throws Exception {
         Path conf = dir.resolve("conf");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.done("put", "web/a", "1");
@@ -111,9 +111,9 @@ class SyncCommandTest {
 
             Files.writeString(conf.resolve("c"), "of somebody else");
             server.done("put", "web/c", "2");
-            CliRun refused = server.run(once);
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err()).contains("c already exists", "--overwrite");
+            CliRun rejected = server.run(once);
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(rejected.err()).contains("c already exists", "--overwrite");
             assertThat(Files.readString(conf.resolve("c"))).isEqualTo("of somebody else");
             assertThat(server.done("sync", "web", conf.toString(), "--once", "--overwrite"))
                     .isEqualTo("c\n");
@@ -130,17 +130,17 @@ class SyncCommandTest {
                     .contains("is synchronized with web");
             server.done("put", "web/a", "3");
             for (String exec : List.of("exit 7", "exit 8", "exit 0", "exit 9")) {
-                int wanted = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
+                int expected = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
                 assertThat(server.run("sync", "web", conf.toString(), "--once", "--exec", exec)
                                 .exitCode())
                         .as("it runs until it has succeeded: %s", exec)
-                        .isEqualTo(wanted);
+                        .isEqualTo(expected);
             }
         }
     }
 
     @Test
-    void a_key_whose_name_is_taken_stops_nothing() throws Exception {
+    void key_with_a_reserved_name_is_skipped_with_a_warning() throws Exception {
         Path conf = dir.resolve("conf");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             for (String key : List.of("a", ".latchkey-sync.json", "b/.latchkey-sync.lock", "b/.value")) {
@@ -154,19 +154,19 @@ class SyncCommandTest {
         }
     }
 
-    /** Who can read the server's own key reads the values with it, but can't follow them. */
+    /** A process that can read the server's generated admin key can read the values with it, but cannot watch them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void it_waits_until_it_may_read_again(boolean ownKey) throws Exception {
+    void sync_retries_until_its_token_is_valid_again(boolean generatedKey) throws Exception {
         Path runs = pipe("runs");
         Path conf = dir.resolve("conf");
         String secret = "the administrator's own key";
-        Path key = ownKey ? dir.resolve("data/admin.key") : Files.writeString(dir.resolve("key"), secret);
+        Path key = generatedKey ? dir.resolve("data/admin.key") : Files.writeString(dir.resolve("key"), secret);
         Path password = Files.writeString(dir.resolve("password"), "correct horse\n");
         Path token = dir.resolve("token");
         ExecutorService background = Executors.newSingleThreadExecutor();
-        try (EmbeddedServer server =
-                new EmbeddedServer(dir.resolve("data"), ownKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
+        try (EmbeddedServer server = new EmbeddedServer(
+                dir.resolve("data"), generatedKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
             server.done("put", "web/site.conf", "one");
             Future<CliRun> sync = background.submit(() -> CliRun.of(
                     "sync",
@@ -178,31 +178,32 @@ class SyncCommandTest {
                     Files.writeString(token, "lk_none_yet").toString(),
                     "--exec",
                     "echo ran > " + runs));
-            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(readLine(runs)).isEqualTo("ran");
             String[] ann = {"--user", "ann", "--password-file", password.toString()};
             server.done(with(
                     List.of("users", "add", "ann", "--role", "admin", "--password-file", password.toString()),
                     "--admin-key-file",
                     key.toString()));
-            for (String value : List.of("two", "three")) { // after the first user, and after its token was revoked
+            for (String value :
+                    List.of("two", "three")) { // after the first user is created, and after the access token is revoked
                 server.done(with(List.of("put", "web/site.conf", value), ann));
                 String text = server.done(with(List.of("tokens", "create", "site", "--role", "service"), ann));
                 Files.writeString(token, text);
-                assertThat(line(runs)).isEqualTo("ran");
+                assertThat(readLine(runs)).isEqualTo("ran");
                 assertThat(conf.resolve("site.conf")).content().isEqualTo(value);
                 server.done(with(List.of("tokens", "revoke", text.split("_")[1]), ann));
             }
             background.shutdownNow();
             assertThat(sync.get().err())
                     .contains("unknown, revoked or expired", "the files are unchanged, retrying")
-                    .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // the same is told once
+                    .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // a repeated error is printed once
         } finally {
             background.shutdownNow();
         }
     }
 
     @Test
-    void it_receives_gray_values_and_reports_failed_commands_as_rejections() throws Exception {
+    void sync_receives_gray_values_and_reports_failed_commands_as_rejections() throws Exception {
         Path conf = dir.resolve("conf");
         Path file = conf.resolve("site.conf");
         ExecutorService background = Executors.newSingleThreadExecutor();
@@ -268,14 +269,17 @@ class SyncCommandTest {
         }
     }
 
-    private static String[] with(List<String> words, String... more) {
-        return Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new);
+    private static String[] with(List<String> arguments, String... more) {
+        return Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new);
     }
 
-    /** They come back before the restored servers write anything, or after these have written more than was lost. */
+    /**
+     * The clients reconnect either before the restored server writes anything, or after it has written more than was
+     * lost.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 30})
-    void files_are_those_of_a_restored_backup_and_sync_and_watch_say_so(int newWrites) throws Exception {
+    void files_follow_a_restored_backup_and_sync_and_watch_report_the_restore(int newWrites) throws Exception {
         Path runs = pipe("runs");
         Path conf = dir.resolve("conf");
         Path data = dir.resolve("data");
@@ -292,7 +296,7 @@ class SyncCommandTest {
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
             Future<CliRun> watch = background.submit(() -> CliRun.of(
                     "watch", "web/end", "--api", server.api(), "--count", "1", "--after", "1", "--timeout", "300s"));
-            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(readLine(runs)).isEqualTo("ran");
             assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("bad");
 
             server.close();
@@ -305,14 +309,14 @@ class SyncCommandTest {
                     }
                 }
             }
-            try (EmbeddedServer again = new EmbeddedServer(data, port)) {
-                assertThat(line(runs)).isEqualTo("ran");
+            try (EmbeddedServer restarted = new EmbeddedServer(data, port)) {
+                assertThat(readLine(runs)).isEqualTo("ran");
                 assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("good");
                 assertThat(conf.resolve("late.conf")).doesNotExist();
-                // 'watch' tells nothing from before it is connected again
+                // 'watch' reports no change that precedes its reconnection
                 for (int i = 0; !watch.isDone(); i++) {
-                    again.done("put", "web/end", "v" + i);
-                    line(runs);
+                    restarted.done("put", "web/end", "v" + i);
+                    readLine(runs);
                 }
                 assertThat(watch.get().err()).contains("the cluster's data was replaced");
             }
@@ -323,36 +327,36 @@ class SyncCommandTest {
         }
     }
 
-    /** The system ends the lock of a process, however that ends. */
+    /** The operating system releases a file lock however its process exits. */
     @Test
-    void a_folder_is_free_again_when_its_process_is_killed() throws Exception {
-        Path folder = dir.resolve("conf");
+    void directory_lock_is_released_when_its_process_is_killed() throws Exception {
+        Path directory = dir.resolve("conf");
         Process holder = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        FolderHolder.class.getName(),
-                        folder.toString())
+                        DirectoryLockHolder.class.getName(),
+                        directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
             assertThat(holder.inputReader().readLine()).isEqualTo("taken");
-            assertThatThrownBy(() -> SyncCommand.FolderLock.acquire(folder, said -> {}))
+            assertThatThrownBy(() -> SyncCommand.FolderLock.acquire(directory, warnings -> {}))
                     .isInstanceOf(CliException.class)
                     .hasMessageContaining("process " + holder.pid() + " since ");
         } finally {
             holder.destroyForcibly().waitFor();
         }
-        SyncCommand.FolderLock.acquire(folder, said -> {}).close();
-        SyncCommand.FolderLock.acquire(folder, said -> {}).close();
+        SyncCommand.FolderLock.acquire(directory, warnings -> {}).close();
+        SyncCommand.FolderLock.acquire(directory, warnings -> {}).close();
     }
 
-    /** Takes a folder and keeps it until it is killed. */
-    static final class FolderHolder {
-        private FolderHolder() {}
+    /** Locks a directory and holds the lock until the process is killed. */
+    static final class DirectoryLockHolder {
+        private DirectoryLockHolder() {}
 
         public static void main(String[] args) throws Exception {
-            SyncCommand.FolderLock lock = SyncCommand.FolderLock.acquire(Path.of(args[0]), said -> {});
+            SyncCommand.FolderLock lock = SyncCommand.FolderLock.acquire(Path.of(args[0]), warnings -> {});
             System.out.println("taken");
             System.in.read();
             lock.close();
@@ -360,38 +364,38 @@ class SyncCommandTest {
     }
 
     @Test
-    void many_changes_during_a_run_are_followed_by_one_more() throws Exception {
+    void changes_during_a_hook_run_are_coalesced_into_one_more_run() throws Exception {
         Path gate = pipe("gate");
         Path runs = pipe("runs");
-        List<String> said = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         ChangeHook hook = new ChangeHook(
                 "read line < " + gate + "; echo $line > " + runs,
                 dir.resolve(ChangeHook.DUE),
                 Duration.ofDays(1),
-                said::add);
+                warnings::add);
         for (int i = 0; i < 20; i++) {
             hook.changed();
         }
         for (String run : List.of("first", "second")) {
             Files.writeString(gate, run + "\n");
-            assertThat(line(runs)).isEqualTo(run);
+            assertThat(readLine(runs)).isEqualTo(run);
         }
         assertThat(hook.await()).as("a third would wait at the gate for ever").isZero();
-        assertThat(said).isEmpty();
+        assertThat(warnings).isEmpty();
     }
 
     @Test
-    void a_run_that_does_not_end_is_ended() throws Exception {
-        List<String> said = new CopyOnWriteArrayList<>();
+    void hook_that_exceeds_its_timeout_is_terminated() throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
         ChangeHook hook =
-                new ChangeHook("exec sleep 1000", dir.resolve(ChangeHook.DUE), Duration.ofMillis(1), said::add);
+                new ChangeHook("exec sleep 1000", dir.resolve(ChangeHook.DUE), Duration.ofMillis(1), warnings::add);
         hook.changed();
         assertThat(hook.await()).isNotZero();
-        assertThat(said).anyMatch(line -> line.contains("--exec-timeout"));
+        assertThat(warnings).anyMatch(line -> line.contains("--exec-timeout"));
     }
 
     @Test
-    void a_file_that_somebody_deletes_comes_back() throws Exception {
+    void externally_deleted_file_is_recreated() throws Exception {
         Path runs = pipe("runs");
         Path conf = Files.createSymbolicLink(dir.resolve("conf"), Files.createDirectory(dir.resolve("elsewhere")));
         ExecutorService background = Executors.newSingleThreadExecutor();
@@ -399,9 +403,9 @@ class SyncCommandTest {
             server.done("put", "web/site.conf", "one");
             background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
-            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(readLine(runs)).isEqualTo("ran");
             Files.delete(conf.resolve("site.conf"));
-            assertThat(line(runs)).isEqualTo("ran");
+            assertThat(readLine(runs)).isEqualTo("ran");
             assertThat(conf.resolve("site.conf")).content().isEqualTo("one");
         } finally {
             background.shutdownNow();
@@ -409,7 +413,7 @@ class SyncCommandTest {
     }
 
     @Test
-    void one_key_may_be_one_file() throws Exception {
+    void single_key_can_be_synchronized_to_a_single_file() throws Exception {
         Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
@@ -429,9 +433,9 @@ class SyncCommandTest {
                 assertThat(all.map(each -> each.getFileName().toString()))
                         .containsExactlyInAnyOrder("app.yaml", "data");
             }
-            Path folder = Files.createDirectory(dir.resolve("folder"));
-            server.done("sync", "web/conf/app.yaml", folder.toString(), "--once");
-            assertThat(folder.resolve("app.yaml")).content().isEqualTo("a: 1");
+            Path directory = Files.createDirectory(dir.resolve("folder"));
+            server.done("sync", "web/conf/app.yaml", directory.toString(), "--once");
+            assertThat(directory.resolve("app.yaml")).content().isEqualTo("a: 1");
             Path link = Files.createSymbolicLink(dir.resolve("link"), file);
             server.done("put", "web/conf/app.yaml", "a: 2");
             server.done("sync", "web/conf/app.yaml", link.toString(), "--once");

@@ -81,7 +81,7 @@ class SyncDecryptionTest {
     }
 
     @Test
-    void an_undecryptable_value_is_refused_and_rolls_a_rollout_back() throws Exception {
+    void undecryptable_value_is_rejected_and_rolls_back_a_rollout() throws Exception {
         Path conf = dir.resolve("conf");
         Path file = conf.resolve("password");
         ExecutorService background = Executors.newSingleThreadExecutor();

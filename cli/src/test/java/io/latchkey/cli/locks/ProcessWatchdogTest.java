@@ -21,27 +21,27 @@ class ProcessWatchdogTest {
     /** macOS has no {@code /proc}. */
     @ParameterizedTest
     @ValueSource(strings = {"/proc/", "/no-proc/"})
-    void all_that_a_command_has_started_ends_with_its_keeper(String processes) throws Exception {
-        endsWithItsKeeper(List.of("sh", "-c", script().replace("/proc/", processes), "watch", "60"));
+    void watchdog_kills_the_command_and_its_descendants_when_the_parent_exits(String procDir) throws Exception {
+        assertKillsProcessTree(List.of("sh", "-c", script().replace("/proc/", procDir), "watch", "60"));
     }
 
     /** Windows has no {@code sh}. */
     @Test
-    void it_does_so_without_a_shell() throws Exception {
-        endsWithItsKeeper(Watchdog.javaCommand("60"));
+    void java_watchdog_kills_the_process_tree_without_a_shell() throws Exception {
+        assertKillsProcessTree(Watchdog.javaCommand("60"));
     }
 
-    private static void endsWithItsKeeper(List<String> keeper) throws Exception {
+    private static void assertKillsProcessTree(List<String> watchdogCommand) throws Exception {
         Process command = new ProcessBuilder("sh", "-c", "sleep 600 & echo started; wait").start();
         assertThat(command.inputReader().readLine()).isEqualTo("started");
-        List<ProcessHandle> all = command.descendants().toList();
-        assertThat(all).isNotEmpty();
-        Process watch = new ProcessBuilder(keeper).start();
-        try (var ear = watch.outputWriter()) {
-            ear.write(command.pid() + "\n");
+        List<ProcessHandle> descendants = command.descendants().toList();
+        assertThat(descendants).isNotEmpty();
+        Process watchdog = new ProcessBuilder(watchdogCommand).start();
+        try (var stdin = watchdog.outputWriter()) {
+            stdin.write(command.pid() + "\n");
         }
         command.onExit().get(1, TimeUnit.MINUTES);
-        for (ProcessHandle each : all) {
+        for (ProcessHandle each : descendants) {
             each.onExit().get(1, TimeUnit.MINUTES);
         }
     }

@@ -22,11 +22,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What Nacos and Apollo export becomes what their clients ask for. */
+/** Nacos and Apollo exports are imported under the keys that their clients request. */
 class NacosApolloExportTest {
     private static final KeyName SHOP = KeyName.parsePrefix("shop");
 
-    private final List<String> said = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private static SortedMap<String, byte[]> files(String... pathsAndTexts) {
         SortedMap<String, byte[]> files = new TreeMap<>();
@@ -42,13 +42,13 @@ class NacosApolloExportTest {
         return values;
     }
 
-    /** By namespace. */
+    /** Returns the imported values by namespace. */
     private Map<String, Map<String, String>> apollo(
-            SortedMap<String, byte[]> files, @Nullable KeyName to, String below, String environment) {
+            SortedMap<String, byte[]> files, @Nullable KeyName to, String path, String environment) {
         assertThat(ApolloExport.isExport(files)).isTrue();
-        ApolloNamespaceFilter choice = new ApolloNamespaceFilter(to, below, environment);
+        ApolloNamespaceFilter filter = new ApolloNamespaceFilter(to, path, environment);
         Map<String, Map<String, String>> found = new TreeMap<>();
-        choice.toImportBatches(choice.select(ApolloExport.read(files, said::add), said::add))
+        filter.toImportBatches(filter.select(ApolloExport.read(files, warnings::add), warnings::add))
                 .forEach(each -> found.put(each.to().toString(), values(each)));
         return found;
     }
@@ -66,7 +66,7 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void all_that_apollo_has_exported_goes_where_its_clients_look() {
+    void apollo_export_maps_to_the_namespaces_that_its_clients_read() {
         SortedMap<String, byte[]> files = files(
                 "ann/shop/app.metadata", "{}",
                 "shop+mysql.appnamespace.metadata", "{\"name\":\"mysql\",\"appId\":\"shop\",\"isPublic\":true}",
@@ -104,7 +104,7 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void items_keep_their_names_and_texts() throws IOException {
+    void apollo_items_keep_their_names_and_values() throws IOException {
         Map<String, String> odd = Map.of(
                 "routes[/api/**]", "orders",
                 "quartz.properties", "classpath:quartz.properties",
@@ -129,7 +129,7 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void one_namespace_is_read_for_what_it_is() {
+    void single_apollo_namespace_file_is_recognized_by_name_and_content() {
         assertThat(apollo(files("application.properties", items("a", "1")), SHOP, "", ""))
                 .isEqualTo(Map.of("shop", Map.of("a", "1")));
         assertThat(apollo(files("db.properties", items("a", "1")), SHOP, "", ""))
@@ -143,20 +143,20 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void what_an_editor_has_damaged_is_not_taken_for_something_else() {
+    void corrupt_apollo_export_is_rejected() {
         String file = "ann/shop/PRO/shop+default+application.properties";
         String whole = items("db.url", "main");
-        for (String damaged : List.of(whole.replace("}]", "},]"), "// old\n" + whole, "```json\n" + whole + "\n```")) {
-            assertThatThrownBy(() -> apollo(files(file, damaged), null, "", ""))
+        for (String corrupt : List.of(whole.replace("}]", "},]"), "// old\n" + whole, "```json\n" + whole + "\n```")) {
+            assertThatThrownBy(() -> apollo(files(file, corrupt), null, "", ""))
                     .hasMessageContaining(file)
                     .hasMessageContaining("not valid JSON; export it again");
         }
-        SortedMap<String, byte[]> ofWindows = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
-        assertThatThrownBy(() -> apollo(ofWindows, null, "", "")).hasMessageContaining("not valid UTF-8");
+        SortedMap<String, byte[]> gbkEncoded = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
+        assertThatThrownBy(() -> apollo(gbkEncoded, null, "", "")).hasMessageContaining("not valid UTF-8");
     }
 
     @Test
-    void before_version_2_apollo_wrote_files_as_they_are() {
+    void apollo_1_x_export_with_plain_files_is_imported() {
         assertThat(apollo(
                         files(
                                 "ann/shop/PRO/shop+default+application.properties",
@@ -173,7 +173,7 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void all_groups_of_nacos_come_with_their_types() {
+    void nacos_export_imports_all_groups_with_their_formats() {
         SortedMap<String, byte[]> files = files(
                 "DEFAULT_GROUP/app.yaml", "a: 1",
                 "DEFAULT_GROUP/shop", "a: 2",
@@ -203,18 +203,18 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void what_goes_back_to_nacos_is_what_came() {
+    void nacos_export_round_trips_and_warns_about_unsupported_keys() {
         SortedMap<String, byte[]> keys =
                 files("app.yaml", "a: 1", "shop", "a: 2", "PAY/note", "x", "a/b/c", "1", "\u914d", "1", "empty", "");
-        SortedMap<String, byte[]> files = NacosExport.write(keys, Map.of("shop", "yaml"), said::add);
-        assertThat(said).hasSize(3).anyMatch(each -> each.contains("a/b/c"));
+        SortedMap<String, byte[]> files = NacosExport.write(keys, Map.of("shop", "yaml"), warnings::add);
+        assertThat(warnings).hasSize(3).anyMatch(each -> each.contains("a/b/c"));
         ImportBatch back = NacosExport.read(files, SHOP, "");
         assertThat(values(back)).isEqualTo(Map.of("app.yaml", "a: 1", "shop", "a: 2", "PAY/note", "x"));
         assertThat(back.formats()).isEqualTo(Map.of("shop", "yaml"));
     }
 
     @Test
-    void what_goes_back_to_apollo_is_what_came() {
+    void apollo_export_round_trips() {
         SortedMap<String, Map<String, String>> namespaces = new TreeMap<>(Map.of(
                 "application", Map.of("a", "1", "b/c", "2\n"),
                 "db", Map.of("url", "x"),
@@ -235,16 +235,16 @@ class NacosApolloExportTest {
     }
 
     @Test
-    void edits_that_nobody_has_released_stay_behind() throws Exception {
-        Map<String, String> answers = Map.of(
+    void unreleased_apollo_edits_are_not_imported() throws Exception {
+        Map<String, String> responses = Map.of(
                 "/configfiles/json/bill/default/mysql", "{\"host\":\"own\",\"port\":\"1\",\"user\":\"u\"}",
                 "/configfiles/json/shop/default/mysql", "{\"host\":\"a\",\"port\":\"1\",\"user\":\"u\"}");
         HttpServer apollo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         apollo.createContext("/", exchange -> {
-            String answer = answers.get(exchange.getRequestURI().getPath());
-            exchange.sendResponseHeaders(answer == null ? 404 : 200, 0);
+            String response = responses.get(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(response == null ? 404 : 200, 0);
             try (OutputStream out = exchange.getResponseBody()) {
-                out.write(answer == null ? new byte[0] : answer.getBytes(UTF_8));
+                out.write(response == null ? new byte[0] : response.getBytes(UTF_8));
             }
         });
         apollo.start();
@@ -253,16 +253,16 @@ class NacosApolloExportTest {
                     URI.create("http://127.0.0.1:" + apollo.getAddress().getPort() + "/"));
             Map<String, String> edited = Map.of("host", "edited", "user", "u", "new", "1");
             ApolloNamespace own = new ApolloNamespace("bill", "PRO", "default", "mysql", "shop", edited);
-            assertThat(releases.released(own, said::add).items()).isEqualTo(Map.of("host", "own", "user", "u"));
-            assertThat(said).singleElement().asString().contains("2 unreleased edits");
+            assertThat(releases.released(own, warnings::add).items()).isEqualTo(Map.of("host", "own", "user", "u"));
+            assertThat(warnings).singleElement().asString().contains("2 unreleased edits");
             ApolloNamespace never = new ApolloNamespace("bill", "PRO", "default", "new", "", Map.of("a", "1"));
-            assertThat(releases.released(never, said::add).items()).isEmpty();
+            assertThat(releases.released(never, warnings::add).items()).isEmpty();
 
             URI service = URI.create("http://127.0.0.1:" + apollo.getAddress().getPort());
-            assertThat(new ApolloReleases(service).released(List.of(never, own), said::add))
+            assertThat(new ApolloReleases(service).released(List.of(never, own), warnings::add))
                     .hasSize(2);
             assertThatThrownBy(() ->
-                            new ApolloReleases(service.resolve("/portal")).released(List.of(never, own), said::add))
+                            new ApolloReleases(service.resolve("/portal")).released(List.of(never, own), warnings::add))
                     .hasMessageContaining("HTTP 404 for every namespace");
         } finally {
             apollo.stop(0);

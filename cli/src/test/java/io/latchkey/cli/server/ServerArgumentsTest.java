@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** The short way to read a server's command line against the one that knows everything. */
+/** Compares the fast parser for the server's arguments with the full picocli parser. */
 @Tag("e2e")
 class ServerArgumentsTest {
     private static final List<String> NAMES = List.of(
@@ -81,9 +81,9 @@ class ServerArgumentsTest {
             InputStream.nullInputStream(),
             List::of,
             action -> {});
-    private final CommandLine whole = LatchkeyCommand.commandLine(context, ServerArguments.COMMAND);
+    private final CommandLine fullParser = LatchkeyCommand.commandLine(context, ServerArguments.COMMAND);
 
-    /** No option, a name alone, and each name with each value. */
+    /** Returns no option, each name without a value, and each name with each value. */
     private static List<List<String>> options(List<String> values) {
         List<List<String>> options = new ArrayList<>();
         options.add(List.of());
@@ -92,67 +92,69 @@ class ServerArgumentsTest {
         return options;
     }
 
-    /** How many lines of two options the short way takes. */
-    private int taken(List<List<String>> firsts, List<List<String>> seconds) {
-        int taken = 0;
+    /** Returns how many of the two-option command lines the fast parser accepts. */
+    private int countAccepted(List<List<String>> firsts, List<List<String>> seconds) {
+        int accepted = 0;
         for (List<String> first : firsts) {
             for (List<String> second : seconds) {
                 List<String> line = new ArrayList<>(List.of("server"));
                 line.addAll(first);
                 line.addAll(second);
-                taken += same(line) ? 1 : 0;
+                accepted += parsesIdentically(line) ? 1 : 0;
             }
         }
-        return taken;
+        return accepted;
     }
 
-    /** Each option with each value before and behind some, and all names together: the whole model takes its time. */
+    /**
+     * Combines each option and value with only a few others, and all names with each other, because picocli is slow.
+     */
     @Test
-    void what_it_reads_the_whole_model_reads_the_same_before_and_behind_other_options() {
+    void fast_parser_matches_picocli_for_selected_option_pairs() {
         List<List<String>> each = options(VALUES);
         List<List<String>> some = options(List.of("-1"));
         some.add(List.of("-c", "1"));
         some.add(List.of("--client-port", "1"));
-        assertThat(taken(each, some)).isGreaterThan(100);
-        assertThat(taken(some, each)).isGreaterThan(100);
+        assertThat(countAccepted(each, some)).isGreaterThan(100);
+        assertThat(countAccepted(some, each)).isGreaterThan(100);
         List<List<String>> names = options(List.of("1"));
-        assertThat(taken(names, names)).isGreaterThan(10);
+        assertThat(countAccepted(names, names)).isGreaterThan(10);
     }
 
     @Test
     @Tag("long")
-    void what_it_reads_the_whole_model_reads_the_same_for_all_of_two_options() {
+    void fast_parser_matches_picocli_for_all_option_pairs() {
         List<List<String>> each = options(VALUES);
-        assertThat(taken(each, each)).isGreaterThan(1_000);
+        assertThat(countAccepted(each, each)).isGreaterThan(1_000);
     }
 
     @Test
-    void each_setting_can_be_given_and_is_the_same() {
+    void fast_parser_accepts_every_setting_flag() {
         for (Setting<?> setting : Settings.ALL) {
-            assertThat(same(List.of("server", setting.flag(), "x y", "-c", "z")))
+            assertThat(parsesIdentically(List.of("server", setting.flag(), "x y", "-c", "z")))
                     .as(setting.flag())
                     .isTrue();
         }
-        assertThat(same(List.of("server"))).isTrue();
+        assertThat(parsesIdentically(List.of("server"))).isTrue();
     }
 
     @Test
-    void another_command_or_none_is_not_its_matter() {
+    void fast_parser_declines_other_commands() {
         assertThat(ServerArguments.parseSimple()).isNull();
         assertThat(ServerArguments.parseSimple("config")).isNull();
         assertThat(ServerArguments.parseSimple("config", "--client-port", "1")).isNull();
         assertThat(ServerArguments.parseSimple("--client-port", "1", "server")).isNull();
     }
 
-    /** Whether the short way takes the line; then the long way takes it too, for the same. */
-    private boolean same(List<String> line) {
+    /** Returns whether the fast parser accepts the line, and if so asserts that picocli gives the same result. */
+    private boolean parsesIdentically(List<String> line) {
         String[] args = line.toArray(String[]::new);
         ServerArguments plain = ServerArguments.parseSimple(args);
         if (plain == null) {
             return false;
         }
         try {
-            var server = whole.parseArgs(args).subcommand().commandSpec();
+            var server = fullParser.parseArgs(args).subcommand().commandSpec();
             assertThat(server.commandLine().getParseResult().isUsageHelpRequested())
                     .as("%s", line)
                     .isFalse();
@@ -177,13 +179,13 @@ class ServerArgumentsTest {
                 "--peers-servers 1=x",
                 "--client-super-digest \u001b[31m"
             })
-    void a_configuration_that_is_wrong_ends_in_the_same_words_either_way(String options) {
+    void both_parsers_report_an_invalid_configuration_identically(String options) {
         String[] args = ("server " + options).split(" ", -1);
-        StringWriter shortly = new StringWriter();
-        Integer code = ServerLauncher.runIfSimple(context, new PrintWriter(shortly), args);
-        StringWriter wholly = new StringWriter();
-        int wholeCode = whole.setErr(new PrintWriter(wholly)).execute(args);
-        assertThat(code).isEqualTo(wholeCode).isEqualTo(ExitCode.USAGE);
-        assertThat(shortly.toString()).isEqualTo(wholly.toString()).startsWith("latchkey server: ");
+        StringWriter fastErr = new StringWriter();
+        Integer code = ServerLauncher.runIfSimple(context, new PrintWriter(fastErr), args);
+        StringWriter fullErr = new StringWriter();
+        int fullCode = fullParser.setErr(new PrintWriter(fullErr)).execute(args);
+        assertThat(code).isEqualTo(fullCode).isEqualTo(ExitCode.USAGE);
+        assertThat(fastErr.toString()).isEqualTo(fullErr.toString()).startsWith("latchkey server: ");
     }
 }

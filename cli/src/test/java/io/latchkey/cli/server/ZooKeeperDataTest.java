@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody who hands over the zoo.cfg that he has is to find an empty tree. */
+/** A user who starts the server with an existing zoo.cfg must not get an empty tree. */
 class ZooKeeperDataTest {
     @TempDir
     Path dir;
@@ -27,55 +27,55 @@ class ZooKeeperDataTest {
                 dir.resolve("data"), dir.resolve("log"), dir.resolve("log/journal"));
     }
 
-    private void make(String file) throws IOException {
+    private void createFile(String file) throws IOException {
         Files.createDirectories(dir.resolve(file).getParent());
         Files.createFile(dir.resolve(file));
     }
 
     @Test
-    void data_of_zookeeper_is_named_with_what_to_do() throws IOException {
+    void zookeeper_data_is_detected_and_the_import_command_is_suggested() throws IOException {
         assertThat(problem()).isNull();
-        make("data/myid");
-        make("data/version-2/acceptedEpoch");
+        createFile("data/myid");
+        createFile("data/version-2/acceptedEpoch");
         assertThat(problem()).as("no data yet").isNull();
-        make("log/version-2/log.1");
+        createFile("log/version-2/log.1");
         assertThat(problem())
                 .startsWith(dir.resolve("log/version-2") + " contains Apache ZooKeeper data (files: 1)")
                 .contains("latchkey import zookeeper " + dir.resolve("data") + " --zookeeper-logs " + dir.resolve("log")
                         + " --data-dir " + dir.resolve("data") + " --data-log-dir " + dir.resolve("log"))
                 .contains("latchkey import zookeeper --live")
                 .contains("data.ignoreZooKeeper: true");
-        make("data/version-2/snapshot.0");
+        createFile("data/version-2/snapshot.0");
         assertThat(problem()).startsWith(dir.resolve("data/version-2") + " contains Apache ZooKeeper data (files: 2)");
     }
 
     @Test
-    void an_import_that_did_not_end_is_not_taken_for_an_empty_directory() throws IOException {
+    void interrupted_import_is_not_treated_as_an_empty_directory() throws IOException {
         Files.createDirectories(dir.resolve("data/importing"));
         assertThat(problem()).contains("an import or restore into " + dir.resolve("data") + " was interrupted");
         Files.createDirectories(dir.resolve("log/journal"));
         assertThat(problem()).isNull();
     }
 
-    /** It was begun there by an earlier version, and what it has since is to be found again. */
+    /** An earlier version started in this directory, and the data that it has written since must stay available. */
     @Test
-    void a_server_that_has_data_of_its_own_there_goes_on() throws IOException {
-        make("data/version-2/snapshot.0");
+    void existing_latchkey_journal_takes_precedence_over_zookeeper_data() throws IOException {
+        createFile("data/version-2/snapshot.0");
         Files.createDirectories(dir.resolve("log/journal"));
         assertThat(problem()).isNull();
     }
 
-    /** If it began to start, it would complain of its port instead. */
+    /** If startup continued, the server would report the port conflict instead. */
     @Test
-    void a_server_does_not_start_there() throws IOException {
-        make("data/version-2/snapshot.0");
-        StringWriter said = new StringWriter();
+    void server_does_not_start_on_a_zookeeper_data_directory() throws IOException {
+        createFile("data/version-2/snapshot.0");
+        StringWriter err = new StringWriter();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ProcessContext context = new ProcessContext(
                     Map.of(), "ann", dir, InputStream.nullInputStream(), () -> List.of("no-such-java"), action -> {});
             Integer code = ServerLauncher.runIfSimple(
                     context,
-                    new PrintWriter(said),
+                    new PrintWriter(err),
                     "server",
                     "--data-dir",
                     dir.resolve("data").toString(),
@@ -85,7 +85,7 @@ class ZooKeeperDataTest {
                     Integer.toString(taken.getLocalPort()));
             assertThat(code).isEqualTo(ExitCode.FAILED);
         }
-        assertThat(said.toString())
+        assertThat(err.toString())
                 .startsWith("latchkey server: " + dir.resolve("data/version-2")
                         + " contains Apache ZooKeeper data (files: 1)");
         assertThat(dir.resolve("data/journal")).doesNotExist();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Which commands send the administrator's key, to a node that writes down what it is sent. */
+/** Tests which commands send the admin key, using a stub server that records each request. */
 class AdminKeyOptionTest {
     private static final String LOCK = """
             {"locks": [{"path": "/locks/a", "held": 1, "holders": [{"entry": "x", "token": "1", "owner": "o"}]}],
@@ -39,34 +39,34 @@ class AdminKeyOptionTest {
     Path dir;
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
-    private HttpServer node;
-    /** If it is set, the node wants a key and says that it is there. */
+    private HttpServer server;
+    /** If set, the stub requires a key and reports this path as the key file. */
     private volatile @Nullable Path keyFile;
 
     private volatile String type = "urn:latchkey:problem:admin-key-required";
 
     @BeforeEach
     void start() throws IOException {
-        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.createContext("/", this::answer);
-        node.start();
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::respond);
+        server.start();
     }
 
     @AfterEach
     void stop() {
-        node.stop(0);
+        server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         sent.add(exchange.getRequestMethod() + " "
                 + exchange.getRequestHeaders().getOrDefault("Authorization", List.of())
                 + exchange.getRequestHeaders().getOrDefault("Latchkey-Author", List.of()));
-        boolean refuses = keyFile != null && !exchange.getRequestHeaders().containsKey("Authorization");
-        String text = refuses
+        boolean rejects = keyFile != null && !exchange.getRequestHeaders().containsKey("Authorization");
+        String text = rejects
                 ? "{\"type\": \"" + type + "\", \"detail\": \"no key\", \"keyFile\": \"" + keyFile + "\"}"
                 : LOCK;
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(refuses ? 401 : 200, body.length);
+        exchange.sendResponseHeaders(rejects ? 401 : 200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
@@ -90,13 +90,13 @@ class AdminKeyOptionTest {
     private Map<String, String> environment(Path key) {
         return Map.of(
                 "LATCHKEY_API",
-                "http://127.0.0.1:" + node.getAddress().getPort(),
+                "http://127.0.0.1:" + server.getAddress().getPort(),
                 "LATCHKEY_ADMIN_KEY_FILE",
                 key.toString());
     }
 
     @Test
-    void commands_that_take_something_away_send_it_and_others_do_not() throws Exception {
+    void only_membership_transfer_and_force_release_commands_send_the_admin_key() throws Exception {
         Map<String, String> environment = environment(Files.writeString(dir.resolve("key"), "open sesame, please\n"));
         for (String command : List.of(
                 "members add 4=d:1",
@@ -122,7 +122,7 @@ class AdminKeyOptionTest {
     }
 
     @Test
-    void of_a_file_that_the_node_names_nothing_but_a_key_of_its_own_making_is_sent() throws Exception {
+    void key_file_named_by_the_server_is_sent_only_if_it_contains_a_generated_key() throws Exception {
         Map<String, String> environment =
                 Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API"));
         Path file = dir.resolve("admin.key");
@@ -130,9 +130,9 @@ class AdminKeyOptionTest {
         String key = "latchkey-admin-" + "x".repeat(43);
         for (String other : List.of("a password", key + "y", key + "\nmore", "")) {
             Files.writeString(file, other);
-            CliRun refused = run(environment, "leader", "transfer");
-            assertThat(refused.exitCode()).as(other).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err()).contains("no key");
+            CliRun rejected = run(environment, "leader", "transfer");
+            assertThat(rejected.exitCode()).as(other).isEqualTo(ExitCode.FAILED);
+            assertThat(rejected.err()).contains("no key");
         }
         assertThat(sent).hasSize(4).allMatch(s -> s.equals("POST [][]"));
         Files.writeString(file, key + "\n");
@@ -140,9 +140,9 @@ class AdminKeyOptionTest {
         assertThat(sent.get(5)).contains("[Bearer " + key + "]");
     }
 
-    /** The node's words are for those who write requests themselves too. */
+    /** The server's message also addresses users who send HTTP requests directly. */
     @Test
-    void who_has_no_key_is_told_the_option_and_no_header() {
+    void missing_admin_key_error_names_the_option_and_omits_the_header() {
         JsonNode problem = Json.mapper()
                 .createObjectNode()
                 .put(
@@ -153,7 +153,7 @@ class AdminKeyOptionTest {
     }
 
     @Test
-    void on_the_machine_of_a_server_with_users_all_commands_find_its_key() throws Exception {
+    void local_admin_key_is_used_when_sign_in_is_required_except_by_put() throws Exception {
         Map<String, String> environment =
                 Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API"));
         String key = "latchkey-admin-" + "x".repeat(43);
@@ -167,29 +167,29 @@ class AdminKeyOptionTest {
             assertThat(sent).first().asString().endsWith(" [][]");
             assertThat(sent).last().asString().contains("[Bearer " + key + "]");
         }
-        CliRun nameless = run(environment, "put", "orders/a", "1");
-        assertThat(nameless.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(nameless.err()).contains("latchkey login");
+        CliRun anonymous = run(environment, "put", "orders/a", "1");
+        assertThat(anonymous.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(anonymous.err()).contains("latchkey login");
         Files.writeString(dir.resolve("admin.key"), "something else");
-        CliRun refused = run(environment, "members");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("latchkey login");
+        CliRun rejected = run(environment, "members");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("latchkey login");
     }
 
     @Test
-    void who_is_no_member_is_not_removed() {
+    void removing_a_non_member_fails_without_sending_a_write() {
         for (String wrong : List.of("9", "5", "4 9")) {
-            CliRun refused = run(
+            CliRun rejected = run(
                     Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API")),
                     ("members remove " + wrong).split(" "));
-            assertThat(refused.exitCode()).as(wrong).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err()).contains("is not a member").contains("[1, 4]");
+            assertThat(rejected.exitCode()).as(wrong).isEqualTo(ExitCode.FAILED);
+            assertThat(rejected.err()).contains("is not a member").contains("[1, 4]");
         }
         assertThat(sent).hasSize(3).allMatch(request -> request.startsWith("GET"));
     }
 
     @Test
-    void a_file_without_a_key_is_named_and_not_repeated() throws Exception {
+    void invalid_key_file_is_reported_by_name_without_its_content() throws Exception {
         CliRun none = run(environment(dir.resolve("none")), "leader", "transfer");
         assertThat(none.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(none.err()).hasLineCount(1).contains("cannot read the admin key from " + dir.resolve("none"));

@@ -24,29 +24,29 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which node is asked when one can't answer. */
+/** Tests failover between servers and the reporting of connection errors. */
 class ApiClientTest {
-    private static final int HANGS_UP = 0;
+    private static final int DISCONNECT = 0;
 
-    private final AtomicInteger asked = new AtomicInteger();
-    private HttpServer troubled;
+    private final AtomicInteger requestCount = new AtomicInteger();
+    private HttpServer failing;
     private HttpServer healthy;
     private volatile int status;
-    private volatile String answer = "{\"detail\": \"not now\"}";
+    private volatile String responseBody = "{\"detail\": \"not now\"}";
 
     @BeforeEach
     void start() throws IOException {
-        troubled = node();
-        troubled.createContext("/", exchange -> {
-            asked.incrementAndGet();
-            if (status != HANGS_UP) {
-                byte[] problem = answer.getBytes(StandardCharsets.UTF_8);
+        failing = startStub();
+        failing.createContext("/", exchange -> {
+            requestCount.incrementAndGet();
+            if (status != DISCONNECT) {
+                byte[] problem = responseBody.getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(status, problem.length);
                 exchange.getResponseBody().write(problem);
             }
             exchange.close();
         });
-        healthy = node();
+        healthy = startStub();
         healthy.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 2);
             exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));
@@ -54,100 +54,100 @@ class ApiClientTest {
         });
     }
 
-    private static HttpServer node() throws IOException {
-        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.start();
-        return node;
+    private static HttpServer startStub() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.start();
+        return server;
     }
 
     @AfterEach
     void stop() {
-        troubled.stop(0);
+        failing.stop(0);
         healthy.stop(0);
     }
 
-    private static URI uri(HttpServer node) {
-        return URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    private static URI uri(HttpServer server) {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     private ApiClient client() {
-        return new ApiClient(List.of(uri(troubled), uri(healthy)));
+        return new ApiClient(List.of(uri(failing), uri(healthy)));
     }
 
     @Test
-    void a_question_goes_to_the_next_node_if_one_does_not_answer_or_can_not() throws InterruptedException {
-        for (int trouble : new int[] {503, HANGS_UP}) {
-            status = trouble;
+    void read_fails_over_to_the_next_server_on_503_or_connection_loss() throws InterruptedException {
+        for (int fault : new int[] {503, DISCONNECT}) {
+            status = fault;
             assertThat(client().get("/locks")).isEmpty();
         }
-        assertThat(asked.get()).isGreaterThanOrEqualTo(2);
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
+        assertThat(requestCount.get()).isGreaterThanOrEqualTo(2);
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
                 .hasMessageContaining("was lost");
     }
 
-    /** A port with TLS hangs up on who speaks without, and the other way round the answer is no TLS. */
+    /** A TLS port disconnects a plaintext client, and a plaintext port sends a TLS client an invalid handshake. */
     @Test
-    void who_takes_one_kind_of_port_for_the_other_is_told() throws IOException {
-        status = HANGS_UP;
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
+    void tls_and_plaintext_mismatch_suggests_the_other_scheme() throws IOException {
+        status = DISCONNECT;
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
                 .hasMessageEndingWith("; check that this is the HTTP port, and use https:// if it has TLS enabled");
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            new Thread(() -> refuse(plain)).start();
+            new Thread(() -> respondInPlaintext(plain)).start();
             URI secure = URI.create("https://127.0.0.1:" + plain.getLocalPort());
             assertThatThrownBy(() -> new ApiClient(List.of(secure)).get("/locks"))
                     .hasMessageEndingWith("; this port does not use TLS, so use http://" + secure.getAuthority());
         }
     }
 
-    /** As if it were not there: another may be named rightly. */
+    /** The server is treated as unreachable, because the next URL may have the correct scheme. */
     @Test
-    void a_node_that_speaks_tls_and_was_asked_without_says_so() throws InterruptedException {
+    void tls_required_response_fails_over_or_is_reported_as_unavailable() throws InterruptedException {
         status = 400;
-        answer = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port requires TLS\"}";
+        responseBody = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port requires TLS\"}";
         assertThat(client().get("/locks")).isEmpty();
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(troubled))).get("/locks"))
-                .hasMessage(uri(troubled) + ": this port requires TLS")
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
+                .hasMessage(uri(failing) + ": this port requires TLS")
                 .extracting(failure -> ((CliException) failure).exitCode())
                 .isEqualTo(ExitCode.UNAVAILABLE);
     }
 
-    /** No part of a name is that long, so nobody is asked for it. */
+    /** The label is too long for DNS, so no query is sent. */
     @Test
-    void a_host_that_nobody_knows_is_not_one_where_nothing_listens() {
+    void unresolvable_host_is_reported_as_a_resolution_failure() {
         URI nowhere = URI.create("http://" + "x".repeat(64) + ".invalid:8080");
         assertThatThrownBy(() -> new ApiClient(List.of(nowhere)).get("/locks"))
                 .hasMessage("cannot resolve host " + nowhere.getHost() + " of " + nowhere);
     }
 
-    /** Says in clear text that it wants none of it, to each who comes: the client may come again. */
-    private static void refuse(ServerSocket port) {
-        List<Socket> callers = new ArrayList<>(); // open until the end: closing could take back what was said
+    /** Sends a plaintext 400 response on every connection, because the client may reconnect. */
+    private static void respondInPlaintext(ServerSocket port) {
+        List<Socket> sockets = new ArrayList<>(); // kept open, because closing could discard the response
         try {
             while (!port.isClosed()) {
-                Socket caller = port.accept();
-                callers.add(caller);
-                caller.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                Socket socket = port.accept();
+                sockets.add(socket);
+                socket.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
             if (!port.isClosed()) {
                 throw new UncheckedIOException(e);
             }
         } finally {
-            callers.forEach(ApiClientTest::close);
+            sockets.forEach(ApiClientTest::close);
         }
     }
 
-    private static void close(Socket caller) {
+    private static void close(Socket socket) {
         try {
-            caller.close();
+            socket.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Linux has a file for it that is always full. */
+    /** On Linux, every write to /dev/full fails as on a full disk. */
     @Test
-    void a_full_disk_is_no_fault_of_the_connection() {
+    void full_disk_is_reported_as_a_write_error_not_a_connection_error() {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
         ApiClient saving = new ApiClient(List.of(uri(healthy)))
@@ -157,17 +157,17 @@ class ApiClientTest {
     }
 
     @Test
-    void a_refusal_is_an_answer() {
+    void client_error_response_is_returned_without_failover() {
         status = 404;
         assertThatThrownBy(() -> client().get("/locks")).hasMessage("not now");
     }
 
     @Test
-    void a_change_that_may_have_been_made_is_not_made_again() {
-        status = HANGS_UP;
+    void write_with_an_unknown_outcome_is_not_retried() {
+        status = DISCONNECT;
         assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
                 .hasMessageContaining("may have been applied");
-        assertThat(asked.get()).isEqualTo(1);
+        assertThat(requestCount.get()).isEqualTo(1);
         status = 503;
         assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
                 .hasMessage("not now");

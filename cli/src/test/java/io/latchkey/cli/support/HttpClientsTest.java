@@ -31,7 +31,7 @@ class HttpClientsTest {
     }
 
     @Test
-    void stopping_ends_the_selector_thread_that_would_delay_the_exit() throws Exception {
+    void stop_all_terminates_the_selector_thread_that_would_delay_the_exit() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process program = new ProcessBuilder(
                         java, "-cp", System.getProperty("java.class.path"), Program.class.getName())
