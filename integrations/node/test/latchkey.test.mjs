@@ -124,7 +124,7 @@ scenario("close cancels waits and releases locks", async ({ name, client, queued
   await queued(0);
 });
 
-scenario("timeouts hold without a server", async ({ name, connect, proxy }) => {
+scenario("calls time out without a server", async ({ name, connect, proxy }) => {
   const checks = ["http://127.0.0.1:1", await proxy(() => SILENCE)].flatMap((url) => {
     const client = new latchkey.Client(url, { patience: Infinity }); // never closed, so a leak would block the exit
     return [client.lock(name).tryAcquire(100), client.view(name).ready(100), connect(url).election(name).campaign({ timeout: 100 })];
@@ -132,7 +132,7 @@ scenario("timeouts hold without a server", async ({ name, connect, proxy }) => {
   await Promise.all(checks.map((call) => assert.rejects(call, latchkey.UnavailableError)));
 });
 
-scenario("one unresponsive connection does not cost the lock", async ({ name, connect, proxy }) => {
+scenario("a lock survives one unanswered heartbeat", async ({ name, connect, proxy }) => {
   let heartbeats = 0;
   const url = await proxy((request) => (request.includes("/keep-alive") && ++heartbeats === 1 ? SILENCE : undefined));
   const lease = await connect(url, { sessionTimeout: 10_000 }).lock(name).acquire();
@@ -140,7 +140,7 @@ scenario("one unresponsive connection does not cost the lock", async ({ name, co
   assert.ok(heartbeats > 1);
 });
 
-scenario("a loss states its reason, aborts the signal and fails withLock", async ({ name, connect, proxy, logged }) => {
+scenario("a lost lock reports its reason, aborts the signal and fails withLock", async ({ name, connect, proxy, logged }) => {
   const url = await proxy((request) => (request.includes("/keep-alive") ? status(401) : undefined));
   const work = (lease) => {
     lease.onLost(() => Promise.reject(new Error("broken callback")));
@@ -174,7 +174,7 @@ scenario("a write with an unknown outcome is not repeated", async ({ name, conne
   assert.equal(requests, 1);
 });
 
-scenario("prefixes are spelled as in the CLI", async ({ name, client, publish }) => {
+scenario("prefixes use the same syntax as the CLI", async ({ name, client, publish }) => {
   await publish("db/url", "x");
   await publish("db2", "y");
   for (const prefix of [`${name}/db`, `${name}/db/`, `/config/${name}/db`]) {
@@ -184,7 +184,7 @@ scenario("prefixes are spelled as in the CLI", async ({ name, client, publish })
   await assert.rejects(client.view(name + "/db2").ready(LONG), /is a key/);
 });
 
-scenario("typed getters convert or refuse", async ({ name, client, publish, states }) => {
+scenario("typed getters convert or reject the value", async ({ name, client, publish, states }) => {
   const values = { f: "1.5", b: "TRUE", d: "250ms", iso: "PT1M30S", j: "[1]", i: " 7\n" };
   for (const [key, value] of Object.entries(values)) await publish(key, value);
   const view = await client.view(name).ready(LONG);
@@ -196,7 +196,7 @@ scenario("typed getters convert or refuse", async ({ name, client, publish, stat
   await states("applied");
 });
 
-scenario("an async listener delays the acknowledgment, and its failure refuses", async ({ name, client, publish, states }) => {
+scenario("an async listener delays the acknowledgment, and can reject the change", async ({ name, client, publish, states }) => {
   const view = await client.view(name).ready(LONG);
   const calls = [];
   const remove = view.onChange(() => new Promise((resolve, reject) => calls.push({ resolve, reject })));
@@ -384,7 +384,7 @@ function clientWithEnvironment(variables) {
 const delivery = async (name) => JSON.stringify(await api("GET", `namespaces/${name}/delivery`));
 const reported = (name, reason) => until(async () => (await delivery(name)).includes(reason));
 
-scenario("the shared encrypted values", async ({ name, connect, states }) => {
+scenario("decrypts the shared vectors", async ({ name, connect, states }) => {
   const { values, invalidValues } = VECTORS;
   const changes = [...values, ...invalidValues].map(({ value }, index) => ({ key: String(index), value }));
   await api("POST", `namespaces/${name}/releases`, { changes });
@@ -401,7 +401,7 @@ scenario("the shared encrypted values", async ({ name, connect, states }) => {
   await states("refused");
 });
 
-scenario("the shared key files", async ({ connect }) => {
+scenario("reads the shared key files", async ({ connect }) => {
   const directory = mkdtempSync(join(tmpdir(), "latchkey-"));
   const cipherKeyFile = join(directory, "key");
   try {
@@ -448,7 +448,7 @@ scenario("getters and reads decrypt", async ({ name, connect, publish }) => {
   assert.equal((await client.read(name + "/port", { decrypt: false })).value, port);
 });
 
-scenario("an undecryptable value is refused and the previous one stays", async ({ name, connect, publish, states }) => {
+scenario("an undecryptable value is rejected and the previous one is kept", async ({ name, connect, publish, states }) => {
   await publish("key", encrypt("[1]"));
   const view = await connect(API, WITH_KEY).view(name).ready(LONG);
   const changes = [];
@@ -469,7 +469,7 @@ scenario("an undecryptable value is refused and the previous one stays", async (
   assert.deepEqual(changes, [{ key: "[1]", other: "1" }]);
 });
 
-scenario("gray values are decrypted or refused", async ({ name, connect, publish, states }) => {
+scenario("gray values are decrypted or rejected", async ({ name, connect, publish, states }) => {
   await publish("key", encrypt("1"));
   const view = await connect(API, WITH_KEY).view(name).ready(LONG);
   await startGray(name, { key: "key", value: UNDECRYPTABLE }, { key: "other", value: encrypt("2") });

@@ -39,7 +39,7 @@ class CipherTest(Base):
     def await_reason(self, reason: str) -> None:
         until(lambda: reason in json.dumps(self.instances()))
 
-    def test_the_shared_values(self) -> None:
+    def test_decrypts_the_shared_vectors(self) -> None:
         values, invalid = VECTORS["values"], VECTORS["invalidValues"]
         changes = [{"key": str(i), "value": each["value"]} for i, each in enumerate(values + invalid)]
         api("POST", f"namespaces/{self.name}/releases", {"changes": changes})
@@ -53,7 +53,7 @@ class CipherTest(Base):
                 self.assertRaisesRegex(latchkey.InvalidValueError, each["error"], client.read, f"{self.name}/{i}")
         self.await_states("refused")
 
-    def test_the_shared_key_files(self) -> None:
+    def test_reads_the_shared_key_files(self) -> None:
         with tempfile.TemporaryDirectory() as directory:
             file = pathlib.Path(directory, "key")
             self.assertRaisesRegex(ValueError, "No such file", self.connect, cipher_key_file=file)
@@ -103,7 +103,7 @@ class CipherTest(Base):
 
         asyncio.run(main())
 
-    def test_an_undecryptable_value_is_refused_and_the_previous_one_stays(self) -> None:
+    def test_an_undecryptable_value_is_rejected_and_the_previous_one_is_kept(self) -> None:
         self.publish("key", encrypt("[1]"))
         view, changes = self.open_view(), queue.Queue()
         view.on_change(lambda before, now: changes.put((before, now)))
@@ -121,7 +121,7 @@ class CipherTest(Base):
         until(lambda: "too short" not in json.dumps(self.instances()))
         self.assertTrue(changes.empty())
 
-    def test_gray_values_are_decrypted_or_refused_also_after_a_fork(self) -> None:
+    def test_gray_values_are_decrypted_or_rejected_also_after_a_fork(self) -> None:
         self.publish("key", encrypt("1"))
         view = self.open_view()
         self.start_gray({"key": "key", "value": UNDECRYPTABLE}, {"key": "other", "value": encrypt("2")})

@@ -135,7 +135,7 @@ class Base(unittest.TestCase):
 
 
 class LockTest(Base):
-    def test_with_releases_and_a_timeout_raises(self):
+    def test_with_block_releases_the_lock_and_a_timeout_raises(self):
         with self.client.lock(self.name, timeout=LONG) as lease:
             with self.assertRaises((latchkey.LockTimeoutError, latchkey.UnavailableError)):
                 self.client.lock(self.name, timeout=0.1).__enter__()
@@ -170,14 +170,14 @@ class LockTest(Base):
         self.assertTrue(lease.valid())
         self.assertEqual(self.queue_length(), 1)
 
-    def test_timeouts_hold_without_a_server(self):
+    def test_calls_time_out_without_a_server(self):
         for url in NOWHERE, self.proxy(lambda request: SILENCE).url:
             client = self.connect(url, patience=math.inf)
             self.assertRaises(latchkey.UnavailableError, client.lock(self.name).try_acquire, 0.1)
             self.assertRaises(latchkey.UnavailableError, client.view(self.name).ready, 0.1)
             until(lambda: not library_threads())
 
-    def test_one_unresponsive_connection_does_not_cost_the_lock(self):
+    def test_lock_survives_one_unanswered_heartbeat(self):
         heartbeats = []
 
         def drop_the_first_heartbeat(request):
@@ -189,7 +189,7 @@ class LockTest(Base):
         until(lambda: len(heartbeats) > 1 or not lease.valid())
         self.assertGreater(len(heartbeats), 1)
 
-    def test_a_loss_states_its_reason_and_fails_the_block(self):
+    def test_a_lost_lock_reports_its_reason_and_fails_the_with_block(self):
         proxy = self.proxy(lambda request: UNAUTHORIZED if b"/keep-alive" in request else None)
         reasons = queue.Queue()
         with self.assertRaisesRegex(latchkey.LeaseLostError, "heartbeat was rejected.*401"):
@@ -265,7 +265,7 @@ def terminate(number):
             for name, code in programs.items()
         }
 
-    def test_a_normal_end_or_a_termination_signal_is_clean(self):
+    def test_a_normal_exit_or_a_termination_signal_deregisters_the_instance(self):
         programs = {
             "end": "start()",
             "exit": "start(); sys.exit(0)",
@@ -308,7 +308,7 @@ def terminate(number):
         self.assertEqual([keys for _, keys in self.gray_reports()], [["key"]])
         self.assertEqual(self.queue_length(), 0)
 
-    def test_a_clean_exit_carries_an_unsent_health_report(self):
+    def test_a_clean_exit_sends_a_pending_health_report(self):
         self.client.publish(self.name + "/key", "1")
         self.start_gray({"key": "key", "value": "2"})
         requests = []
@@ -337,7 +337,7 @@ class ConfigTest(Base):
             client.publish(self.name + "/key", "1")
         self.assertEqual((caught.exception.kind, len(requests)), ("outcome-unknown", 1))
 
-    def test_prefixes_are_spelled_as_in_the_cli(self):
+    def test_prefixes_use_the_same_syntax_as_the_cli(self):
         self.publish("db/url", "x")
         self.publish("db2", "y")
         for prefix in "{}/db", "{}/db/", "/config/{}/db":
@@ -346,7 +346,7 @@ class ConfigTest(Base):
             self.assertRaises(ValueError, self.client.view, prefix)
         self.assertRaisesRegex(latchkey.LatchkeyError, "is a key", self.client.view(self.name + "/db2").ready, LONG)
 
-    def test_typed_getters_convert_or_refuse(self):
+    def test_typed_getters_convert_or_reject_the_value(self):
         for key, value in {"f": "1.5", "b": "TRUE", "d": "250ms", "iso": "PT1M30S", "j": "[1]", "i": " 7\n"}.items():
             self.publish(key, value)
         view = self.client.view(self.name).ready(LONG)
@@ -360,7 +360,7 @@ class ConfigTest(Base):
         view.accept("i")
         self.await_states("applied")
 
-    def test_a_failing_listener_refuses_the_change_and_updates_continue(self):
+    def test_a_failing_listener_rejects_the_change_and_updates_continue(self):
         view = self.client.view(self.name).ready(LONG)
         remove = view.on_change(lambda before, now: exit(1))
         self.publish("key", "1")

@@ -19,7 +19,10 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/** Writes the samples, by a server whose jars are named and a client of today. The README beside it tells more. */
+/**
+ * Generates the samples with a server loaded from the given jars and a current client. See the README in this
+ * directory.
+ */
 public class MakeSamples {
     private static boolean containers;
 
@@ -53,7 +56,7 @@ public class MakeSamples {
         try (PrintWriter out = new PrintWriter(new File(dir, "expected.txt"), "UTF-8")) {
             dump(a, out);
         }
-        Runtime.getRuntime().halt(0); // as after a crash: the sessions of both stay open
+        Runtime.getRuntime().halt(0); // simulates a crash, so both sessions stay open
     }
 
     private static ZooKeeper client(int port) throws Exception {
@@ -83,7 +86,7 @@ public class MakeSamples {
         try {
             b.multi(Arrays.asList(Op.delete(top + "/multi", -1), Op.check(top + "/nothing", 0)));
         } catch (org.apache.zookeeper.KeeperException e) {
-            // the log has that too
+            // the failed multi is also logged
         }
         if (containers) {
             a.create(top + "/container", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
@@ -91,9 +94,9 @@ public class MakeSamples {
     }
 
     private static void dump(ZooKeeper client, PrintWriter out) throws Exception {
-        Deque<String> left = new ArrayDeque<>(Collections.singleton("/"));
-        while (!left.isEmpty()) {
-            String path = left.pop();
+        Deque<String> pending = new ArrayDeque<>(Collections.singleton("/"));
+        while (!pending.isEmpty()) {
+            String path = pending.pop();
             Stat s = new Stat();
             byte[] data = client.getData(path, false, s);
             out.println(path + " " + s.getCzxid() + " " + s.getMzxid() + " " + s.getPzxid() + " " + s.getCtime() + " "
@@ -103,7 +106,7 @@ public class MakeSamples {
             List<String> names = client.getChildren(path, false);
             Collections.sort(names, Collections.<String>reverseOrder());
             for (String name : names) {
-                left.push((path.equals("/") ? "" : path) + "/" + name);
+                pending.push((path.equals("/") ? "" : path) + "/" + name);
             }
         }
     }

@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.event.EventListener;
 
-/** An application as people write them. */
+/** A typical Spring Boot application. */
 @SpringBootApplication
 @ConfigurationPropertiesScan
 public class Application {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** Settings of the application, with defaults of their own. */
+/** Application properties with default values. */
 @ConfigurationProperties("pool")
 public class Pool implements DisposableBean {
     private final List<String> hosts = new ArrayList<>();
@@ -13,7 +13,7 @@ public class Pool implements DisposableBean {
     private volatile int maxSize = 10;
     private volatile boolean destroyed;
 
-    /** Settings within settings, without a setter. */
+    /** Nested properties without a setter. */
     public static class Limits {
         private volatile int idle = 1;
         private volatile int busy = 2;

@@ -24,31 +24,34 @@ class NacosClientFailoverTest {
     private Path dir;
 
     @Test
-    void a_taken_port_is_named_with_its_setting() throws Exception {
+    void grpc_port_in_use_is_reported_with_its_setting() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+                EmbeddedNodes servers = EmbeddedNodes.alone()) {
             String port = Integer.toString(taken.getLocalPort());
             Map<Setting<?>, String> settings =
                     Map.of(Settings.HTTP_CLIENTS_OF, "nacos", Settings.HTTP_NACOS_GRPC_PORT, port);
-            assertThatThrownBy(() -> nodes.start(1, dir.resolve("node-1"), settings))
+            assertThatThrownBy(() -> servers.start(1, dir.resolve("node-1"), settings))
                     .hasMessageContaining("cannot listen for Nacos clients at 127.0.0.1:" + port
                             + ": address already in use; choose another port with --http-nacos-grpc-port");
         }
     }
 
-    /** Nacos' client marks what it listens to as known when it is answered, even if it has another server by then. */
+    /**
+     * The Nacos client marks a subscription as registered on any successful response, even if it has switched servers
+     * by then.
+     */
     @Test
-    void a_server_that_stops_does_not_answer_who_wants_to_listen() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
+    void stopping_server_resets_the_connection_and_rejects_new_subscriptions() throws Exception {
+        try (EmbeddedNodes servers = EmbeddedNodes.three()) {
             for (int id = 1; id <= 3; id++) {
-                nodes.start(id, dir.resolve("node-" + id), FOR_NACOS);
+                servers.start(id, dir.resolve("node-" + id), FOR_NACOS);
             }
-            nodes.awaitAll();
-            try (GrpcConnection client = new GrpcConnection(nodes.nacosPort(1), "").setUp()) {
+            servers.awaitAll();
+            try (GrpcConnection client = new GrpcConnection(servers.nacosPort(1), "").setUp()) {
                 assertThat(client.listen("shop", "a").getInteger("resultCode")).isEqualTo(200);
                 CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> {
                     try {
-                        nodes.stop(1);
+                        servers.stop(1);
                     } catch (Exception e) {
                         throw new CompletionException(e);
                     }
@@ -57,18 +60,18 @@ class NacosClientFailoverTest {
                         .as("a change notification, so that the client subscribes again on the next server")
                         .isEqualTo("a");
                 assertThat(client.next()).isEqualTo("ConnectResetRequest");
-                assertThat(answered(client)).isFalse();
+                assertThat(canSubscribe(client)).isFalse();
                 client.close();
                 stopped.join();
             }
         }
     }
 
-    /** The connection ends after a second, which may have passed. */
-    private static boolean answered(GrpcConnection client) throws Exception {
+    /** The server closes the connection after one second, which may already have elapsed. */
+    private static boolean canSubscribe(GrpcConnection client) throws Exception {
         try {
             return client.listen("shop", "a").getInteger("resultCode") == 200;
-        } catch (ExecutionException ended) {
+        } catch (ExecutionException closed) {
             return false;
         }
     }

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An application's configuration as Quarkus makes it, by SmallRye, and as Helidon does. An application has one of them;
- * here each test says which.
+ * Tests the config source with SmallRye, which Quarkus uses, and with Helidon. An application has only one
+ * implementation, so each test selects its own.
  */
 class MicroProfileConfigTest {
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
@@ -68,7 +68,7 @@ class MicroProfileConfigTest {
         admin.publish(key, value).toCompletableFuture().join();
     }
 
-    /** With these settings in the application's file, as Quarkus reads {@code application.properties}. */
+    /** Builds a config with these settings in {@code application.properties}, as Quarkus does. */
     private static SmallRyeConfig config(String namespaces, String... more) {
         ConfigProviderResolver.setInstance(new SmallRyeConfigProviderResolver());
         Map<String, String> file = new HashMap<>(Map.of(
@@ -90,8 +90,8 @@ class MicroProfileConfigTest {
 
     private static void close(Config config) throws Exception {
         for (ConfigSource source : config.getConfigSources()) {
-            if (source instanceof NamespaceConfigSource ours) {
-                ours.close();
+            if (source instanceof NamespaceConfigSource namespaceSource) {
+                namespaceSource.close();
             }
         }
     }
@@ -103,7 +103,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void an_application_reads_its_namespaces_and_follows_them() throws Exception {
+    void application_reads_its_namespaces_and_receives_updates() throws Exception {
         SmallRyeConfig config = config("common, orders");
         assertThat(config.getValue("pool.max-size", int.class)).isEqualTo(20);
         assertThat(config.getValue("db.url", String.class)).isEqualTo("jdbc:h2:mem:");
@@ -121,20 +121,20 @@ class MicroProfileConfigTest {
         close(config);
     }
 
-    /** Asks until the answer says so; the test's time is the limit. */
-    private static void awaitDelivery(String namespace, String wanted) throws Exception {
+    /** Polls until the delivery status contains the text. The test's timeout is the limit. */
+    private static void awaitDelivery(String namespace, String expected) throws Exception {
         URI uri = URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/delivery");
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .header("Authorization", "Bearer " + server.addToken("delivery", "service"))
                 .build();
         HttpClient http = HttpClient.newHttpClient();
-        while (!http.send(request, BodyHandlers.ofString()).body().contains(wanted)) {
+        while (!http.send(request, BodyHandlers.ofString()).body().contains(expected)) {
             LockSupport.parkNanos(1_000_000);
         }
     }
 
     @Test
-    void the_servers_hear_which_values_are_not_in_use() throws Exception {
+    void overridden_and_unparsable_values_appear_in_the_delivery_status() throws Exception {
         System.setProperty("only.here", "1");
         publish("unused/only.here", "2");
         Config config = config("unused");
@@ -148,7 +148,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void it_signs_in_as_a_user_or_by_a_token_and_connects_by_tls() throws Exception {
+    void authenticates_with_a_password_or_an_access_token_over_tls() throws Exception {
         server.addUser("shop", "correct horse", "service");
         String[] more = {
             "latchkey.servers",
@@ -174,7 +174,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void it_starts_without_a_server_and_knows_secrets(@TempDir Path dir) throws Exception {
+    void starts_from_a_snapshot_without_a_server_and_decrypts_secrets(@TempDir Path dir) throws Exception {
         String key = Base64.getEncoder().encodeToString(new byte[32]);
         AesCipher cipher = AesCipher.of(key);
         publish("kept/word", cipher.encrypt("hello"));
@@ -211,7 +211,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void text_is_what_it_is_for_whoever_published_it() throws Exception {
+    void values_are_read_as_utf_8_and_single_lines_lose_the_trailing_newline() throws Exception {
         publish("texts/a.properties", "in-file=Grüße 你好");
         publish("texts/b.properties", "# C:\\users\ndir=C:\\users");
         publish("texts/wait", "PT5S\n");
@@ -224,7 +224,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void the_namespace_may_say_itself_how_much_it_weighs() throws Exception {
+    void config_ordinal_key_sets_the_priority_of_the_namespace() throws Exception {
         publish("light/greeting", "hello");
         publish("light/config_ordinal", "200");
         SmallRyeConfig config = config("light");
@@ -233,12 +233,12 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void an_optional_namespace_comes_when_there_is_a_server() throws Exception {
+    void optional_namespace_is_loaded_once_a_server_is_reachable() throws Exception {
         server.stop();
-        String[] impatient = {"latchkey.connect-timeout", "0.2s"};
-        SmallRyeConfig config = config("optional:orders", impatient);
+        String[] shortTimeout = {"latchkey.connect-timeout", "0.2s"};
+        SmallRyeConfig config = config("optional:orders", shortTimeout);
         assertThat(config.getValue("greeting", String.class)).isEqualTo("from the file");
-        assertThatThrownBy(() -> config("orders", impatient))
+        assertThatThrownBy(() -> config("orders", shortTimeout))
                 .isInstanceOf(ServiceUnavailableException.class)
                 .hasMessageContaining(server.connectString("application"));
         server.start();
@@ -247,7 +247,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void helidon_has_the_settings_from_system_properties() throws Exception {
+    void helidon_reads_the_settings_from_system_properties() throws Exception {
         ConfigProviderResolver.setInstance(new MpConfigProviderResolver());
         System.setProperty("latchkey.servers", server.connectString("application"));
         System.setProperty("latchkey.namespaces", "common, helidon, optional:empty");
@@ -275,7 +275,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void no_server_is_asked_while_quarkus_builds_the_application() {
+    void no_config_source_is_created_during_a_quarkus_build() {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
                 .addDiscoveredSources()
                 .withSources(new PropertiesConfigSource(new Properties(), "Build system"))
@@ -286,7 +286,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void what_is_set_wrong_is_named() {
+    void invalid_settings_are_reported_by_name() {
         assertThatThrownBy(() -> config("odrers"))
                 .hasMessageContaining("odrers")
                 .hasMessageContaining("optional:");

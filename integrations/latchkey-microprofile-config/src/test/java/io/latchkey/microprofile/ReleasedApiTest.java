@@ -5,10 +5,10 @@ import io.latchkey.testing.api.PublicApi;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Applications that were written for what was released go on working, compiled or from source. */
+/** The released API stays source and binary compatible. */
 class ReleasedApiTest {
     @Test
-    void nothing_that_was_released_is_gone() {
+    void no_released_api_is_removed() {
         ApiBaseline.check("microprofile-config", PublicApi.of(Path.of("target/classes"), "io.latchkey.microprofile"));
     }
 }

@@ -24,8 +24,8 @@ import org.springframework.boot.context.config.ConfigDataResourceNotFoundExcepti
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A whole application with a server. It signs in with a token, and connects by TLS. The build runs it on two versions of
- * Spring Boot.
+ * Runs a complete application that authenticates with an access token over TLS. The build runs this test on two
+ * versions of Spring Boot.
  */
 class ApplicationTest {
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
@@ -40,7 +40,7 @@ class ApplicationTest {
                 .tls(TLS.resolve("server.crt"), TLS.resolve("server.key"))
                 .start();
         token = server.addToken("application", "service");
-        server.setRole("anonymous"); // nothing
+        server.setRole("anonymous"); // no permissions
         String editor = server.addToken("admin", "admin");
         admin = server.configClient("admin", options -> options.token(editor));
     }
@@ -65,7 +65,7 @@ class ApplicationTest {
     }
 
     @Test
-    void it_reads_follows_locks_and_goes_on_when_its_server_is_back() throws Exception {
+    void application_reads_config_locks_and_recovers_after_a_server_restart() throws Exception {
         assertThat(SpringBootVersion.getVersion()).startsWith(System.getProperty("spring-boot.expected", "3.5."));
         publish("orders/pool/max-size", "20");
         try (ConfigurableApplicationContext context = run("--spring.config.import=latchkey:orders")) {
@@ -103,7 +103,7 @@ class ApplicationTest {
         }
     }
 
-    /** Each version has the type in another package. */
+    /** Uses reflection, because the type is in a different package in each Spring Boot version. */
     private static String health(ConfigurableApplicationContext context) throws Exception {
         Object indicator = context.getBean("latchkeyHealthIndicator");
         Method health = indicator.getClass().getMethod("health");
@@ -112,7 +112,7 @@ class ApplicationTest {
     }
 
     @Test
-    void an_optional_namespace_comes_when_there_is_a_server() throws Exception {
+    void optional_namespace_is_loaded_once_a_server_is_reachable() throws Exception {
         publish("late/greeting", "good evening");
         server.stop();
         try (ConfigurableApplicationContext context =
@@ -128,7 +128,7 @@ class ApplicationTest {
     }
 
     @Test
-    void without_optional_the_error_says_which_server_was_tried() {
+    void required_import_without_a_server_fails_with_the_server_address() {
         server.stop();
         try {
             assertThatThrownBy(() -> run("--spring.config.import=latchkey:orders", "--latchkey.connect-timeout=200ms"))
@@ -140,7 +140,7 @@ class ApplicationTest {
     }
 
     @Test
-    void without_optional_a_namespace_has_to_have_keys() {
+    void required_import_of_a_missing_namespace_fails_the_startup() {
         assertThatThrownBy(() -> run("--spring.config.import=latchkey:odrers"))
                 .isInstanceOf(ConfigDataResourceNotFoundException.class)
                 .hasMessageContaining("latchkey:odrers");

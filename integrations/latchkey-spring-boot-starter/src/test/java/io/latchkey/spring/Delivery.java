@@ -12,7 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 
-/** What the servers know of a change. */
+/** Reads the delivery status of a change. */
 public record Delivery(LatchkeyServer server, ConfigClient admin, String namespace) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -21,7 +21,7 @@ public record Delivery(LatchkeyServer server, ConfigClient admin, String namespa
         return server.configClient("admin", options -> options.sessionTimeout(Duration.ofSeconds(40)));
     }
 
-    /** Publishes these as one release, and waits until the only application has said what has become of them. */
+    /** Publishes the values as one release, and waits until the only instance has reported their status. */
     public String of(Map<String, String> values) throws IOException, InterruptedException {
         ConfigRelease release = admin.release();
         values.forEach((key, value) -> release.put(namespace + "/" + key, value));

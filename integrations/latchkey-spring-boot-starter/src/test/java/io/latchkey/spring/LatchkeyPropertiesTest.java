@@ -32,33 +32,34 @@ class LatchkeyPropertiesTest {
                 .bindOrCreate("latchkey", LatchkeyProperties.class);
     }
 
-    /** What an editor shows of one. */
+    /** The metadata that an IDE shows for one property. */
     private record Hint(String type, @Nullable Object fallback) {}
 
     @Test
-    void editors_know_each_property_with_its_type_and_default() throws Exception {
+    void configuration_metadata_lists_each_property_with_its_type_and_default() throws Exception {
         Map<String, Hint> hints = new TreeMap<>();
         addHints("latchkey.", LatchkeyProperties.class, hints);
         hints.put(LocksAutoConfiguration.PREFIX, new Hint("java.lang.String", null));
         hints.put("latchkey.locked.order", new Hint("java.lang.Integer", null));
         hints.put(EnabledProperty.NAME, new Hint("java.lang.Boolean", true));
         hints.put(LockedValidator.PROPERTY, new Hint("java.lang.String", "fail"));
-        Map<String, Hint> known = new TreeMap<>();
+        Map<String, Hint> actual = new TreeMap<>();
         for (Object each : metadata()) {
             Map<?, ?> property = (Map<?, ?>) each;
             String name = (String) property.get("name");
             assertThat((String) property.get("description")).as(name).matches("[A-Z].*\\.");
             if (name.startsWith("latchkey.")) {
-                known.put(name, new Hint((String) property.get("type"), property.get("defaultValue")));
+                actual.put(name, new Hint((String) property.get("type"), property.get("defaultValue")));
             }
         }
-        assertThat(known).isEqualTo(hints);
+        assertThat(actual).isEqualTo(hints);
     }
 
     private static List<?> metadata() throws IOException {
         try (InputStream in =
                 LatchkeyProperties.class.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
-            Map<?, ?> all = new Yaml().load(new String(in.readAllBytes(), StandardCharsets.UTF_8)); // it knows JSON too
+            Map<?, ?> all = new Yaml()
+                    .load(new String(in.readAllBytes(), StandardCharsets.UTF_8)); // the YAML parser also reads JSON
             return (List<?>) all.get("properties");
         }
     }
@@ -90,7 +91,7 @@ class LatchkeyPropertiesTest {
 
     @Test
     @SuppressWarnings("deprecation")
-    void who_makes_them_himself_gives_what_there_was_at_first() {
+    void deprecated_constructor_matches_the_bound_defaults() {
         Duration second = Duration.ofSeconds(1);
         LatchkeyProperties.Tls plain = new LatchkeyProperties.Tls(false, null);
         assertThat(new LatchkeyProperties("a:1", null, null, null, plain, second, second, second, "me", List.of("b")))
@@ -104,7 +105,7 @@ class LatchkeyPropertiesTest {
     }
 
     @Test
-    void it_signs_in_as_one() {
+    void credentials_are_validated_and_the_password_is_not_printed() {
         assertThat(options(Map.of()).signIn()).isNull();
         assertThat(options(Map.of("latchkey.user", "ann", "latchkey.password", "secret"))
                         .signIn())

@@ -48,7 +48,7 @@ class MetricsTest {
     }
 
     @Test
-    void locks_are_counted_while_they_are_held_waited_for_and_lost() throws Exception {
+    void lock_meters_count_held_waiting_and_lost_locks() throws Exception {
         LockClient client = server.lockClient("counted");
         LockClient other = server.lockClient("other");
         new LockClientMetrics(client).bindTo(registry);
@@ -84,7 +84,7 @@ class MetricsTest {
     }
 
     @Test
-    void each_key_has_the_version_that_the_application_has() throws Exception {
+    void version_gauge_tracks_the_current_version_of_each_key() throws Exception {
         ConfigClient client = server.configClient("config");
         publish(client, "shop/greeting", "hello");
         ConfigView view = client.view("shop");
@@ -106,7 +106,7 @@ class MetricsTest {
         client.publish(key, value).toCompletableFuture().join();
     }
 
-    /** Waits until there are versions of these keys and no others. */
+    /** Waits until exactly these keys have a version gauge. */
     private void awaitKeys(String... keys) {
         Set<String> known = Set.of();
         while (!known.equals(Set.of(keys))) {

@@ -28,7 +28,7 @@ class OptionalDependenciesTest {
     }
 
     @Test
-    void an_application_starts_without_what_is_optional() throws Exception {
+    void application_starts_without_the_optional_dependencies() throws Exception {
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         List<String> all = List.of(path.split(File.pathSeparator));
         URL[] urls = all.stream()
@@ -37,11 +37,12 @@ class OptionalDependenciesTest {
                 .toArray(URL[]::new);
         assertThat(urls.length).isLessThan(all.size() - 4);
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader few = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
-            Thread.currentThread().setContextClassLoader(few);
-            Object context = few.loadClass(SpringApplication.class.getName())
+        try (URLClassLoader minimalLoader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
+            Thread.currentThread().setContextClassLoader(minimalLoader);
+            Object context = minimalLoader
+                    .loadClass(SpringApplication.class.getName())
                     .getMethod("run", Class.class, String[].class)
-                    .invoke(null, few.loadClass(Application.class.getName()), new String[0]);
+                    .invoke(null, minimalLoader.loadClass(Application.class.getName()), new String[0]);
             String[] beans = (String[])
                     context.getClass().getMethod("getBeanDefinitionNames").invoke(context);
             ((AutoCloseable) context).close();

@@ -32,15 +32,15 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
- * The locks of Spring Integration and ShedLock, in an application that has both, and that signs in and connects by TLS.
- * The build runs it on two versions of Spring Boot.
+ * Tests the Spring Integration and ShedLock providers in one application that authenticates over TLS. The build runs
+ * this test on two versions of Spring Boot.
  */
 class ThirdPartyLockProvidersTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
     private static final String PASSWORD = "correct horse";
 
-    /** A task as people write them, but for its schedule. */
+    /** A typical ShedLock task, without a schedule. */
     @Configuration
     @EnableSchedulerLock(defaultLockAtMostFor = "10m")
     static class Report {
@@ -66,7 +66,7 @@ class ThirdPartyLockProvidersTest {
             return runs;
         }
 
-        /** By a method, since ShedLock puts a proxy before this, whose fields are empty. */
+        /** An accessor is required because ShedLock wraps this bean in a proxy whose fields are null. */
         CompletableFuture<String> leading() {
             return leading;
         }
@@ -84,7 +84,7 @@ class ThirdPartyLockProvidersTest {
                 .start();
         server.setRole("candidate", "lock election:scheduler");
         server.addUser("shop", PASSWORD, "service", "candidate");
-        server.setRole("anonymous"); // nothing
+        server.setRole("anonymous"); // no permissions
         other = client("other");
         context = SpringApplication.run(new Class<?>[] {Application.class, Report.class}, new String[] {
             "--latchkey.servers=" + server.tlsConnectString(),
@@ -111,14 +111,14 @@ class ThirdPartyLockProvidersTest {
     }
 
     @Test
-    void it_is_elected() {
+    void application_is_elected_leader() {
         assertThat(context.getBean(Report.class).leading().join()).isEqualTo("scheduler");
     }
 
     // ---- Spring Integration
 
     @Test
-    void a_lock_of_the_registry_is_one_for_all_applications_and_reentrant_for_its_thread() throws Exception {
+    void registry_lock_excludes_other_clients_and_is_reentrant_per_thread() throws Exception {
         registry().obtain(42).lock();
         Lock again = registry().obtain("42");
         assertThat(again.tryLock()).isTrue();
@@ -131,7 +131,7 @@ class ThirdPartyLockProvidersTest {
     }
 
     @Test
-    void any_object_is_a_key() {
+    void registry_accepts_any_key_with_a_stable_string_form() {
         for (Object key : List.of("/var/in/a.csv", "订单", List.of("a", 1), "x".repeat(2000), "")) {
             Lock lock = registry().obtain(key);
             lock.lock();
@@ -143,7 +143,7 @@ class ThirdPartyLockProvidersTest {
     }
 
     @Test
-    void a_lock_that_was_lost_says_so_once_and_can_be_had_again() throws Exception {
+    void lost_registry_lock_throws_until_unlocked_and_can_be_reacquired() throws Exception {
         RenewableLockRegistry registry = context.getBean(RenewableLockRegistry.class);
         Lock lock = registry.obtain("leader");
         assertThatThrownBy(() -> registry.renewLock("leader")).isInstanceOf(IllegalStateException.class);
@@ -166,27 +166,27 @@ class ThirdPartyLockProvidersTest {
         return new LockConfiguration(Instant.now(), name, atMost, atLeast);
     }
 
-    /** As if so much time had passed that nobody has it any more. */
-    private static void letTimePass(String task) throws InterruptedException {
+    /** Simulates the expiry of the task's lock. */
+    private static void expireTaskLock(String task) throws InterruptedException {
         long until = other.counter("shop/tasks/" + task).get();
         assertThat(Instant.ofEpochMilli(until)).isAfter(Instant.now().plus(HOUR.dividedBy(2)));
         assertThat(other.counter("shop/tasks/" + task).compareAndSet(until, 1)).isTrue();
     }
 
-    /** Waits for it, since who gives a lock back doesn't wait for the servers' answer. */
-    private static void assertIsGivenBack(String lock) throws InterruptedException {
+    /** Waits for the lock, because a release does not wait for the server's response. */
+    private static void assertReleased(String lock) throws InterruptedException {
         LockLease free = other.lock(lock).acquire();
         assertThat(free.releaseAsync().toCompletableFuture().join()).isTrue();
     }
 
     @Test
-    void a_task_has_a_token_and_is_not_run_again_before_lockAtLeastFor() throws Exception {
+    void task_has_a_fencing_token_and_does_not_rerun_before_lockAtLeastFor() throws Exception {
         Report report = context.getBean(Report.class);
         report.write();
         report.write();
         assertThat(report.runs()).hasSize(1);
-        assertIsGivenBack("shop/tasks/report");
-        letTimePass("report");
+        assertReleased("shop/tasks/report");
+        expireTaskLock("report");
         report.write();
         assertThat(report.runs()).hasSize(2);
         assertThat(report.runs().get(1)).isGreaterThan(report.runs().get(0));
@@ -195,24 +195,24 @@ class ThirdPartyLockProvidersTest {
     }
 
     @Test
-    void the_task_of_an_application_that_died_stays_locked_for_lockAtMostFor() throws Exception {
-        LockClient dying = client("dying");
-        LatchkeyLockProvider first = new LatchkeyLockProvider(dying, "shop/tasks");
+    void task_of_a_crashed_instance_stays_locked_for_lockAtMostFor() throws Exception {
+        LockClient crashing = client("dying");
+        LatchkeyLockProvider first = new LatchkeyLockProvider(crashing, "shop/tasks");
         LatchkeyLockProvider second = new LatchkeyLockProvider(other, "shop/tasks");
         assertThat(first.lock(task("died", HOUR, Duration.ZERO))).isPresent();
         FencingToken before = first.token();
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
-        server.expireSession(dying);
+        server.expireSession(crashing);
         try (LockLease free = other.lock("shop/tasks/died").acquire()) {
             assertThat(free.isValid()).isTrue();
         }
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
-        letTimePass("died");
+        expireTaskLock("died");
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isPresent();
         assertThat(second.token()).isGreaterThan(before);
     }
 
-    /** Asks again as long as it is taken. */
+    /** Retries until the lock is acquired. */
     private static SimpleLock await(LatchkeyLockProvider locks, LockConfiguration task) {
         Optional<SimpleLock> lock = Optional.empty();
         while (lock.isEmpty()) {
@@ -222,7 +222,7 @@ class ThirdPartyLockProvidersTest {
     }
 
     @Test
-    void a_task_that_takes_too_long_loses_its_lock_unless_it_is_extended() {
+    void task_loses_its_lock_after_lockAtMostFor_unless_it_is_extended() {
         LatchkeyLockProvider slow = context.getBean(LatchkeyLockProvider.class);
         LatchkeyLockProvider next = new LatchkeyLockProvider(other, "shop/tasks");
         SimpleLock late = await(slow, task("slow", Duration.ofMillis(300), Duration.ZERO));

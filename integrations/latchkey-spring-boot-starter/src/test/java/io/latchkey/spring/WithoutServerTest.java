@@ -35,7 +35,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class WithoutServerTest {
     private static final String IMPORTS = "--spring.config.import=latchkey:a,latchkey:b";
 
-    private final ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 
     @TempDir
     Path directory;
@@ -71,11 +71,11 @@ class WithoutServerTest {
 
     @AfterEach
     void closeSocket() throws IOException {
-        silent.close();
+        unresponsive.close();
     }
 
     private ConfigurableApplicationContext start(String... arguments) {
-        return start("127.0.0.1:" + silent.getLocalPort(), List.of(arguments));
+        return start("127.0.0.1:" + unresponsive.getLocalPort(), List.of(arguments));
     }
 
     private ConfigurableApplicationContext start(String servers, List<String> arguments) {
@@ -88,8 +88,8 @@ class WithoutServerTest {
     }
 
     private void assertNoConnection() throws IOException {
-        silent.setSoTimeout(1);
-        assertThatThrownBy(silent::accept).isInstanceOf(SocketTimeoutException.class);
+        unresponsive.setSoTimeout(1);
+        assertThatThrownBy(unresponsive::accept).isInstanceOf(SocketTimeoutException.class);
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * @LatchkeyTest
  * class NightlyJobTest {
  *     @Test
- *     void it_stops_when_it_loses_its_lock(LatchkeyServer server, LockClient worker) throws Exception {
+ *     void stops_when_the_lock_is_lost(LatchkeyServer server, LockClient worker) throws Exception {
  *         NightlyJob job = NightlyJob.start(worker);
  *         server.expireSession(worker);
  *         job.awaitStopped();

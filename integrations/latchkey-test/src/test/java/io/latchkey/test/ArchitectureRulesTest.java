@@ -18,12 +18,12 @@ import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/** The rules of the house, as far as they concern this module. */
+/** The project's architecture rules that apply to this module. */
 @AnalyzeClasses(packages = "io.latchkey.test", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureRulesTest {
-    /** It runs the server as it is, and knows it where it is put together and configured alone. */
+    /** The module runs the unmodified server, and depends only on its assembly and configuration classes. */
     @ArchTest
-    static final ArchRule THE_SERVER_IS_NOT_TAKEN_APART = noClasses()
+    static final ArchRule NO_DEPENDENCY_ON_SERVER_INTERNALS = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -36,16 +36,16 @@ class ArchitectureRulesTest {
                     "io.latchkey.zab.codec..");
 
     @ArchTest
-    static final ArchRule ONLY_NODES_RUN_SERVERS = noClasses()
+    static final ArchRule ONLY_NODE_DEPENDS_ON_NODE_VERTICLE = noClasses()
             .that()
             .haveNameNotMatching(".*\\.Node(\\$Life)?")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(NodeVerticle.class);
 
-    /** Paths only name the certificates that a test brings; the server reads them. */
+    /** {@code Path} only identifies a test's certificate files, which the server reads. */
     @ArchTest
-    static final ArchRule NO_DISK = noClasses()
+    static final ArchRule NO_FILE_ACCESS = noClasses()
             .should()
             .dependOnClassesThat(
                     resideInAnyPackage("net.openhft..", "java.nio.file..").and(not(equivalentTo(Path.class))))
@@ -54,7 +54,7 @@ class ArchitectureRulesTest {
             .haveFullyQualifiedName("java.io.File");
 
     @ArchTest
-    static final ArchRule JUNIT_IN_THE_EXTENSION_ALONE = noClasses()
+    static final ArchRule ONLY_THE_EXTENSION_DEPENDS_ON_JUNIT = noClasses()
             .that()
             .haveNameNotMatching(".*\\.(LatchkeyExtension|LatchkeyTest|LatchkeyExtension.ExtensionOptions)(\\$.*)?")
             .should()
@@ -62,7 +62,7 @@ class ArchitectureRulesTest {
             .resideInAPackage("org.junit..");
 
     @ArchTest
-    static final ArchRule NO_INTERNALS_OF_VERTX =
+    static final ArchRule NO_VERTX_INTERNALS =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("io.vertx.core.internal..", "io.netty..");
 
     @ArchTest
@@ -89,7 +89,7 @@ class ArchitectureRulesTest {
             fields().that().areStatic().should().beFinal();
 
     @ArchTest
-    static final ArchRule NO_SYSTEM_SETTINGS = noClasses()
+    static final ArchRule NO_SYSTEM_PROPERTIES_ENVIRONMENT_EXIT_OR_WALL_CLOCK = noClasses()
             .should()
             .callMethod(System.class, "getProperty", String.class)
             .orShould()
@@ -102,6 +102,6 @@ class ArchitectureRulesTest {
             .callMethod(System.class, "currentTimeMillis");
 
     @ArchTest
-    static final ArchRule NOBODY_CATCHES_A_BROKEN_INVARIANT =
+    static final ArchRule NO_DEPENDENCY_ON_INVARIANT_VIOLATION_ERROR =
             noClasses().should().dependOnClassesThat().areAssignableTo(InvariantViolationError.class);
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A record that follows the keys of a namespace as a whole. */
+/** Tests records that are bound to the keys of a namespace and updated atomically. */
 @LatchkeyTest(sessionTimeoutMillis = 30_000)
 class BoundConfigTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -45,19 +45,21 @@ class BoundConfigTest {
     }
 
     @Test
-    void keys_that_change_together_are_seen_together(ConfigClient admin, ConfigClient service) throws Exception {
+    void keys_of_one_release_update_the_record_atomically(ConfigClient admin, ConfigClient service) throws Exception {
         try (ConfigView orders = service.view("orders").ready(Waiting.DEADLINE)) {
             ConfigValue<Range> range = orders.bind("range", Range.class);
             assertThat(orders.bind("range", Range.class)).isSameAs(range);
             assertThat(range.get()).isEqualTo(new Range(0, 10));
-            BlockingQueue<Range> heard = new LinkedBlockingQueue<>();
-            range.onChange((before, now) -> heard.add(now));
-            for (int i = 1; i <= 20; i++) { // one without the other would be refused, or heard of
+            BlockingQueue<Range> received = new LinkedBlockingQueue<>();
+            range.onChange((before, now) -> received.add(now));
+            for (int i = 1;
+                    i <= 20;
+                    i++) { // either key without the other would be rejected or cause an extra notification
                 Waiting.get(admin.release()
                         .put("orders/range.min", String.valueOf(100 * i))
                         .put("orders/range/max", String.valueOf(100 * i + 50))
                         .publish());
-                Range now = heard.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+                Range now = received.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS);
                 assertThat(now).isEqualTo(new Range(100 * i, 100 * i + 50));
             }
             assertThat(orders.refused()).isEmpty();
@@ -65,8 +67,8 @@ class BoundConfigTest {
     }
 
     @Test
-    void values_that_make_no_record_are_refused(LatchkeyServer server, ConfigClient admin, ConfigClient service)
-            throws Exception {
+    void invalid_values_are_rejected_and_the_previous_record_is_kept(
+            LatchkeyServer server, ConfigClient admin, ConfigClient service) throws Exception {
         Waiting.get(admin.publish("stock/range.min", "5"));
         try (ConfigView stock = service.view("stock").ready(Waiting.DEADLINE)) {
             ConfigValue<Range> range = stock.bind("range", Range.class);
@@ -81,14 +83,14 @@ class BoundConfigTest {
                     "the reason is another", () -> delivery(server, "stock").contains("min is above max"));
             assertThat(range.get()).isEqualTo(new Range(5, 10));
 
-            Waiting.get(admin.publish("stock/range.min", "3")); // so the key that was refused is fine as it is
+            Waiting.get(admin.publish("stock/range.min", "3")); // this makes the rejected key valid
             Waiting.until("nothing is refused", () -> stock.refused().isEmpty());
             assertThat(range.get()).isEqualTo(new Range(3, 4));
         }
     }
 
     @Test
-    void without_a_first_good_state_there_is_no_record(ConfigClient service) throws Exception {
+    void bind_fails_if_the_initial_values_are_invalid(ConfigClient service) throws Exception {
         try (ConfigView empty = service.view("empty").ready(Waiting.DEADLINE)) {
             assertThatThrownBy(() -> empty.bind("db", Required.class))
                     .isInstanceOf(ConfigFormatException.class)
@@ -97,7 +99,7 @@ class BoundConfigTest {
     }
 
     @Test
-    void who_publishes_hears_that_a_failover_file_counts_more(
+    void failover_file_overrides_a_published_value_and_is_reported(
             LatchkeyServer server, ConfigClient admin, @TempDir Path dir) throws Exception {
         Path file = Files.writeString(dir.resolve("failover.properties"), "fixed/max=5");
         ConfigClient service = server.configClient("with-failover", options -> options.failoverFile(file));

@@ -21,8 +21,8 @@ class CrashReportTest {
         private Program() {}
 
         public static void main(String[] args) throws Exception {
-            String ending = args[1];
-            if (ending.equals("handler")) {
+            String exitMode = args[1];
+            if (exitMode.equals("handler")) {
                 Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
                     System.err.println("handled " + error);
                     System.exit(1);
@@ -32,12 +32,12 @@ class CrashReportTest {
                     .connectTimeout(Waiting.DEADLINE)
                     .sessionTimeout(Waiting.SESSION)
                     .build();
-            ConfigClient.connect(options).view(ending).ready(Waiting.DEADLINE);
+            ConfigClient.connect(options).view(exitMode).ready(Waiting.DEADLINE);
             Thread failing = new Thread(() -> {
                 throw new IllegalStateException("secret");
             });
-            failing.setDaemon(!ending.equals("worker"));
-            if (ending.equals("main")) {
+            failing.setDaemon(!exitMode.equals("worker"));
+            if (exitMode.equals("main")) {
                 throw new IllegalStateException("secret");
             }
             failing.start();
@@ -52,11 +52,11 @@ class CrashReportTest {
         "handler, 1, the application exited after an uncaught exception",
         "daemon, 0, ''"
     })
-    void an_uncaught_exception_that_ends_the_process_is_a_crash(
-            String ending, int status, String reason, LatchkeyServer server, ConfigClient admin, @TempDir Path dir)
+    void uncaught_exception_that_terminates_the_process_is_reported_as_a_crash(
+            String exitMode, int status, String reason, LatchkeyServer server, ConfigClient admin, @TempDir Path dir)
             throws Exception {
-        Waiting.get(admin.publish(ending + "/max", "1"));
-        GrayRelease gray = new GrayRelease(server, ending).start("{'key': 'max', 'value': '2'}");
+        Waiting.get(admin.publish(exitMode + "/max", "1"));
+        GrayRelease gray = new GrayRelease(server, exitMode).start("{'key': 'max', 'value': '2'}");
         Path log = dir.resolve("log");
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -65,7 +65,7 @@ class CrashReportTest {
                         System.getProperty("java.class.path"),
                         Program.class.getName(),
                         server.connectString(),
-                        ending)
+                        exitMode)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

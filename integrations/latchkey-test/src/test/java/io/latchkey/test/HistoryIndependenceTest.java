@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * After any sequence of good and bad releases, a view that has followed all of them has what one has that is opened
- * now, or says which keys are not in use.
+ * After any sequence of valid and invalid releases, a view that has received all of them has the same values as a newly
+ * opened view, or reports the keys that it rejects.
  */
 @LatchkeyTest
 class HistoryIndependenceTest {
@@ -42,13 +42,13 @@ class HistoryIndependenceTest {
         }
     }
 
-    /** What an application has made of a view. */
-    private static final class Held {
+    /** The typed values that an application reads from a view. */
+    private static final class BoundValues {
         private final ConfigView view;
         private final List<ConfigValue<?>> values = new ArrayList<>();
 
-        /** @throws ConfigFormatException if there can be no such record */
-        Held(ConfigView view) {
+        /** @throws ConfigFormatException if the values do not form a valid record */
+        BoundValues(ConfigView view) {
             this.view = view;
             values.add(view.value("limit", Integer.class, 3));
             values.add(view.value("limit", Long.class, 6L));
@@ -70,19 +70,19 @@ class HistoryIndependenceTest {
     }
 
     @Test
-    void it_has_what_a_fresh_one_has_or_names_the_difference(
+    void long_lived_view_matches_a_fresh_view_or_reports_the_rejected_keys(
             LatchkeyServer server, ConfigClient admin, ConfigClient service, ConfigClient other) throws Exception {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Random random = new Random(seed);
             String namespace = "lived" + seed;
             Map<String, String> published = new TreeMap<>();
-            Held lived = new Held(open(service, namespace));
+            BoundValues longLived = new BoundValues(open(service, namespace));
             for (int i = 0; i < RELEASES; i++) {
                 long zxid = release(admin, namespace, published, random, i);
-                Waiting.until("it is here", () -> lived.view.zxid() >= zxid);
-                compare("seed " + seed + ", release " + i + ", " + published, lived, other, namespace);
+                Waiting.until("it is here", () -> longLived.view.zxid() >= zxid);
+                compare("seed " + seed + ", release " + i + ", " + published, longLived, other, namespace);
             }
-            lived.view.close();
+            longLived.view.close();
         }
     }
 
@@ -118,20 +118,21 @@ class HistoryIndependenceTest {
         };
     }
 
-    private static void compare(String when, Held lived, ConfigClient other, String namespace) throws Exception {
-        lived.now();
+    private static void compare(String when, BoundValues longLived, ConfigClient other, String namespace)
+            throws Exception {
+        longLived.now();
         try (ConfigView view = open(other, namespace)) {
-            Held fresh = new Held(view);
+            BoundValues fresh = new BoundValues(view);
             if (view.refused().isEmpty()) {
-                assertThat(lived.view.refused()).as(when).isEmpty();
-                assertThat(lived.now()).as(when).isEqualTo(fresh.now());
+                assertThat(longLived.view.refused()).as(when).isEmpty();
+                assertThat(longLived.now()).as(when).isEqualTo(fresh.now());
             } else {
-                assertThat(lived.view.refused().keySet())
+                assertThat(longLived.view.refused().keySet())
                         .as(when)
                         .isEqualTo(view.refused().keySet());
             }
-        } catch (ConfigFormatException e) { // there is no such record
-            assertThat(lived.view.refused()).as(when).isNotEmpty();
+        } catch (ConfigFormatException e) { // the values do not form a valid record
+            assertThat(longLived.view.refused()).as(when).isNotEmpty();
         }
     }
 }

@@ -32,20 +32,20 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** What becomes of classes that use the extension: JUnit runs them within these tests. */
+/** Tests the extension by running nested test classes with the JUnit launcher. */
 class LatchkeyExtensionTest {
-    /** What those classes have seen; a class of its own for each, since JUnit makes the instances. */
+    /** The objects that each nested class received, keyed by class because JUnit creates the instances. */
     private static final Map<Class<?>, List<Object>> SEEN = new ConcurrentHashMap<>();
 
-    private static void saw(Class<?> by, Object what) {
-        SEEN.computeIfAbsent(by, c -> new CopyOnWriteArrayList<>()).add(what);
+    private static void recordSeen(Class<?> testClass, Object object) {
+        SEEN.computeIfAbsent(testClass, c -> new CopyOnWriteArrayList<>()).add(object);
     }
 
-    private static List<Object> seen(Class<?> by) {
-        return SEEN.getOrDefault(by, List.of());
+    private static List<Object> seen(Class<?> testClass) {
+        return SEEN.getOrDefault(testClass, List.of());
     }
 
-    /** What came of a run. */
+    /** The results of one launcher run. */
     private static final class Outcome implements TestExecutionListener {
         private final Map<String, TestExecutionResult> results = new ConcurrentHashMap<>();
         private final List<String> entries = new CopyOnWriteArrayList<>();
@@ -60,7 +60,7 @@ class LatchkeyExtensionTest {
             entries.addAll(entry.getKeyValuePairs().values());
         }
 
-        void allFine() {
+        void assertAllPassed() {
             results.forEach((name, result) -> assertThat(result.getStatus())
                     .as(name + ": " + result.getThrowable().orElse(null))
                     .isEqualTo(TestExecutionResult.Status.SUCCESSFUL));
@@ -102,67 +102,70 @@ class LatchkeyExtensionTest {
         return seen.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    // ---- a server for each class
+    // ---- one server per class
 
     /**
-     * With sessions that a busy machine does not end, and that do not last: what a frozen server can't close expires.
+     * The session timeout survives a busy machine, but is short because sessions that a frozen server cannot close must
+     * expire.
      */
     @LatchkeyTest(sessionTimeoutMillis = 4_000)
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class Shared {
         @BeforeAll
         static void first(LockClient wholeClass, LatchkeyServer server) {
-            saw(Shared.class, server);
-            saw(Shared.class, wholeClass);
+            recordSeen(Shared.class, server);
+            recordSeen(Shared.class, wholeClass);
         }
 
         @BeforeEach
         void each(ConfigClient before) {
-            saw(Shared.class, before);
+            recordSeen(Shared.class, before);
         }
 
         @Test
-        void a(LatchkeyServer server, LockClient alice, LockClient bob, @ConnectString String address)
+        void first_leaves_a_held_lock_and_a_frozen_server(
+                LatchkeyServer server, LockClient alice, LockClient bob, @ConnectString String address)
                 throws Exception {
-            saw(Shared.class, server);
-            saw(Shared.class, alice);
-            saw(Shared.class, bob);
+            recordSeen(Shared.class, server);
+            recordSeen(Shared.class, alice);
+            recordSeen(Shared.class, bob);
             assertThat(address).isEqualTo(server.connectString()).matches("127\\.0\\.0\\.1:\\d+");
-            alice.lock("left").acquire(); // and not given back
+            alice.lock("left").acquire(); // deliberately not released
             assertThat(bob.lock("left").inspect().holder().orElseThrow().owner())
                     .isEqualTo("alice");
-            server.freeze(); // and not thawed
+            server.freeze(); // deliberately not thawed
         }
 
         @Test
-        void b(LatchkeyServer server, LockClient carol) throws Exception {
-            saw(Shared.class, server);
-            saw(Shared.class, carol);
+        void second_acquires_the_lock_and_leaves_a_stopped_server(LatchkeyServer server, LockClient carol)
+                throws Exception {
+            recordSeen(Shared.class, server);
+            recordSeen(Shared.class, carol);
             carol.lock("left").acquire();
             LockClient wholeClass = only(LockClient.class, seen(Shared.class)).get(0);
             Waiting.until("the client of all is back", () -> wholeClass.state() == ConnectionState.CONNECTED);
-            server.stop(); // and not started
+            server.stop(); // deliberately not restarted
         }
 
         @ParameterizedTest
         @ValueSource(strings = {"one", "two"})
-        void c(String argument, LockClient dave) throws Exception {
+        void third_receives_a_client_after_an_argument(String argument, LockClient dave) throws Exception {
             dave.lock(argument).acquire();
         }
 
         @Nested
         class Inner {
             @Test
-            void d(LatchkeyServer server, LockClient erin) {
-                saw(Shared.class, server);
-                saw(Shared.class, erin);
+            void nested_test_receives_the_shared_server(LatchkeyServer server, LockClient erin) {
+                recordSeen(Shared.class, server);
+                recordSeen(Shared.class, erin);
             }
         }
     }
 
     @Test
-    void a_class_shares_one_server_and_each_test_begins_without_faults_and_clients_of_the_last() {
-        run(Shared.class, false).allFine();
+    void class_shares_one_server_and_faults_and_clients_are_reset_between_tests() {
+        run(Shared.class, false).assertAllPassed();
         List<Object> seen = seen(Shared.class);
         assertThat(Set.copyOf(only(LatchkeyServer.class, seen))).hasSize(1);
         assertThat(only(LatchkeyServer.class, seen)).hasSize(4);
@@ -171,36 +174,36 @@ class LatchkeyExtensionTest {
         seen.forEach(LatchkeyExtensionTest::assertClosed);
     }
 
-    // ---- a server for each test
+    // ---- one server per test
 
     @LatchkeyTest(perMethod = true, sessionTimeoutMillis = 7_000)
     static class Own {
         @BeforeEach
         void before(LatchkeyServer server) {
-            saw(Own.class, server);
+            recordSeen(Own.class, server);
         }
 
         @Test
-        void a(LatchkeyServer server, LockClient alice) throws Exception {
-            saw(Own.class, server);
+        void lease_uses_the_configured_session_timeout(LatchkeyServer server, LockClient alice) throws Exception {
+            recordSeen(Own.class, server);
             assertThat(alice.lock("same").acquire().remaining().toMillis()).isBetween(1L, 7_000L);
         }
 
         @Test
-        void b(LatchkeyServer server, LockClient alice) throws Exception {
-            saw(Own.class, server);
+        void same_lock_is_free_on_a_separate_server(LatchkeyServer server, LockClient alice) throws Exception {
+            recordSeen(Own.class, server);
             alice.lock("same").acquire();
         }
 
         @AfterEach
         void after(LatchkeyServer server) {
-            saw(Own.class, server);
+            recordSeen(Own.class, server);
         }
     }
 
     @Test
-    void on_request_each_test_has_its_own_server() {
-        run(Own.class, true).allFine();
+    void per_method_starts_one_server_for_each_test() {
+        run(Own.class, true).assertAllPassed();
         List<LatchkeyServer> servers = only(LatchkeyServer.class, seen(Own.class));
         assertThat(servers).hasSize(6);
         assertThat(Set.copyOf(servers)).hasSize(2);
@@ -213,11 +216,11 @@ class LatchkeyExtensionTest {
         static void first(LatchkeyServer server) {}
 
         @Test
-        void a() {}
+        void is_never_run() {}
     }
 
     @Test
-    void a_server_of_each_test_cannot_be_had_before_the_first() {
+    void per_method_server_is_not_available_in_before_all() {
         assertThat(run(TooEarly.class, false).failure("LatchkeyExtensionTest$TooEarly"))
                 .contains("no server is running yet for parameter 'server'", "@BeforeEach");
     }
@@ -232,57 +235,57 @@ class LatchkeyExtensionTest {
         final LatchkeyExtension own = LatchkeyExtension.builder().build();
 
         @Test
-        void a() throws Exception {
+        void first_uses_both_servers() throws Exception {
             use();
         }
 
         @Test
-        void b() throws Exception {
+        void second_uses_both_servers() throws Exception {
             use();
         }
 
         private void use() throws Exception {
-            saw(SHARED.getClass(), SHARED.server());
-            saw(Fields.class, own.server());
+            recordSeen(SHARED.getClass(), SHARED.server());
+            recordSeen(Fields.class, own.server());
             own.server().lockClient("alice").lock("same").acquire();
         }
     }
 
     @Test
-    void a_static_field_lives_as_long_as_the_class_and_another_as_long_as_a_test() {
-        run(Fields.class, false).allFine();
+    void static_extension_is_scoped_to_the_class_and_instance_extension_to_a_test() {
+        run(Fields.class, false).assertAllPassed();
         assertThat(Set.copyOf(seen(LatchkeyExtension.class))).hasSize(1);
         assertThat(Set.copyOf(seen(Fields.class))).hasSize(2);
         seen(Fields.class).forEach(LatchkeyExtensionTest::assertClosed);
         seen(LatchkeyExtension.class).forEach(LatchkeyExtensionTest::assertClosed);
     }
 
-    // ---- many at once
+    // ---- parallel execution
 
     @LatchkeyTest(sessionTimeoutMillis = 60_000)
     static class Parallel {
-        private static final CountDownLatch ALL_HERE = new CountDownLatch(3);
+        private static final CountDownLatch ALL_STARTED = new CountDownLatch(3);
 
         @Test
-        void a(LatchkeyServer server, LockClient client) throws Exception {
+        void first_runs_concurrently(LatchkeyServer server, LockClient client) throws Exception {
             use(server, client);
         }
 
         @Test
-        void b(LatchkeyServer server, LockClient client) throws Exception {
+        void second_runs_concurrently(LatchkeyServer server, LockClient client) throws Exception {
             use(server, client);
         }
 
         @Test
-        void c(LatchkeyServer server, LockClient client) throws Exception {
+        void third_runs_concurrently(LatchkeyServer server, LockClient client) throws Exception {
             use(server, client);
         }
 
         private static void use(LatchkeyServer server, LockClient client) throws Exception {
-            saw(Parallel.class, server);
+            recordSeen(Parallel.class, server);
             client.lock("shared").acquire().close();
-            ALL_HERE.countDown();
-            assertThat(ALL_HERE.await(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+            ALL_STARTED.countDown();
+            assertThat(ALL_STARTED.await(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             server.expireSession(client);
             client.lock("shared").acquire().close();
@@ -290,37 +293,37 @@ class LatchkeyExtensionTest {
     }
 
     @Test
-    void tests_at_once_share_a_server_and_keep_their_clients() {
-        run(Parallel.class, true).allFine();
+    void parallel_tests_share_a_server_and_keep_their_own_clients() {
+        run(Parallel.class, true).assertAllPassed();
         assertThat(Set.copyOf(seen(Parallel.class))).hasSize(1);
         seen(Parallel.class).forEach(LatchkeyExtensionTest::assertClosed);
     }
 
     // ---- leaks
 
-    private static void leave(Class<?> by, String address) throws Exception {
+    private static void leakClient(Class<?> testClass, String address) throws Exception {
         LockClient service = LockClient.connect(
                 ClientOptions.builder(address).sessionTimeout(Waiting.SESSION).build());
-        saw(by, service);
+        recordSeen(testClass, service);
         service.lock("orders").acquire();
     }
 
-    private static void closeLeft(Class<?> by) {
-        only(LockClient.class, seen(by)).forEach(LockClient::close);
+    private static void closeLeaked(Class<?> testClass) {
+        only(LockClient.class, seen(testClass)).forEach(LockClient::close);
     }
 
     @LatchkeyTest(leaks = Leaks.FAIL)
     static class Leaking {
         @Test
-        void a(@ConnectString("billing") String address) throws Exception {
-            leave(Leaking.class, address);
+        void leaks_a_client(@ConnectString("billing") String address) throws Exception {
+            leakClient(Leaking.class, address);
         }
     }
 
     @Test
-    void a_client_left_open_fails_the_class_by_name_if_that_is_wanted() {
+    void leaked_client_fails_the_class_with_leaks_fail() {
         Outcome outcome = run(Leaking.class, false);
-        closeLeft(Leaking.class);
+        closeLeaked(Leaking.class);
         assertThat(outcome.failure("LatchkeyExtensionTest$Leaking"))
                 .startsWith("clients are still open at the end of LatchkeyExtensionTest$Leaking: session 0x")
                 .contains("on line billing, which holds /locks/orders/");
@@ -329,33 +332,33 @@ class LatchkeyExtensionTest {
     @LatchkeyTest
     static class Careless {
         @Test
-        void a(@ConnectString("billing") String address) throws Exception {
-            leave(Careless.class, address);
+        void leaks_a_client(@ConnectString("billing") String address) throws Exception {
+            leakClient(Careless.class, address);
         }
     }
 
     @Test
-    void and_is_reported_by_name_else() {
+    void leaked_client_is_only_reported_by_default() {
         Outcome outcome = run(Careless.class, false);
-        closeLeft(Careless.class);
-        outcome.allFine();
+        closeLeaked(Careless.class);
+        outcome.assertAllPassed();
         assertThat(outcome.entries).singleElement().asString().contains("on line billing");
     }
 
     @LatchkeyTest(leaks = Leaks.FAIL)
     static class Careful {
         @Test
-        void a(@ConnectString String address, LatchkeyServer server) throws Exception {
+        void closes_its_client(@ConnectString String address, LatchkeyServer server) throws Exception {
             try (LockClient client = LockClient.connect(address)) {
                 client.lock("orders").acquire();
             }
-            saw(Careful.class, server.lockClient("closed with the server"));
+            recordSeen(Careful.class, server.lockClient("closed with the server"));
         }
     }
 
     @Test
-    void who_closes_is_not_blamed_and_clients_of_the_server_are_closed_with_it() {
-        run(Careful.class, false).allFine();
+    void closed_clients_and_clients_owned_by_the_server_are_not_leaks() {
+        run(Careful.class, false).assertAllPassed();
         seen(Careful.class).forEach(LatchkeyExtensionTest::assertClosed);
     }
 }

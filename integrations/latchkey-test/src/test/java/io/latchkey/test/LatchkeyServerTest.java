@@ -15,10 +15,10 @@ import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The server without JUnit. */
+/** Tests {@link LatchkeyServer} without the JUnit extension. */
 class LatchkeyServerTest {
     @Test
-    void it_stops_and_starts_with_its_data_at_the_same_address() throws Exception {
+    void restart_keeps_the_data_and_the_address() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started()) {
             String address = server.connectString();
             String url = server.httpUrl();
@@ -40,7 +40,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void a_lock_outlives_a_restart_within_the_timeout() throws Exception {
+    void lock_survives_a_restart_within_the_session_timeout() throws Exception {
         try (LatchkeyServer server =
                 LatchkeyServer.builder().clientTimeout(Waiting.SESSION).start()) {
             LockLease lease = server.lockClient("alice").lock("orders").acquire();
@@ -52,7 +52,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void several_are_strangers_to_each_other() throws Exception {
+    void separate_servers_do_not_share_locks() throws Exception {
         try (LatchkeyServer one =
                         LatchkeyServer.builder().clientTimeout(Waiting.SESSION).start();
                 LatchkeyServer two =
@@ -66,7 +66,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void what_is_wrong_is_said() {
+    void invalid_builder_settings_are_rejected() {
         assertThatThrownBy(() -> LatchkeyServer.builder().servers(2).start())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("the number of servers must be 1 or 3, but is 2");
@@ -84,7 +84,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void bounds_of_sessions_are_kept() throws Exception {
+    void session_timeout_is_capped_at_the_configured_maximum() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.builder()
                 .sessionTimeouts(Duration.ofSeconds(8), Duration.ofSeconds(9))
                 .start()) {
@@ -96,7 +96,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void nothing_is_left_when_it_is_closed() throws Exception {
+    void close_is_idempotent_and_releases_the_port_and_threads() throws Exception {
         LatchkeyServer server = LatchkeyServer.started();
         LockClient client = server.lockClient("alice");
         client.lock("orders").acquire();
@@ -120,7 +120,7 @@ class LatchkeyServerTest {
     }
 
     @Test
-    void open_sessions_are_told_with_what_they_hold() throws Exception {
+    void open_sessions_lists_external_clients_with_their_locks() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started();
                 LockClient own = server.lockClient("own");
                 LockClient others = LockClient.connect(ClientOptions.builder(server.connectString("service"))

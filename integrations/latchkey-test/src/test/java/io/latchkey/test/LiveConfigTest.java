@@ -15,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Code that follows configuration hears of changes, wherever they are made. */
-@LatchkeyTest(sessionTimeoutMillis = 6_000) // a publish that waits for a busy machine is not given up
+/** A config view receives changes from any interface. */
+@LatchkeyTest(sessionTimeoutMillis = 6_000) // so that a publish does not time out on a busy machine
 class LiveConfigTest {
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -34,30 +34,31 @@ class LiveConfigTest {
     }
 
     @Test
-    void a_change_by_a_client_arrives(ConfigClient admin, ConfigClient service) throws Exception {
+    void view_receives_a_change_published_by_a_client(ConfigClient admin, ConfigClient service) throws Exception {
         try (ConfigView orders = service.view("orders").ready(Waiting.DEADLINE)) {
-            BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-            orders.onChange(change -> heard.add(change.key() + "=" + change.after()));
+            BlockingQueue<String> received = new LinkedBlockingQueue<>();
+            orders.onChange(change -> received.add(change.key() + "=" + change.after()));
             Waiting.get(admin.publish("orders/pool.max", "30"));
-            assertThat(heard.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(received.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isEqualTo("pool.max=30");
             assertThat(orders.getInt("pool.max", 20)).isEqualTo(30);
         }
     }
 
     @Test
-    void a_change_over_http_arrives(LatchkeyServer server, ConfigClient service) throws Exception {
+    void view_receives_a_change_published_over_http(LatchkeyServer server, ConfigClient service) throws Exception {
         try (ConfigView orders = service.view("orders").ready(Waiting.DEADLINE)) {
-            BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-            orders.onChange(change -> heard.add(change.key() + "=" + change.after()));
+            BlockingQueue<String> received = new LinkedBlockingQueue<>();
+            orders.onChange(change -> received.add(change.key() + "=" + change.after()));
             assertThat(put(server, "color", "green").statusCode()).isIn(200, 201);
-            assertThat(heard.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(received.poll(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isEqualTo("color=green");
         }
     }
 
     @Test
-    void who_was_cut_off_catches_up(LatchkeyServer server, ConfigClient admin, ConfigClient service) throws Exception {
+    void partitioned_view_catches_up_after_the_partition_heals(
+            LatchkeyServer server, ConfigClient admin, ConfigClient service) throws Exception {
         Waiting.get(admin.publish("orders/limit", "1"));
         try (ConfigView orders = service.view("orders").ready(Waiting.DEADLINE)) {
             server.partition(service);
@@ -74,14 +75,14 @@ class LiveConfigTest {
     }
 
     @Test
-    void large_values_pass_whole(LatchkeyServer server) throws Exception {
+    void large_value_round_trips_over_http(LatchkeyServer server) throws Exception {
         String large = "0123456789".repeat(90_000);
         assertThat(put(server, "large", large).statusCode()).isIn(200, 201);
         assertThat(get(server, "/api/v1/namespaces/orders/keys/large").body()).contains(large);
     }
 
     @Test
-    void the_admin_ui_is_there_too(LatchkeyServer server) throws Exception {
+    void server_serves_the_admin_ui(LatchkeyServer server) throws Exception {
         assertThat(get(server, "/").body()).contains("<html");
     }
 }

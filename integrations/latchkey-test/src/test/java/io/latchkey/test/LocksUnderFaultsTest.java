@@ -20,14 +20,14 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 import org.junit.jupiter.api.Test;
 
-/** What users test with it: their code holds a lock, and something happens. */
+/** Injects faults while a client holds a lock, as the tests of users do. */
 @LatchkeyTest(sessionTimeoutMillis = 60_000)
 class LocksUnderFaultsTest {
-    /** Of those who lose their session by silence; long enough that they don't before. */
-    private static final Duration BRIEF = Duration.ofSeconds(4);
+    /** The timeout of sessions that must expire after missed heartbeats; long enough not to expire earlier. */
+    private static final Duration SHORT_SESSION = Duration.ofSeconds(4);
 
-    /** What happened, in order, to alice who holds the lock and bob who waits for it. */
-    private final List<String> story = new CopyOnWriteArrayList<>();
+    /** The ordered events of alice, who holds the lock, and bob, who waits for it. */
+    private final List<String> events = new CopyOnWriteArrayList<>();
 
     private final CompletableFuture<LossReason> lost = new CompletableFuture<>();
 
@@ -35,7 +35,7 @@ class LocksUnderFaultsTest {
         LockLease lease = alice.lock(lock).acquire();
         lease.onLost(
                 reason -> {
-                    story.add("alice has lost it");
+                    events.add("alice has lost it");
                     lost.complete(reason);
                 },
                 Runnable::run);
@@ -45,12 +45,12 @@ class LocksUnderFaultsTest {
     private CompletableFuture<LockLease> bobWaits(LockClient bob, String lock) throws Exception {
         CompletableFuture<LockLease> granted =
                 bob.lock(lock).acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        CompletableFuture<LockLease> told = granted.thenApply(lease -> {
-            story.add("bob has it");
+        CompletableFuture<LockLease> recorded = granted.thenApply(lease -> {
+            events.add("bob has it");
             return lease;
         });
         Waiting.until("bob waits", () -> queued(bob, lock) == 2);
-        return told;
+        return recorded;
     }
 
     private static int queued(LockClient client, String lock) {
@@ -62,55 +62,56 @@ class LocksUnderFaultsTest {
     }
 
     @Test
-    void an_expiry_is_told_before_another_gets_the_lock(LatchkeyServer server, LockClient alice, LockClient bob)
-            throws Exception {
+    void session_expiry_is_reported_before_the_next_waiter_acquires_the_lock(
+            LatchkeyServer server, LockClient alice, LockClient bob) throws Exception {
         LockLease first = aliceHolds(alice, "expiry");
-        CompletableFuture<LockLease> bobs = bobWaits(bob, "expiry");
+        CompletableFuture<LockLease> bobsLease = bobWaits(bob, "expiry");
         server.expireSession(alice);
-        try (LockLease second = Waiting.get(bobs)) {
-            assertThat(story).containsExactly("alice has lost it", "bob has it");
+        try (LockLease second = Waiting.get(bobsLease)) {
+            assertThat(events).containsExactly("alice has lost it", "bob has it");
             assertThat(lost.join()).isEqualTo(LossReason.SESSION_EXPIRED);
             assertThat(first.isValid()).isFalse();
             assertThat(second.token()).isGreaterThan(first.token());
         }
-        alice.lock("expiry").acquire().close(); // it has a new session
+        alice.lock("expiry").acquire().close(); // the client has a new session
     }
 
-    /** Longer than anything here waits. */
+    /** One hour is longer than any wait in this test. */
     @Test
-    void a_session_of_an_hour_expires_at_once() throws Exception {
-        try (LatchkeyServer patient = LatchkeyServer.builder()
+    void expire_session_takes_effect_immediately_for_a_one_hour_session() throws Exception {
+        try (LatchkeyServer longSessionServer = LatchkeyServer.builder()
                 .sessionTimeouts(Duration.ofSeconds(1), Duration.ofHours(1))
                 .clientTimeout(Duration.ofHours(1))
                 .start()) {
-            LockClient slow = patient.lockClient("slow");
+            LockClient slow = longSessionServer.lockClient("slow");
             LockLease lease = slow.lock("hour").acquire();
             assertThat(lease.remaining()).isGreaterThan(Duration.ofMinutes(40));
-            patient.expireSession(slow);
+            longSessionServer.expireSession(slow);
             assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         }
     }
 
     @Test
-    void when_the_loss_is_told_the_server_has_not_given_the_lock_away(
+    void loss_is_reported_while_the_server_still_lists_the_holder(
             LatchkeyServer server, LockClient alice, LockClient bob) throws Exception {
         LockLease lease = aliceHolds(alice, "margin");
-        CompletableFuture<LockLease> bobs = bobWaits(bob, "margin");
-        CompletableFuture<LockInfo> then = new CompletableFuture<>();
-        lease.onLost(reason -> bob.lock("margin").inspectAsync().thenAccept(then::complete), Runnable::run);
+        CompletableFuture<LockLease> bobsLease = bobWaits(bob, "margin");
+        CompletableFuture<LockInfo> infoAtLoss = new CompletableFuture<>();
+        lease.onLost(reason -> bob.lock("margin").inspectAsync().thenAccept(infoAtLoss::complete), Runnable::run);
         server.expireSession(alice);
-        assertThat(Waiting.get(then).holder().orElseThrow().owner()).isEqualTo("alice");
-        Waiting.get(bobs).close();
+        assertThat(Waiting.get(infoAtLoss).holder().orElseThrow().owner()).isEqualTo("alice");
+        Waiting.get(bobsLease).close();
     }
 
     @Test
-    void who_is_cut_off_loses_the_lock_and_others_go_on(LatchkeyServer server, LockClient bob) throws Exception {
-        LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(BRIEF));
+    void partitioned_holder_loses_the_lock_and_the_waiter_acquires_it(LatchkeyServer server, LockClient bob)
+            throws Exception {
+        LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(SHORT_SESSION));
         aliceHolds(alice, "partition");
-        CompletableFuture<LockLease> bobs = bobWaits(bob, "partition");
+        CompletableFuture<LockLease> bobsLease = bobWaits(bob, "partition");
         server.partition(alice);
-        Waiting.get(bobs).close();
-        assertThat(story).containsExactly("alice has lost it", "bob has it");
+        Waiting.get(bobsLease).close();
+        assertThat(events).containsExactly("alice has lost it", "bob has it");
         assertThat(alice.state()).isNotEqualTo(ConnectionState.CONNECTED);
         assertThat(bob.state()).isEqualTo(ConnectionState.CONNECTED);
         server.heal();
@@ -118,7 +119,7 @@ class LocksUnderFaultsTest {
     }
 
     @Test
-    void a_short_partition_costs_nothing(LatchkeyServer server, LockClient alice) throws Exception {
+    void lock_survives_a_short_partition(LatchkeyServer server, LockClient alice) throws Exception {
         LockLease lease = aliceHolds(alice, "short");
         server.partition(alice);
         Waiting.until("it is noticed", () -> alice.state() == ConnectionState.SUSPENDED);
@@ -129,59 +130,62 @@ class LocksUnderFaultsTest {
     }
 
     @Test
-    void who_hears_nothing_loses_the_lock_by_its_own_clock(LatchkeyServer server, LockClient bob) throws Exception {
-        LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(BRIEF));
+    void holder_with_a_frozen_connection_reports_the_loss_before_the_handoff(LatchkeyServer server, LockClient bob)
+            throws Exception {
+        LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(SHORT_SESSION));
         aliceHolds(alice, "silence");
-        CompletableFuture<LockLease> bobs = bobWaits(bob, "silence");
+        CompletableFuture<LockLease> bobsLease = bobWaits(bob, "silence");
         server.freeze(alice);
-        Waiting.get(bobs).close();
-        assertThat(story).containsExactly("alice has lost it", "bob has it");
+        Waiting.get(bobsLease).close();
+        assertThat(events).containsExactly("alice has lost it", "bob has it");
         server.line(alice).heal();
         alice.lock("silence").acquire().close();
     }
 
     @Test
-    void while_the_server_stands_still_its_clock_stands_too(LatchkeyServer server) throws Exception {
-        try (LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(BRIEF));
+    void frozen_server_does_not_expire_sessions_until_it_is_thawed(LatchkeyServer server) throws Exception {
+        try (LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(SHORT_SESSION));
                 LockClient bob = server.lockClient("bob", options -> options.sessionTimeout(Waiting.SESSION))) {
             LockLease lease = aliceHolds(alice, "standstill");
             server.partition(alice);
             server.freeze();
-            assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED); // by her own clock
+            assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED); // by the client's own clock
             CompletableFuture<LockInfo> seen =
                     bob.lock("standstill").inspectAsync().toCompletableFuture();
-            Await.sleep(BRIEF); // twice the timeout, with what it took her to notice
+            Await.sleep(
+                    SHORT_SESSION); // twice the timeout in total, including the time that the client took to detect the
+            // loss
             assertThat(seen).isNotDone();
             server.thaw();
             assertThat(Waiting.get(seen).size()).isEqualTo(1);
-            bob.lock("standstill").acquire().close(); // later the server notices
+            bob.lock("standstill").acquire().close(); // the server expires the session later
         }
     }
 
     @Test
-    void a_short_standstill_costs_nothing(LatchkeyServer server, LockClient alice) throws Exception {
+    void lock_survives_a_short_server_freeze(LatchkeyServer server, LockClient alice) throws Exception {
         LockLease lease = aliceHolds(alice, "nap");
         server.freeze(Duration.ofMillis(300));
-        Waiting.get(lease.verify()); // answered after it
+        Waiting.get(lease.verify()); // completes after the freeze
         assertThat(lease.isValid()).isTrue();
     }
 
     @Test
-    void clients_of_others_are_cut_off_by_the_name_of_their_line(
+    void third_party_client_is_partitioned_by_its_line_name(
             LatchkeyServer server, @ConnectString("service") String address, LockClient bob) throws Exception {
         try (CuratorFramework service = CuratorFrameworkFactory.newClient(
-                address, (int) BRIEF.toMillis(), (int) Waiting.SESSION.toMillis(), new RetryForever(50))) {
-            CompletableFuture<Boolean> gone = new CompletableFuture<>();
+                address, (int) SHORT_SESSION.toMillis(), (int) Waiting.SESSION.toMillis(), new RetryForever(50))) {
+            CompletableFuture<Boolean> sessionLost = new CompletableFuture<>();
             service.getConnectionStateListenable().addListener((client, state) -> {
                 if (state == org.apache.curator.framework.state.ConnectionState.LOST) {
-                    gone.complete(true);
+                    sessionLost.complete(true);
                 }
             });
             service.start();
             new InterProcessMutex(service, "/locks/curators").acquire();
             server.line("service").partition();
             bob.lock("curators").acquire().close();
-            assertThat(Waiting.get(gone)).isTrue();
+            assertThat(Waiting.get(sessionLost)).isTrue();
             server.heal();
             assertThat(service.blockUntilConnected((int) Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
@@ -190,9 +194,9 @@ class LocksUnderFaultsTest {
     }
 
     @Test
-    void a_client_that_it_does_not_know_is_refused_with_advice(LatchkeyServer server) {
-        try (LockClient stranger = LockClient.connect(server.connectString())) {
-            assertThatThrownBy(() -> server.partition(stranger))
+    void invalid_fault_injection_targets_are_rejected_with_advice(LatchkeyServer server) {
+        try (LockClient external = LockClient.connect(server.connectString())) {
+            assertThatThrownBy(() -> server.partition(external))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("was not created by this server")
                     .hasMessageContaining("connectString(name)");

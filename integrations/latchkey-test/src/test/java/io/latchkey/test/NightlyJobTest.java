@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 @LatchkeyTest
 class NightlyJobTest {
     @Test
-    void it_stops_when_it_loses_its_lock(LatchkeyServer server, LockClient worker, LockClient other) throws Exception {
+    void stops_when_the_lock_is_lost(LatchkeyServer server, LockClient worker, LockClient other) throws Exception {
         NightlyJob job = NightlyJob.start(worker.lock("nightly"));
         server.expireSession(worker);
         assertTrue(job.stopped().get(5, SECONDS));
         other.lock("nightly").acquire().close();
     }
 
-    /** Somebody's code. */
+    /** The application code under test. */
     private record NightlyJob(LockLease lease, CompletableFuture<Boolean> stopped) {
         static NightlyJob start(DLock lock) throws InterruptedException {
             NightlyJob job = new NightlyJob(lock.acquire(), new CompletableFuture<>());

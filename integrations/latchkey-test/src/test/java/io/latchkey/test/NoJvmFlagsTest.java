@@ -12,12 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nobody has to open a module of the JDK, or to have a journal library. */
+/** The test server needs neither JVM flags that open JDK modules nor the journal library. */
 @Tag("e2e")
 class NoJvmFlagsTest {
     private static final String FLAGS = "--add-(opens|exports|modules|reads)=?.*|--patch-module.*|--illegal-access.*";
-    /** What Vert.x prints of a thread that a busy machine lets wait; it says nothing of flags. */
-    private static final String WAITED = "io.vertx.core.VertxException: Thread blocked";
+    /** Vert.x prints this when a busy machine stalls a thread; it is unrelated to JVM flags. */
+    private static final String BLOCKED_THREAD_WARNING = "io.vertx.core.VertxException: Thread blocked";
 
     @Test
     void the_tests_of_this_module_run_without_flags() {
@@ -27,7 +27,7 @@ class NoJvmFlagsTest {
     }
 
     @Test
-    void a_fresh_jvm_without_any_option_runs_it() throws Exception {
+    void single_server_starts_in_a_jvm_without_options() throws Exception {
         assertThat(java(1))
                 .contains("start 1: serving after")
                 .contains("start 2: ")
@@ -35,28 +35,28 @@ class NoJvmFlagsTest {
     }
 
     @Test
-    void and_three_of_them() throws Exception {
+    void three_servers_start_in_a_jvm_without_options() throws Exception {
         assertThat(java(3))
                 .contains("start 1: serving after")
                 .contains("start 2: ")
                 .doesNotContain("Exception");
     }
 
-    /** Spring Boot 3 puts Netty 4.1 in its place, which has no such class. */
+    /** Spring Boot 3 downgrades Netty to 4.1, which lacks the required class. */
     @Test
-    void with_an_older_netty_it_says_what_to_change() throws Exception {
+    void older_netty_fails_with_advice_to_set_netty_version() throws Exception {
         Process process = start(1, classPath().replaceAll("[^:]*/netty-transport-4[^:]*", ""));
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isNotZero();
-        assertThat(said).contains("IllegalStateException: latchkey-test requires Netty 4.2", "netty.version");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isNotZero();
+        assertThat(output).contains("IllegalStateException: latchkey-test requires Netty 4.2", "netty.version");
     }
 
     private static String java(int servers) throws IOException, InterruptedException {
         Process process = start(servers, classPath());
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        System.out.println(said);
-        return said.replace(WAITED, "");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        System.out.println(output);
+        return output.replace(BLOCKED_THREAD_WARNING, "");
     }
 
     private static Process start(int servers, String classPath) throws IOException {
@@ -71,7 +71,7 @@ class NoJvmFlagsTest {
                 .start();
     }
 
-    /** Without what only tests of this module need. */
+    /** Returns the class path without this module's test dependencies. */
     private static String classPath() {
         List<String> all = Arrays.asList(System.getProperty("java.class.path").split(File.pathSeparator));
         return String.join(

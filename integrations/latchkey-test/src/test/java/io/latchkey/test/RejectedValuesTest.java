@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** That one part of an application uses a value does not hide that another does not. */
+/** A key is reported as rejected if any consumer in the application rejects it, even if another accepts it. */
 @LatchkeyTest
 class RejectedValuesTest {
     record Range(
@@ -18,7 +18,8 @@ class RejectedValuesTest {
             @ConfigDefault("99") int max) {}
 
     @Test
-    void each_type_as_which_a_key_is_read_counts(ConfigClient admin, ConfigClient service) throws Exception {
+    void key_is_rejected_if_any_of_its_types_cannot_be_converted(ConfigClient admin, ConfigClient service)
+            throws Exception {
         try (ConfigView view = service.view("types").ready(Waiting.DEADLINE)) {
             view.value("limit", Integer.class, 1);
             view.value("limit", Duration.class, Duration.ZERO);
@@ -31,7 +32,7 @@ class RejectedValuesTest {
     }
 
     @Test
-    void a_listener_that_throws_has_refused_all_keys_of_the_record(ConfigClient admin, ConfigClient service)
+    void listener_exception_rejects_all_changed_keys_of_the_record(ConfigClient admin, ConfigClient service)
             throws Exception {
         try (ConfigView view = service.view("told").ready(Waiting.DEADLINE)) {
             view.bind("range", Range.class).onChange((before, now) -> {
@@ -52,7 +53,8 @@ class RejectedValuesTest {
     }
 
     @Test
-    void the_application_refuses_and_accepts_by_itself(ConfigClient admin, ConfigClient service) throws Exception {
+    void manual_rejection_is_cleared_by_accept_or_by_a_new_value(ConfigClient admin, ConfigClient service)
+            throws Exception {
         Waiting.get(admin.publish("own/pool.max", "20"));
         try (ConfigView view = service.view("own").ready(Waiting.DEADLINE)) {
             String reason = WhyUnused.RESTART.because("the pool is made at the start");

@@ -18,10 +18,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program is stopped by a signal, and has not closed its clients. */
+/** Sends SIGTERM to a process that has not closed its clients. */
 @LatchkeyTest
 class ShutdownHookTest {
-    /** Ends when somebody makes the file, and works under a lock until then, as the hooks of applications do. */
+    /** Holds a lock in a shutdown hook, as applications do, and exits when the test creates the file. */
     static final class Program {
         private Program() {}
 
@@ -41,7 +41,7 @@ class ShutdownHookTest {
         }
     }
 
-    private static String followers(LatchkeyServer server) {
+    private static String deliveryStatus(LatchkeyServer server) {
         URI uri = URI.create(server.httpUrl() + "/api/v1/namespaces/orders/delivery");
         return HttpClient.newHttpClient()
                 .sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
@@ -50,29 +50,29 @@ class ShutdownHookTest {
     }
 
     @Test
-    void it_says_goodbye_and_keeps_its_locks_until_it_ends(
+    void sigterm_deregisters_the_instance_but_keeps_its_locks_until_exit(
             LatchkeyServer server, ConfigClient admin, LockClient other, @TempDir Path dir) throws Exception {
         Waiting.get(admin.publish("orders/pool.max", "20"));
-        Path end = dir.resolve("end");
+        Path exitFile = dir.resolve("end");
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         Program.class.getName(),
                         server.connectString(),
-                        end.toString())
+                        exitFile.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(new File(dir.toFile(), "log"))
                 .start();
         try {
-            Waiting.until("it follows", () -> followers(server).contains("\"instance\":\"program\""));
+            Waiting.until("it follows", () -> deliveryStatus(server).contains("\"instance\":\"program\""));
             program.destroy();
-            Waiting.until("it has said goodbye", () -> !followers(server).contains("\"instance\":\"program\""));
+            Waiting.until("it has said goodbye", () -> !deliveryStatus(server).contains("\"instance\":\"program\""));
             assertThat(program.isAlive()).isTrue();
             assertThat(other.lock("work").tryAcquire())
                     .as("somebody works under it")
                     .isEmpty();
-            Files.createFile(end);
+            Files.createFile(exitFile);
             assertThat(program.waitFor(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
         } finally {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application with the Java client of Apollo, which knows nothing of Latchkey and signs its requests. */
+/** Tests the unmodified Apollo Java client, which signs its requests. */
 @Tag("e2e")
 class StockApolloTest {
     private static final String PASSWORD = "correct horse";
@@ -37,7 +37,7 @@ class StockApolloTest {
     @BeforeEach
     void start(@TempDir Path cache) throws Exception {
         server = LatchkeyServer.builder().servers(3).start();
-        Waiting.until("the servers know each other, as the first user needs it", this::allHaveSaidHowTheyAre);
+        Waiting.until("the servers know each other, as the first user needs it", this::allServersHaveReported);
         server.addUser("ann", PASSWORD, "admin");
         admin = server.configClient("ann", options -> options.credentials("ann", PASSWORD));
         settings = Map.of(
@@ -60,8 +60,8 @@ class StockApolloTest {
         server.close();
     }
 
-    /** Only who has said it himself is listed with the state of his disk. */
-    private boolean allHaveSaidHowTheyAre() {
+    /** A server is listed with its disk state only after it has reported its own status. */
+    private boolean allServersHaveReported() {
         String cluster = send(HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/cluster")));
         return new JsonObject(cluster)
                 .getJsonArray("servers").stream().allMatch(each -> ((JsonObject) each).containsKey("readOnly"));
@@ -77,7 +77,7 @@ class StockApolloTest {
         }
     }
 
-    /** As {@code latchkey tokens create shop --role service --apollo} prints it. */
+    /** Returns the secret that {@code latchkey tokens create shop --role service --apollo} would print. */
     private String secret(String application) {
         String basic = Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         return new JsonObject(send(HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/access/tokens"))
@@ -92,7 +92,7 @@ class StockApolloTest {
         admin.publish(key, value).toCompletableFuture().join();
     }
 
-    /** The new values of a property, as the application's listener gets them. */
+    /** Returns the new values of a property that the application's listener receives. */
     private static BlockingQueue<String> changes(Config config, String property) {
         BlockingQueue<String> values = new LinkedBlockingQueue<>();
         config.addChangeListener(event -> {
@@ -104,7 +104,7 @@ class StockApolloTest {
     }
 
     @Test
-    void an_application_has_its_namespaces_and_follows_them_while_a_server_dies() throws Exception {
+    void apollo_client_reads_its_namespaces_and_gets_updates_after_a_leader_crash() throws Exception {
         publish("shop/pool.max", "20");
         publish("shop/greeting", "你好");
         publish("shop/rules.yaml", "discount: 5\n");

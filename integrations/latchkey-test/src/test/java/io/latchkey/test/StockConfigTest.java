@@ -32,8 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /**
- * Applications with Spring Cloud Zookeeper Config and curator-x-discovery, which know nothing of Latchkey. They sign in
- * as Curator does it, and connect by TLS.
+ * Tests unmodified Spring Cloud Zookeeper Config and curator-x-discovery clients, with digest authentication over TLS.
  */
 @Tag("e2e")
 class StockConfigTest {
@@ -51,15 +50,15 @@ class StockConfigTest {
             refreshes.release();
         }
 
-        /** Looks again whenever beans have new values. */
-        void await(BooleanSupplier goal) throws InterruptedException {
-            while (!goal.getAsBoolean()) {
+        /** Checks the condition again after each refresh. */
+        void await(BooleanSupplier condition) throws InterruptedException {
+            while (!condition.getAsBoolean()) {
                 refreshes.acquire();
             }
         }
     }
 
-    /** Its settings. */
+    /** The application's properties. */
     @ConfigurationProperties("pool")
     static class Pool {
         private volatile int maxSize = 10;
@@ -94,7 +93,7 @@ class StockConfigTest {
         server.close();
     }
 
-    private static void signIn(CuratorFrameworkFactory.Builder curator) {
+    private static void configureAuthentication(CuratorFrameworkFactory.Builder curator) {
         ZKClientConfig tls = new ZKClientConfig();
         tls.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         tls.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -109,15 +108,15 @@ class StockConfigTest {
     }
 
     @Test
-    void spring_cloud_zookeeper_reads_a_namespace_and_follows_it() throws Exception {
+    void spring_cloud_zookeeper_reads_a_namespace_and_receives_updates() throws Exception {
         publish("orders/pool/max-size", "20");
         publish("orders/greeting", "你好");
         publish("orders/db/main.yaml", "url: jdbc:h2:mem:");
         publish("orders,test/greeting", "hello from the profile");
         publish("application/currency", "CNY");
         SpringApplication application = new SpringApplication(Orders.class);
-        application.addBootstrapRegistryInitializer(registry ->
-                registry.register(CuratorFrameworkCustomizer.class, InstanceSupplier.of(StockConfigTest::signIn)));
+        application.addBootstrapRegistryInitializer(registry -> registry.register(
+                CuratorFrameworkCustomizer.class, InstanceSupplier.of(StockConfigTest::configureAuthentication)));
         try (ConfigurableApplicationContext context = application.run(
                 "--spring.main.banner-mode=off",
                 "--spring.application.name=orders",
@@ -139,11 +138,11 @@ class StockConfigTest {
     }
 
     @Test
-    void a_service_is_registered_by_who_may_and_by_nobody_else() throws Exception {
+    void curator_registers_a_service_but_cannot_write_outside_its_permissions() throws Exception {
         CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
                 .connectString(server.tlsConnectString())
                 .retryPolicy(new RetryOneTime(100));
-        signIn(builder);
+        configureAuthentication(builder);
         ServiceInstance<Void> shop =
                 ServiceInstance.<Void>builder().name("shop").port(8081).build();
         try (CuratorFramework curator = builder.build()) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Applications that find each other by curator-x-discovery, and know nothing of Latchkey. */
+/** Tests unmodified curator-x-discovery clients. */
 @Tag("e2e")
 class StockDiscoveryTest {
     private static CuratorFramework client(LatchkeyServer server, String line) {
@@ -44,8 +44,8 @@ class StockDiscoveryTest {
     }
 
     /**
-     * Waits until callers find this instance. A discovery that first hears of its connection after it has registered
-     * takes its instances away and registers them again.
+     * Waits until a query returns this instance. If a {@code ServiceDiscovery} receives its connection event after it
+     * has registered, it deregisters its instances and registers them again.
      */
     static <T> void awaitFound(ServiceDiscovery<T> discovery, ServiceInstance<T> instance) {
         until(instance + " is found", () -> {
@@ -58,7 +58,7 @@ class StockDiscoveryTest {
     }
 
     @Test
-    void curators_discovery_registers_finds_and_forgets_services() throws Exception {
+    void curator_discovery_registers_finds_and_removes_instances() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started();
                 CuratorFramework caller = client(server, "caller");
                 CuratorFramework dying = client(server, "dying");
@@ -85,7 +85,7 @@ class StockDiscoveryTest {
             second.unregisterService(leaves);
             until("the second is gone", () -> cache.getInstances().equals(List.of(stays)));
 
-            dying.close(); // without a word to the others
+            dying.close(); // without deregistering
             until("the first is gone", () -> cache.getInstances().isEmpty());
             until("the provider has none", () -> instance(provider) == null);
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** Applications with the Java client of Nacos get gray releases by their labels; version 1.4 has none. */
+/** Tests gray releases by label with the Nacos Java client. Version 1.4 has no labels. */
 @Tag("e2e")
 class StockNacosLabelsTest {
     private static boolean hasLabels() {
@@ -54,16 +54,16 @@ class StockNacosLabelsTest {
             ConfigService inA = client(server, "zone=a,rack=2");
             ConfigService inB = client(server, "zone=b");
             try {
-                BlockingQueue<String> toldA = StockNacosTest.follow(inA, "limit");
-                BlockingQueue<String> toldB = StockNacosTest.follow(inB, "limit");
+                BlockingQueue<String> receivedA = StockNacosTest.listen(inA, "limit");
+                BlockingQueue<String> receivedB = StockNacosTest.listen(inB, "limit");
                 startGrayRelease(server, """
                         {"labels": {"zone": "a"}, "changes": [{"key": "limit", "value": "gray"}]}""");
-                StockNacosTest.awaitLast(toldA, "gray");
-                assertThat(inB.getConfig("limit", StockNacosTest.GROUP, StockNacosTest.PATIENCE_MS))
+                StockNacosTest.awaitLast(receivedA, "gray");
+                assertThat(inB.getConfig("limit", StockNacosTest.GROUP, StockNacosTest.TIMEOUT_MS))
                         .isEqualTo("1");
                 admin.publish("shop/limit", "2").toCompletableFuture().join();
-                StockNacosTest.awaitLast(toldB, "2");
-                assertThat(inA.getConfig("limit", StockNacosTest.GROUP, StockNacosTest.PATIENCE_MS))
+                StockNacosTest.awaitLast(receivedB, "2");
+                assertThat(inA.getConfig("limit", StockNacosTest.GROUP, StockNacosTest.TIMEOUT_MS))
                         .isEqualTo("gray");
             } finally {
                 inA.shutDown();

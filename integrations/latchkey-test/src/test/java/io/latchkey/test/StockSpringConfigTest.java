@@ -34,10 +34,10 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Applications with the client of Spring Cloud Config, which knows nothing of Latchkey. */
+/** Tests the unmodified Spring Cloud Config client. */
 @Tag("e2e")
 class StockSpringConfigTest {
-    /** The client's own way to follow. */
+    /** Enables the client's built-in watch. */
     private static final String[] WATCH = {
         "--spring.cloud.config.watch.enabled=true",
         "--spring.cloud.config.watch.initialDelay=1",
@@ -59,15 +59,15 @@ class StockSpringConfigTest {
             refreshes.release();
         }
 
-        /** Looks again whenever beans have new values. */
-        void await(BooleanSupplier goal) throws InterruptedException {
-            while (!goal.getAsBoolean()) {
+        /** Checks the condition again after each refresh. */
+        void await(BooleanSupplier condition) throws InterruptedException {
+            while (!condition.getAsBoolean()) {
                 refreshes.acquire();
             }
         }
     }
 
-    /** Its settings. */
+    /** The application's properties. */
     @ConfigurationProperties("pool")
     static class Pool {
         private volatile int max = 1;
@@ -113,7 +113,7 @@ class StockSpringConfigTest {
     }
 
     @Test
-    void an_application_has_its_namespaces_and_follows_them_by_its_own_watch() throws Exception {
+    void application_reads_its_namespaces_and_receives_updates_from_the_watch() throws Exception {
         publish("shop/pool/max", "20");
         publish("shop/greeting", "你好");
         publish("shop/application.yaml", "greeting: from the file\nflag: on\nsizes: [1, 2]\n---\nlater: 1.10\n");
@@ -143,7 +143,7 @@ class StockSpringConfigTest {
     }
 
     @Test
-    void a_branch_is_refused_as_its_values_would_be_others() {
+    void label_other_than_main_is_rejected() {
         assertThatThrownBy(() -> run("shop", "--spring.cloud.config.label=feature"))
                 .hasStackTraceContaining("None of labels [feature] found");
         try (ConfigurableApplicationContext context = run("nothing-yet", "--spring.cloud.config.label=main")) {
@@ -152,7 +152,7 @@ class StockSpringConfigTest {
     }
 
     @Test
-    void the_watch_goes_on_while_each_server_is_restarted() throws Exception {
+    void watch_continues_during_a_rolling_restart() throws Exception {
         try (ThreeHttpServers three = new ThreeHttpServers()) {
             three.publish(0, "orders", "pool/max", "10");
             String uris = String.join(
@@ -172,7 +172,7 @@ class StockSpringConfigTest {
     }
 
     @Test
-    void a_file_means_what_it_means_to_spring_boot() throws Exception {
+    void yaml_file_is_parsed_as_spring_boot_parses_it() throws Exception {
         String text = """
                 words: [yes, No, on, OFF, true, "on", y, ~, null, ""]
                 whole: [010, 0x1F, 1_000, +7, -0b11, 1:30, 08, 12345678901234567890, "010"]
@@ -193,13 +193,13 @@ class StockSpringConfigTest {
                 .get(0);
         ((Map<?, ?>) loaded.getSource()).forEach((name, value) -> expected.put(name.toString(), value.toString()));
         expected.put("empty", "");
-        HttpResponse<String> answer = HttpClient.newHttpClient()
+        HttpResponse<String> response = HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create(server.httpUrl() + "/spring/alike/default"))
                                 .build(),
                         BodyHandlers.ofString());
         Map<String, Object> properties = new TreeMap<>();
-        for (Object source : new JsonObject(answer.body()).getJsonArray("propertySources")) {
+        for (Object source : new JsonObject(response.body()).getJsonArray("propertySources")) {
             JsonObject each = (JsonObject) source;
             if (each.getString("name").equals("latchkey:alike files")) {
                 properties.putAll(each.getJsonObject("source").getMap());
@@ -209,19 +209,19 @@ class StockSpringConfigTest {
     }
 
     @Test
-    void an_application_signs_in_by_its_token() {
-        try (LatchkeyServer closed = LatchkeyServer.started()) {
-            closed.addUser("ann", "correct horse", "admin");
-            closed.configClient("ann", options -> options.credentials("ann", "correct horse"))
+    void application_authenticates_with_an_access_token() {
+        try (LatchkeyServer secured = LatchkeyServer.started()) {
+            secured.addUser("ann", "correct horse", "admin");
+            secured.configClient("ann", options -> options.credentials("ann", "correct horse"))
                     .publish("shop/pool/max", "20")
                     .toCompletableFuture()
                     .join();
-            String uri = closed.httpUrl() + "/spring";
+            String uri = secured.httpUrl() + "/spring";
             String header = "--spring.cloud.config.headers.authorization=Bearer ";
             assertThatThrownBy(() -> runAt(uri, "shop", header + "wrong"))
                     .hasStackTraceContaining("neither an access token nor the admin key");
             try (ConfigurableApplicationContext context =
-                    runAt(uri, "shop", header + closed.addToken("shop", "service"))) {
+                    runAt(uri, "shop", header + secured.addToken("shop", "service"))) {
                 assertThat(context.getBean(Pool.class).getMax()).isEqualTo(20);
             }
         }

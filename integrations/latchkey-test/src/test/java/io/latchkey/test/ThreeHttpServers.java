@@ -39,7 +39,7 @@ final class ThreeHttpServers implements AutoCloseable {
                 .toList();
     }
 
-    /** Of one, without a slash at its end; they count from 0. */
+    /** Returns one server's URL without a trailing slash. Indexes start at 0. */
     String address(int server) {
         return "http://" + addresses.get(server);
     }
@@ -48,20 +48,20 @@ final class ThreeHttpServers implements AutoCloseable {
         ensemble.stop(ensemble.nodes().get(server));
     }
 
-    /** Starts those that are stopped. */
+    /** Starts the stopped servers. */
     void start() {
         ensemble.startAll();
     }
 
-    /** By one server, as soon as it serves. */
+    /** Publishes through one server as soon as it is ready. */
     void publish(int server, String namespace, String key, String value) throws IOException, InterruptedException {
-        Waiting.until("server " + server + " serves", () -> answer(address(server) + "/readyz") == 200);
+        Waiting.until("server " + server + " serves", () -> statusOf(address(server) + "/readyz") == 200);
         HttpRequest put = HttpRequest.newBuilder(
                         URI.create(address(server) + "/api/v1/namespaces/" + namespace + "/keys/" + key))
                 .PUT(BodyPublishers.ofString(value))
                 .build();
         HttpResponse<String> response;
-        do { // while others stop and start, an outcome may stay unknown; the same value once more does no harm
+        do { // the outcome can be unknown while other servers restart; writing the same value again is harmless
             response = client.send(put, BodyHandlers.ofString());
         } while (response.statusCode() == OUTCOME_UNKNOWN);
         if (response.statusCode() >= 300) {
@@ -69,7 +69,7 @@ final class ThreeHttpServers implements AutoCloseable {
         }
     }
 
-    private int answer(String address) {
+    private int statusOf(String address) {
         try {
             return client.send(HttpRequest.newBuilder(URI.create(address)).build(), BodyHandlers.discarding())
                     .statusCode();

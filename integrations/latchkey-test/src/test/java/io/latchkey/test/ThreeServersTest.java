@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three servers in one process, one of which may die. */
+/** Tests an in-process cluster of three servers with leader crashes. */
 class ThreeServersTest {
     @RegisterExtension
     static final LatchkeyExtension LATCHKEY = LatchkeyExtension.builder()
@@ -23,20 +23,20 @@ class ThreeServersTest {
             .build();
 
     @Test
-    void a_lock_outlives_the_leader(LockClient alice) throws Exception {
+    void lock_survives_a_leader_crash(LockClient alice) throws Exception {
         LatchkeyServer server = LATCHKEY.server();
         LockLease lease = alice.lock("orders").acquire();
-        int dead = server.killLeader();
+        int killed = server.killLeader();
         Waiting.get(lease.verify());
         assertThat(lease.isValid()).isTrue();
-        assertThat(server.awaitLeader()).isNotEqualTo(dead);
+        assertThat(server.awaitLeader()).isNotEqualTo(killed);
         assertThat(server.running()).isFalse();
         server.start();
         assertThat(server.running()).isTrue();
     }
 
     @Test
-    void without_a_majority_nobody_is_served(LatchkeyServer server, LockClient alice) throws Exception {
+    void locks_are_unavailable_without_a_quorum(LatchkeyServer server, LockClient alice) throws Exception {
         server.killLeader();
         server.killLeader();
         assertThatThrownBy(() -> alice.lock("nobody").tryAcquire(Duration.ofMillis(500)))
@@ -45,10 +45,10 @@ class ThreeServersTest {
         alice.lock("nobody").acquire().close();
     }
 
-    /** Between candidates of an election, not between servers. */
+    /** This is an election between clients, not between servers. */
     @Test
-    void the_next_candidate_leads_when_the_first_is_cut_off(LatchkeyServer server, LockClient one, LockClient two)
-            throws Exception {
+    void next_candidate_is_elected_when_the_leaders_session_expires(
+            LatchkeyServer server, LockClient one, LockClient two) throws Exception {
         try (LeaderElection first = one.election("job");
                 LeaderElection second = two.election("job")) {
             Leadership before = Waiting.get(first.campaign());
@@ -61,7 +61,7 @@ class ThreeServersTest {
     }
 
     @Test
-    void each_server_tells_what_any_was_told(LatchkeyServer server, ConfigClient config) throws Exception {
+    void published_value_survives_a_leader_crash(LatchkeyServer server, ConfigClient config) throws Exception {
         Waiting.get(config.publish("orders/pool.max", "30"));
         server.killLeader();
         try (ConfigView view = config.view("orders").ready(Waiting.DEADLINE)) {

@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for what must come. */
+/** Waits for conditions and futures with a deadline. */
 final class Waiting {
-    /** Far longer than the busiest machine takes; nobody waits for its end when all is well. */
+    /** Far longer than the busiest machine needs; a passing test never reaches it. */
     static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** Of sessions that must not expire: as long as the servers here allow. */
+    /** The timeout of sessions that must not expire, which is the maximum that the test servers allow. */
     static final Duration SESSION = Duration.ofMinutes(1);
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -23,9 +23,9 @@ final class Waiting {
     }
 
     static void until(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + DEADLINE.toNanos();
+        long deadline = System.nanoTime() + DEADLINE.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
+            if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("never happened: " + what);
             }
             LockSupport.parkNanos(STEP_NANOS);

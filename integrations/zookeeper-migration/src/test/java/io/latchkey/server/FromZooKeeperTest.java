@@ -17,16 +17,16 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server in the place of a ZooKeeper, with its data and on its port. */
+/** Replaces a ZooKeeper server with Latchkey, using the same data and port. */
 class FromZooKeeperTest {
-    private static final int PATIENT_TICK_MS = 6_000;
+    private static final int LONG_TICK_MS = 6_000;
 
     @TempDir
     Path dir;
 
     @Test
-    void a_client_goes_on_with_its_session_and_its_ephemerals_and_the_data_can_go_back() throws Exception {
-        StockServer old = new StockServer(dir.resolve("zk"), PATIENT_TICK_MS);
+    void session_and_ephemerals_survive_the_import_and_data_can_be_exported_back() throws Exception {
+        StockServer old = new StockServer(dir.resolve("zk"), LONG_TICK_MS);
         int port = old.port();
         ZooKeeper client = EmbeddedNodes.connected(port);
         long session = client.getSessionId();
@@ -37,8 +37,8 @@ class FromZooKeeperTest {
         old.stop();
         Path data = dir.resolve("data");
         new OfflineImport(line -> {}).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
-        try (EmbeddedNodes ours = EmbeddedNodes.alone()) {
-            ours.start(1, data, Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
+        try (EmbeddedNodes latchkey = EmbeddedNodes.alone()) {
+            latchkey.start(1, data, Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
             EmbeddedNodes.until("the same client is served", () -> isServed(client));
             assertThat(client.getSessionId()).isEqualTo(session);
             assertThat(client.exists("/app/me", false).getEphemeralOwner()).isEqualTo(session);
@@ -50,12 +50,12 @@ class FromZooKeeperTest {
             client.close();
         }
         new OfflineExport(line -> {}).run(data, null, dir.resolve("back"));
-        try (StockServer again = new StockServer(dir.resolve("back"), PATIENT_TICK_MS)) {
-            ZooKeeper back = EmbeddedNodes.connected(again.port());
-            assertThat(back.exists("/app", false).getCzxid()).isEqualTo(before.getCzxid());
-            assertThat(back.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
+        try (StockServer restored = new StockServer(dir.resolve("back"), LONG_TICK_MS)) {
+            ZooKeeper restoredClient = EmbeddedNodes.connected(restored.port());
+            assertThat(restoredClient.exists("/app", false).getCzxid()).isEqualTo(before.getCzxid());
+            assertThat(restoredClient.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
                     .isEqualTo("/app/job-0000000003");
-            back.close();
+            restoredClient.close();
         }
     }
 

@@ -10,9 +10,9 @@ import io.latchkey.zab.tree.DataTree;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Clients that give themselves new names with each request fill no memory. */
+/** Clients that use a new name for each request cannot exhaust the memory. */
 class PollingClientsTest {
-    private static final int MOST = 50_000;
+    private static final int CLIENTS = 50_000;
 
     private final DeliveryTable deliveries = new DeliveryTable(() -> 1);
     private final PollingClients polling =
@@ -23,13 +23,13 @@ class PollingClientsTest {
     }
 
     @Test
-    void beyond_a_limit_no_new_ones_are_remembered_and_those_before_go_on() {
-        for (int i = 0; i <= MOST; i++) {
+    void new_clients_are_not_tracked_beyond_the_limit_but_existing_ones_are() {
+        for (int i = 0; i <= CLIENTS; i++) {
             polling.acknowledge(client(i), 1);
         }
-        assertThat(deliveries.of(DataTree.empty(), "shop")).hasSizeBetween(1_000, MOST / 2);
+        assertThat(deliveries.of(DataTree.empty(), "shop")).hasSizeBetween(1_000, CLIENTS / 2);
         polling.acknowledge(client(0), 7);
         assertThat(deliveries.of(DataTree.empty(), "shop"))
-                .anyMatch(known -> known.receipt().zxid() == 7);
+                .anyMatch(entry -> entry.receipt().zxid() == 7);
     }
 }

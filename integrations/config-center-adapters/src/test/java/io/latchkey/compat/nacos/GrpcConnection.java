@@ -14,12 +14,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** One connection as Nacos' clients from version 2 on make it, for what they don't do by themselves. */
+/** A raw connection that speaks the Nacos 2 gRPC protocol, for requests that the official client does not send. */
 public final class GrpcConnection implements AutoCloseable {
-    /** Stands for the end of the stream. */
+    /** Marks the end of the stream. */
     public static final String END = "end";
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final int BYTES_MAX = 10 << 20;
 
     private final Vertx vertx = Vertx.vertx();
@@ -27,32 +27,32 @@ public final class GrpcConnection implements AutoCloseable {
             vertx, new GrpcClientOptions().setMaxMessageSize(BYTES_MAX), new HttpClientOptions());
     private final SocketAddress server;
     private final Map<String, String> headers;
-    private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> pushes = new LinkedBlockingQueue<>();
 
-    /** @param token that the sign-in has given; empty for none */
+    /** @param token the access token from the login, or empty for none */
     public GrpcConnection(int port, String token) {
         this.server = SocketAddress.inetSocketAddress(port, "127.0.0.1");
         this.headers = Map.of("accessToken", token, "Client-AppName", "billing");
     }
 
     private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return future.toCompletionStage().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** What the server answers, with the name of the message as {@code type}. */
-    public JsonObject ask(String type, JsonObject body) throws Exception {
-        Buffer answer = await(call("Request/request")
+    /** Sends a request and returns the response, with the message type as {@code type}. */
+    public JsonObject request(String type, JsonObject body) throws Exception {
+        Buffer reply = await(call("Request/request")
                 .compose(call -> {
                     call.end(new GrpcPayload(type, headers, body).write());
                     return call.response();
                 })
                 .compose(response -> response.last()));
-        GrpcPayload payload = GrpcPayload.read(answer);
+        GrpcPayload payload = GrpcPayload.read(reply);
         return payload.body().copy().put("type", payload.type());
     }
 
-    /** How the server refuses bytes that are no message of Nacos. */
-    public String refusal(Buffer bytes) throws Exception {
+    /** Sends bytes that are not a Nacos message, and returns the gRPC status and message. */
+    public String sendInvalid(Buffer bytes) throws Exception {
         return await(call("Request/request")
                 .compose(call -> {
                     call.end(bytes);
@@ -63,8 +63,8 @@ public final class GrpcConnection implements AutoCloseable {
                                 Future.succeededFuture(response.status().name() + " " + response.statusMessage()))));
     }
 
-    /** Asks, and does not wait for the answer. */
-    public void hangUp(String type, JsonObject body) throws Exception {
+    /** Sends a request and cancels the call without waiting for the response. */
+    public void sendAndCancel(String type, JsonObject body) throws Exception {
         GrpcClientRequest<Buffer, Buffer> call = await(call("Request/request"));
         await(call.end(new GrpcPayload(type, headers, body).write()));
         call.cancel();
@@ -79,52 +79,52 @@ public final class GrpcConnection implements AutoCloseable {
         return setUp(new JsonObject());
     }
 
-    /** @param labels what the client says of itself */
+    /** @param labels the labels that the client reports */
     public GrpcConnection setUp(JsonObject labels) throws Exception {
         return setUpWith(new JsonObject().put("labels", labels));
     }
 
-    /** @param setup what the client says first */
+    /** @param setup the body of the connection setup request */
     public GrpcConnection setUpWith(JsonObject setup) throws Exception {
-        ask("ServerCheckRequest", new JsonObject());
+        request("ServerCheckRequest", new JsonObject());
         call("BiRequestStream/requestBiStream")
                 .onSuccess(call -> {
                     call.write(new GrpcPayload("ConnectionSetupRequest", headers, setup).write());
                     call.response()
-                            .onSuccess(stream -> stream.handler(this::hear)
-                                    .endHandler(ended -> told.add(END))
-                                    .exceptionHandler(broken -> told.add(END)));
+                            .onSuccess(stream -> stream.handler(this::onPush)
+                                    .endHandler(ended -> pushes.add(END))
+                                    .exceptionHandler(broken -> pushes.add(END)));
                 })
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        while (ask("HealthCheckRequest", new JsonObject()).getInteger("resultCode") != 200) {
-            // the stream is another request, and may be later
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        while (request("HealthCheckRequest", new JsonObject()).getInteger("resultCode") != 200) {
+            // the stream is a separate request and may arrive later
         }
         return this;
     }
 
-    private void hear(Buffer bytes) {
+    private void onPush(Buffer bytes) {
         try {
             GrpcPayload push = GrpcPayload.read(bytes);
-            told.add(push.body().getString("dataId", push.type()));
+            pushes.add(push.body().getString("dataId", push.type()));
         } catch (GrpcPayload.MalformedPayloadException e) {
-            told.add(e.toString());
+            pushes.add(e.toString());
         }
     }
 
-    /** The data id of the next change that the server tells of. */
+    /** Returns the data ID of the next change notification. */
     public String next() throws InterruptedException {
-        return String.valueOf(told.poll(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        return String.valueOf(pushes.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
-    /** Which of these the server calls changed; the client has none of them yet. */
+    /** Subscribes to these data IDs with an empty MD5, and returns the response that lists the changed ones. */
     public JsonObject listen(String tenant, String... dataIds) throws Exception {
         JsonArray contexts = new JsonArray();
         for (String dataId : dataIds) {
             contexts.add(key(tenant, dataId).put("md5", ""));
         }
-        return ask(
+        return request(
                 "ConfigBatchListenRequest", new JsonObject().put("listen", true).put("configListenContexts", contexts));
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whoever looks into a change knows by which way it came, and what of that is only said. */
+/** An audit record distinguishes the interface that a change came through from what the client claims to be. */
 class AdapterAuditOriginTest extends AuthenticatedServerTestBase {
     private static final String SIGN_IN =
             new JsonObject().put("user", "ann").put("password", PASSWORD).encode();
@@ -24,7 +24,7 @@ class AdapterAuditOriginTest extends AuthenticatedServerTestBase {
         return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
     }
 
-    /** Way, what the client says of itself, and the older field, of the newest record. */
+    /** Returns the interface, the user agent and the legacy {@code door} field of the newest record. */
     private List<String> newest() {
         JsonObject record = json(get("/api/v1/access/audit?limit=1", admin))
                 .getJsonArray("records")
@@ -34,9 +34,9 @@ class AdapterAuditOriginTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-63")
-    void each_record_tells_the_way_in_and_apart_from_that_what_the_client_says_of_itself() {
-        String program = "curl/8.5.0 " + "x".repeat(1_000);
-        call(HttpMethod.PUT, "/api/v1/namespaces/orders/keys/a", "1", "Authorization", admin, "User-Agent", program);
+    void audit_record_has_the_interface_and_the_user_agent_in_separate_fields() {
+        String userAgent = "curl/8.5.0 " + "x".repeat(1_000);
+        call(HttpMethod.PUT, "/api/v1/namespaces/orders/keys/a", "1", "Authorization", admin, "User-Agent", userAgent);
         List<String> byApi = newest();
         assertThat(List.of(byApi.get(0), byApi.get(2))).containsExactly("HTTP API", "http");
         assertThat(byApi.get(1)).startsWith("curl/8.5.0 xxx").hasSize(150);

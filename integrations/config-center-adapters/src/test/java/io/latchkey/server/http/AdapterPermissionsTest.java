@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of other configuration centers get what their users and tokens may read, and nobody else gets anything. */
+/** Clients of other configuration centers receive only what their user or access token is permitted to read. */
 class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     @Override
     Map<Setting<?>, String> settings() {
@@ -26,7 +26,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"/spring/orders/default", "/spring/orders/default/main"})
-    void who_may_not_read_gets_nothing(String path) {
+    void spring_endpoint_returns_only_keys_that_the_user_may_read(String path) {
         assertThat(server.get(path).statusCode()).isEqualTo(401);
         assertThat(get(path, basic("ann", "wrong")).statusCode()).isEqualTo(401);
         HttpResponse<String> other = get(path, somebody("other", "read billing/", "write billing/"));
@@ -45,11 +45,11 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
 
     @Test
     void disabling_a_user_ends_a_spring_long_poll() throws Exception {
-        String who = somebody("waiting", "read orders/");
+        String authorization = somebody("waiting", "read orders/");
         String path = "/spring/orders/default";
-        String state = HttpTestServer.json(get(path, who)).getString("state");
+        String state = HttpTestServer.json(get(path, authorization)).getString("state");
         CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
-                () -> call(HttpMethod.GET, path, "", "Authorization", who, "X-Config-State", state));
+                () -> call(HttpMethod.GET, path, "", "Authorization", authorization, "X-Config-State", state));
         Waiting.until(
                 "it waits",
                 () -> get("/api/v1/namespaces/orders/delivery", admin).body().contains("\"orders@"));
@@ -75,7 +75,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_single_file_takes_the_same_rights() {
+    void single_file_endpoint_requires_the_same_read_permission() {
         String path = "/spring/orders/default/main/db/url";
         assertThat(server.get(path).statusCode()).isEqualTo(401);
         assertThat(get(path, somebody("stranger", "read billing/")).statusCode())
@@ -86,14 +86,14 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_namespace_for_a_profile_is_not_left_out_in_silence() {
+    void unreadable_profile_namespace_returns_403_instead_of_being_omitted() {
         server.send(server.request("/api/v1/namespaces/orders-prod/keys/pool.max")
                 .header("Authorization", admin)
                 .PUT(HttpTestServer.body("99")));
-        String right = somebody("half", "read orders/");
-        assertThat(get("/spring/orders/default", right).statusCode()).isEqualTo(200);
-        HttpResponse<String> answer = get("/spring/orders/prod", right);
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(answer.body()).contains("orders-prod").doesNotContain("99");
+        String authorization = somebody("half", "read orders/");
+        assertThat(get("/spring/orders/default", authorization).statusCode()).isEqualTo(200);
+        HttpResponse<String> response = get("/spring/orders/prod", authorization);
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(response.body()).contains("orders-prod").doesNotContain("99");
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What clients of Apollo are answered, in several languages. */
+/** Tests the responses to Apollo clients, including the quirks of clients in other languages. */
 class ApolloAdapterTest {
     private static HttpTestServer server;
 
@@ -31,16 +31,16 @@ class ApolloAdapterTest {
     }
 
     private static JsonObject read(String path) {
-        HttpResponse<String> answer = server.get("/apollo/configs/" + path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return HttpTestServer.json(answer);
+        HttpResponse<String> response = server.get("/apollo/configs/" + path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return HttpTestServer.json(response);
     }
 
     private static JsonObject values(String path) {
         return read(path).getJsonObject("configurations");
     }
 
-    /** @param known names and ids in turn */
+    /** @param known alternating namespace names and notification IDs */
     private static HttpResponse<String> poll(String application, Object... known) {
         JsonArray notifications = new JsonArray();
         for (int i = 0; i < known.length; i += 2) {
@@ -50,15 +50,15 @@ class ApolloAdapterTest {
                 + URLEncoder.encode(notifications.encode(), StandardCharsets.UTF_8));
     }
 
-    private static JsonObject only(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        JsonArray all = new JsonArray(answer.body());
-        assertThat(all).as(answer.body()).hasSize(1);
+    private static JsonObject only(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        JsonArray all = new JsonArray(response.body());
+        assertThat(all).as(response.body()).hasSize(1);
         return all.getJsonObject(0);
     }
 
     @Test
-    void an_application_has_its_namespace_its_files_and_what_is_for_all() {
+    void application_reads_its_namespace_its_files_and_shared_namespaces() {
         server.publish("shop", "pool.max", "20");
         server.publish("shop", "rules.json", "{\"a\": 1}");
         server.publish("shop", "db/url", "jdbc:h2");
@@ -89,7 +89,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void values_of_its_own_lie_over_those_for_all_and_letters_count_in_any_case() {
+    void application_values_override_shared_ones_and_names_ignore_case() {
         server.publish("source", "url", "jdbc:shared");
         server.publish("source", "user", "reader");
         server.publish("laid", "source/url", "jdbc:own");
@@ -99,7 +99,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void namespaces_of_an_application_do_not_run_into_each_other() {
+    void namespaces_of_one_application_are_isolated_from_each_other() {
         server.publish("apart", "db.url", "main");
         server.publish("apart+db", "url", "reports");
         server.publish("apart+rules.yaml", "rules.yaml", "db.url: file");
@@ -127,7 +127,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void who_deletes_the_last_key_is_heard() {
+    void deleting_the_last_key_serves_an_empty_namespace_instead_of_404() {
         server.publish("emptied", "discount", "50");
         server.publish("emptied", "rules/max", "50");
         server.delete("/api/v1/namespaces/emptied/keys/discount");
@@ -139,7 +139,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void the_same_content_is_not_sent_twice() {
+    void current_release_key_returns_304() {
         server.publish("same", "x", "1");
         String releaseKey = read("same/default/application").getString("releaseKey");
         String again = "/apollo/configs/same/default/application?messages=%7B%7D&releaseKey=" + releaseKey;
@@ -149,7 +149,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void a_poll_is_answered_by_what_has_changed_and_nothing_else() {
+    void long_poll_returns_only_the_changed_namespaces() {
         server.publish("held", "x", "1");
         server.publish("held", "rules.yaml", "a: 1");
         server.publish("public", "y", "1");
@@ -167,9 +167,9 @@ class ApolloAdapterTest {
                 CompletableFuture.supplyAsync(() -> poll("held", "rules.yaml", file, "public", common));
         server.publish("held", "x", "2");
         server.publish("public", "y", "2");
-        HttpResponse<String> answer = waiting.join();
-        assertThat(only(answer).getString("namespaceName")).isEqualTo("public");
-        assertThat(answer.headers().firstValue("content-length"))
+        HttpResponse<String> response = waiting.join();
+        assertThat(only(response).getString("namespaceName")).isEqualTo("public");
+        assertThat(response.headers().firstValue("content-length"))
                 .as("begun when all of it is known: until then, a proxy can ask another server instead")
                 .isPresent();
         assertThat(only(poll("held", "application", all, "rules.yaml", file)).getString("namespaceName"))
@@ -180,7 +180,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void what_does_not_exist_yet_is_told_when_it_comes() {
+    void long_poll_returns_when_a_missing_namespace_is_created() {
         CompletableFuture<HttpResponse<String>> waiting =
                 CompletableFuture.supplyAsync(() -> poll("later", "application", -1));
         server.publish("later", "x", "1");
@@ -188,7 +188,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void a_namespace_that_nobody_has_changed_is_there_all_the_same() {
+    void never_modified_namespace_has_a_positive_notification_id() {
         server.namespace("untouched");
         assertThat(only(poll("untouched", "application", 0)).getLong("notificationId"))
                 .as("Node's client reads nothing before it is told")
@@ -196,7 +196,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void a_deleted_key_and_a_gray_release_are_changes_too() {
+    void key_deletion_and_gray_release_notify_long_polls() {
         server.publish("gone", "db/url", "1");
         server.publish("gone", "x", "1");
         long known = only(poll("gone", "db", -1)).getLong("notificationId");
@@ -255,25 +255,25 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void a_client_finds_the_server_by_the_name_that_it_has_used() {
-        HttpResponse<String> answer = server.get("/apollo/services/config?appId=shop&ip=10.0.0.1");
-        assertThat(new JsonArray(answer.body()).getJsonObject(0).getString("homepageUrl"))
+    void service_discovery_returns_the_host_that_the_client_used() {
+        HttpResponse<String> response = server.get("/apollo/services/config?appId=shop&ip=10.0.0.1");
+        assertThat(new JsonArray(response.body()).getJsonObject(0).getString("homepageUrl"))
                 .isEqualTo("http://127.0.0.1:" + server.port() + "/apollo/");
     }
 
     @Test
-    void who_comes_to_nearly_the_right_address_is_told_it() {
+    void wrong_base_path_returns_404_with_the_correct_url() {
         for (String path : List.of("/services/config?appId=shop", "/apollo/apollo/configs/shop/default/application")) {
-            HttpResponse<String> answer = server.get(path);
-            assertThat(answer.statusCode()).isEqualTo(404);
-            assertThat(answer.body()).contains("apollo.meta=http://127.0.0.1:" + server.port() + "/apollo");
+            HttpResponse<String> response = server.get(path);
+            assertThat(response.statusCode()).isEqualTo(404);
+            assertThat(response.body()).contains("apollo.meta=http://127.0.0.1:" + server.port() + "/apollo");
         }
         assertThat(server.get("/nacos/v1/cs/configs?dataId=a&group=b").body()).contains("http.clientsOf: [nacos]");
         assertThat(server.get("/nothing").body()).contains("/openapi.yaml");
     }
 
     @Test
-    void programs_without_a_client_get_texts() {
+    void configfiles_endpoints_serve_properties_text_and_raw_documents() {
         server.publish("texts", "a.b", "1=\u4f60");
         server.publish("texts", "rules.json", "{\"a\": 1}");
         server.publish("texts+db", "url", "x");
@@ -292,7 +292,7 @@ class ApolloAdapterTest {
     }
 
     @Test
-    void what_is_no_request_of_a_client_is_refused_in_words() {
+    void malformed_notification_request_is_rejected_with_400() {
         assertThat(server.get("/apollo/notifications/v2?appId=x&notifications=x")
                         .body())
                 .contains("notificationId");

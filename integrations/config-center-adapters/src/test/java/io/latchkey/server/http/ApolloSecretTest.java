@@ -20,7 +20,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
-/** Apollo's clients sign requests with a secret that reads, and does nothing else. */
+/** Apollo clients sign requests with a secret that grants only read access. */
 class ApolloSecretTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String PATH = "/apollo/configs/orders/default/application?ip=10.0.0.1";
@@ -35,13 +35,13 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
         assertThat(put("/api/v1/access/roles/apollo-" + application, role, admin)
                         .statusCode())
                 .isEqualTo(200);
-        JsonObject wish = new JsonObject()
+        JsonObject request = new JsonObject()
                 .put("name", application)
                 .put("roles", new JsonArray(List.of("apollo-" + application)))
                 .put("apollo", true);
-        HttpResponse<String> made = post(TOKENS, wish, admin);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        return json(made);
+        HttpResponse<String> created = post(TOKENS, request, admin);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        return json(created);
     }
 
     private HttpResponse<String> signed(String path, String signed, String application, String secret, long timeMs)
@@ -55,10 +55,10 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_signature_lets_its_application_read_and_nobody_else() throws Exception {
+    void valid_signature_grants_read_access_only_to_its_own_application() throws Exception {
         long now = System.currentTimeMillis();
-        JsonObject made = secret("orders", "read orders/", "write orders/");
-        String secret = made.getString("token");
+        JsonObject created = secret("orders", "read orders/", "write orders/");
+        String secret = created.getString("token");
         assertThat(server.get(PATH).statusCode()).isEqualTo(401);
         assertThat(signed(PATH, PATH, "orders", "wrong", now).statusCode()).isEqualTo(401);
         assertThat(signed(PATH, PATH, "orders", secret, now).body()).contains("secret-url");
@@ -79,12 +79,12 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
                 .as("it is good for nothing else")
                 .isEqualTo(401);
         assertThat(server.tree()
-                        .node("/latchkey/access/tokens/" + made.getString("id"))
+                        .node("/latchkey/access/tokens/" + created.getString("id"))
                         .data())
                 .asString(StandardCharsets.UTF_8)
                 .contains("orders")
                 .doesNotContain(secret);
-        assertThat(call(HttpMethod.DELETE, TOKENS + "/" + made.getString("id"), "", "Authorization", admin)
+        assertThat(call(HttpMethod.DELETE, TOKENS + "/" + created.getString("id"), "", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(204);
         assertThat(signed(PATH, PATH, "orders", secret, now).statusCode()).isEqualTo(401);
@@ -115,13 +115,13 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void rights_hold() throws Exception {
+    void signed_requests_are_limited_by_the_permissions_of_the_secret() throws Exception {
         long now = System.currentTimeMillis();
         String other = secret("other", "read billing/").getString("token");
-        String ours = "/apollo/configs/other/default/orders";
-        HttpResponse<String> refused = signed(ours, ours, "other", other, now);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).doesNotContain("secret-url");
+        String path = "/apollo/configs/other/default/orders";
+        HttpResponse<String> denied = signed(path, path, "other", other, now);
+        assertThat(denied.statusCode()).isEqualTo(403);
+        assertThat(denied.body()).doesNotContain("secret-url");
         String part = secret("orders", "read orders/db").getString("token");
         assertThat(signed(PATH, PATH, "orders", part, now).body())
                 .contains("secret-url")

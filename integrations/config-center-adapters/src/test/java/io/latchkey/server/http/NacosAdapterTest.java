@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What clients of Nacos are answered that speak HTTP. */
+/** Tests the responses to Nacos clients that use HTTP. */
 class NacosAdapterTest extends AuthenticatedServerTestBase {
     private static final String CONFIGS = "/nacos/v1/cs/configs";
     private static final String FIELD = "\u0002";
@@ -40,19 +40,19 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private HttpResponse<String> form(String path, String form, String who, String... headers) {
+    private HttpResponse<String> form(String path, String form, String authorization, String... headers) {
         var request = server.request(path)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .header("Authorization", who)
+                .header("Authorization", authorization)
                 .POST(HttpTestServer.body(form));
         return server.send(headers.length == 0 ? request : request.headers(headers));
     }
 
-    private String listen(String entries, String who, String... headers) {
-        HttpResponse<String> answer =
-                form(CONFIGS + "/listener", "Listening-Configs=" + encoded(entries), who, headers);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return URLDecoder.decode(answer.body(), StandardCharsets.UTF_8);
+    private String listen(String entries, String authorization, String... headers) {
+        HttpResponse<String> response =
+                form(CONFIGS + "/listener", "Listening-Configs=" + encoded(entries), authorization, headers);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return URLDecoder.decode(response.body(), StandardCharsets.UTF_8);
     }
 
     private static String entry(String dataId, String md5) {
@@ -60,7 +60,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_tenant_is_a_namespace_and_a_group_a_folder() throws Exception {
+    void tenant_maps_to_a_namespace_and_group_to_a_key_prefix() throws Exception {
         HttpResponse<String> value = get(CONFIGS + "?dataId=url&group=db&tenant=orders&whatever=1", admin);
         assertThat(value.body()).isEqualTo("secret-url");
         assertThat(value.headers().firstValue("Content-MD5")).hasValue(md5("secret-url"));
@@ -75,18 +75,18 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                         .body())
                 .isEqualTo("true");
         assertThat(get("/api/v1/namespaces/public/keys/a?raw", admin).body()).isEqualTo(text);
-        HttpResponse<String> inAddress =
+        HttpResponse<String> inQuery =
                 server.send(server.request(CONFIGS + "?dataId=b&group=DEFAULT_GROUP&tenant=&content=" + encoded(text))
                         .header("Authorization", admin)
                         .POST(HttpRequest.BodyPublishers.noBody()));
-        assertThat(inAddress.body()).as("as Python's client").isEqualTo("true");
+        assertThat(inQuery.body()).as("as Python's client").isEqualTo("true");
         assertThat(get("/api/v1/namespaces/public/keys/b?raw", admin).body()).isEqualTo(text);
         assertThat(get("/nacos/v1/ns/instance/list?serviceName=x", admin).body())
                 .contains("service discovery");
     }
 
     @Test
-    void a_value_is_replaced_only_if_it_is_still_the_one_that_was_read() throws Exception {
+    void publish_with_cas_md5_succeeds_only_if_the_md5_matches() throws Exception {
         String to = "dataId=cas&group=DEFAULT_GROUP&tenant=orders&content=";
         assertThat(form(CONFIGS, to + "1", admin).body()).isEqualTo("true");
         assertThat(form(CONFIGS, to + "2", admin, "casMd5", md5("0")).body()).isEqualTo("false");
@@ -99,7 +99,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void what_is_for_some_clients_or_encrypted_changes_nothing_for_all() throws Exception {
+    void tagged_or_encrypted_write_is_rejected_and_changes_nothing() throws Exception {
         String price = "dataId=price&group=DEFAULT_GROUP&tenant=orders";
         assertThat(form(CONFIGS, price + "&content=100", admin).body()).isEqualTo("true");
         assertThat(form(CONFIGS, price + "&content=1&tag=canary", admin).body()).contains("latchkey gray start");
@@ -152,7 +152,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void types_are_those_of_nacos() throws Exception {
+    void config_type_header_uses_the_nacos_type_name() throws Exception {
         form(CONFIGS, "dataId=a.yml&group=DEFAULT_GROUP&tenant=orders&content=a", admin);
         assertThat(get(CONFIGS + "?dataId=a.yml&group=DEFAULT_GROUP&tenant=orders", admin)
                         .headers()
@@ -161,7 +161,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_type_that_no_name_tells_is_kept() {
+    void type_of_a_key_without_extension_is_stored_and_cannot_be_changed() {
         String flags = "dataId=flags&group=DEFAULT_GROUP&tenant=typed";
         form(CONFIGS, flags + "&type=yaml&content=a", admin);
         assertThat(get(CONFIGS + "?" + flags, admin).headers().firstValue("Config-Type"))
@@ -178,7 +178,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void pipelines_search_and_read_the_past() {
+    void search_and_history_endpoints_return_matching_configs() {
         for (String each : List.of("a.yaml/PAY/1", "a.yaml/PAY/2", "b.yaml/PAY/3", "a.yaml/DEFAULT_GROUP/4")) {
             String[] parts = each.split("/");
             form(CONFIGS, "tenant=found&dataId=" + parts[0] + "&group=" + parts[1] + "&content=" + parts[2], admin);
@@ -200,14 +200,15 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                         .getString("content"))
                 .isEqualTo("2");
 
-        String of = "?dataId=a.yaml&group=PAY&namespaceId=found";
-        JsonArray past = HttpTestServer.json(get("/nacos/v2/cs/history/list" + of, admin))
+        String query = "?dataId=a.yaml&group=PAY&namespaceId=found";
+        JsonArray history = HttpTestServer.json(get("/nacos/v2/cs/history/list" + query, admin))
                 .getJsonObject("data")
                 .getJsonArray("pageItems");
-        assertThat(past).hasSize(2);
-        assertThat(past.getJsonObject(0).getString("opType")).isEqualTo("U");
-        String nid = past.getJsonObject(0).getString("id");
-        for (String path : List.of("/nacos/v2/cs/history" + of + "&nid=" + nid, "/nacos/v2/cs/history/previous" + of)) {
+        assertThat(history).hasSize(2);
+        assertThat(history.getJsonObject(0).getString("opType")).isEqualTo("U");
+        String nid = history.getJsonObject(0).getString("id");
+        for (String path :
+                List.of("/nacos/v2/cs/history" + query + "&nid=" + nid, "/nacos/v2/cs/history/previous" + query)) {
             assertThat(HttpTestServer.json(get(path, admin))
                             .getJsonObject("data")
                             .getString("content"))
@@ -220,24 +221,24 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void version_2_puts_all_answers_into_an_object() {
+    void v2_api_wraps_every_response_in_a_result_object() {
         String two = "/nacos/v2/cs/config";
-        String of = "dataId=a&group=PAY&namespaceId=two";
-        assertThat(HttpTestServer.json(form(two, of + "&content=1", admin)).getMap())
+        String query = "dataId=a&group=PAY&namespaceId=two";
+        assertThat(HttpTestServer.json(form(two, query + "&content=1", admin)).getMap())
                 .isEqualTo(Map.of("code", 0, "message", "success", "data", true));
-        assertThat(HttpTestServer.json(get(two + "?" + of, admin)).getString("data"))
+        assertThat(HttpTestServer.json(get(two + "?" + query, admin)).getString("data"))
                 .isEqualTo("1");
-        server.delete(two + "?" + of, "Authorization", admin);
-        HttpResponse<String> none = get(two + "?" + of, admin);
+        server.delete(two + "?" + query, "Authorization", admin);
+        HttpResponse<String> none = get(two + "?" + query, admin);
         assertThat(none.statusCode()).isEqualTo(404);
         assertThat(HttpTestServer.json(none).getInteger("code")).isEqualTo(20_004);
-        HttpResponse<String> stranger = server.get(two + "?" + of);
-        assertThat(stranger.statusCode()).isEqualTo(403);
-        assertThat(HttpTestServer.json(stranger).getInteger("code")).isEqualTo(10_001);
+        HttpResponse<String> unauthenticated = server.get(two + "?" + query);
+        assertThat(unauthenticated.statusCode()).isEqualTo(403);
+        assertThat(HttpTestServer.json(unauthenticated).getInteger("code")).isEqualTo(10_001);
     }
 
     @Test
-    void a_listener_comes_to_rest_whatever_bytes_there_are() throws Exception {
+    void listener_reports_no_change_for_empty_or_non_utf_8_values() throws Exception {
         for (byte[] value : new byte[][] {{}, {(byte) 0xe4, (byte) 0xf6, (byte) 0xfc}}) {
             server.send(server.request("/api/v1/namespaces/orders/keys/bytes")
                     .header("Authorization", admin)
@@ -252,7 +253,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_listener_is_told_what_differs_from_what_it_has() throws Exception {
+    void listener_returns_the_keys_whose_md5_differs() throws Exception {
         String same = entry("pool.max", md5("17"));
         String nothing = entry("later", "");
         assertThat(listen(same + nothing, admin)).isEmpty();
@@ -271,7 +272,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void clients_sign_in_in_their_own_ways_and_rights_hold() {
+    void every_authentication_method_works_and_enforces_permissions() {
         String path = CONFIGS + "?dataId=pool.max&group=DEFAULT_GROUP&tenant=orders";
         assertThat(server.get(path).statusCode()).isEqualTo(403);
         somebody("reader", "read orders/");
@@ -297,12 +298,12 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                                 .POST(HttpTestServer.body("dataId=x&group=DEFAULT_GROUP&tenant=orders&content=1")))
                         .statusCode())
                 .isEqualTo(403);
-        JsonObject wish = new JsonObject().put("name", "shop").put("roles", new JsonArray(List.of("viewer")));
-        String ofApplication =
-                HttpTestServer.json(post("/api/v1/access/tokens", wish, admin)).getString("token");
+        JsonObject tokenRequest = new JsonObject().put("name", "shop").put("roles", new JsonArray(List.of("viewer")));
+        String applicationToken = HttpTestServer.json(post("/api/v1/access/tokens", tokenRequest, admin))
+                .getString("token");
         HttpResponse<String> byToken = server.send(server.request("/nacos/v1/auth/users/login?username=shop")
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpTestServer.body("password=" + ofApplication)));
+                .POST(HttpTestServer.body("password=" + applicationToken)));
         assertThat(server.get(path + "&accessToken="
                                 + HttpTestServer.json(byToken).getString("accessToken"))
                         .body())

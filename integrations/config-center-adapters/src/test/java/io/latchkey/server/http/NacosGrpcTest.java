@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What clients of Nacos are answered that speak gRPC, beyond what they ask for when all is well. */
+/** Tests the responses to Nacos gRPC clients, including errors and limits. */
 class NacosGrpcTest extends AuthenticatedServerTestBase {
     private static final int KEYS = 3_000;
 
@@ -29,7 +29,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
         return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
     }
 
-    /** A connection of somebody whose role has these rules. */
+    /** Opens a connection for a new user whose role has these rules. */
     private GrpcConnection connect(String name, String... rules) throws Exception {
         somebody(name, rules);
         HttpResponse<String> signedIn = server.send(server.request("/nacos/v3/auth/user/login?username=" + name)
@@ -46,22 +46,22 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void rights_are_the_same_as_by_http() throws Exception {
-        try (GrpcConnection nobody = new GrpcConnection(server.nacosPort(), "").setUp();
+    void grpc_enforces_the_same_permissions_as_http() throws Exception {
+        try (GrpcConnection anonymous = new GrpcConnection(server.nacosPort(), "").setUp();
                 GrpcConnection reader =
                         connect("reads-some", "read orders/pool.max").setUp()) {
-            assertThat(error(nobody.ask("ConfigQueryRequest", key("orders", "pool.max"))))
+            assertThat(error(anonymous.request("ConfigQueryRequest", key("orders", "pool.max"))))
                     .isEqualTo(403);
-            assertThat(reader.ask("ConfigQueryRequest", key("orders", "pool.max"))
+            assertThat(reader.request("ConfigQueryRequest", key("orders", "pool.max"))
                             .getString("content"))
                     .isEqualTo("17");
             JsonObject url = key("orders", "url").put("group", "db");
-            assertThat(error(reader.ask("ConfigQueryRequest", url))).isEqualTo(403);
+            assertThat(error(reader.request("ConfigQueryRequest", url))).isEqualTo(403);
             assertThat(reader.listen("orders", "pool.max", "db").getJsonArray("changedConfigs"))
                     .containsExactly(key("orders", "pool.max"));
             for (String change : List.of("ConfigPublishRequest", "ConfigRemoveRequest")) {
-                JsonObject wish = key("orders", "pool.max").put("content", "18");
-                assertThat(error(reader.ask(change, wish))).isEqualTo(403);
+                JsonObject body = key("orders", "pool.max").put("content", "18");
+                assertThat(error(reader.request(change, body))).isEqualTo(403);
             }
         }
     }
@@ -74,11 +74,11 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
                     "orders", IntStream.range(0, 100).mapToObj(i -> "key" + i).toArray(String[]::new));
             assertThat(charged("watches")).isGreaterThan(100_000);
             String large = "x".repeat(900_000);
-            assertThat(error(client.ask(
+            assertThat(error(client.request(
                             "ConfigPublishRequest", key("orders", "large").put("content", large))))
                     .isZero();
             for (int i = 0; i < 50; i++) {
-                assertThat(client.ask("ConfigQueryRequest", key("orders", i < 3 ? "large" : "pool.max"))
+                assertThat(client.request("ConfigQueryRequest", key("orders", i < 3 ? "large" : "pool.max"))
                                 .getString("content"))
                         .isIn(large, "17");
             }
@@ -102,38 +102,38 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
                 .getLong("bytes");
     }
 
-    private static int error(JsonObject answer) {
-        return answer.getInteger("errorCode", 0);
+    private static int error(JsonObject response) {
+        return response.getInteger("errorCode", 0);
     }
 
     @Test
-    void what_is_not_served_is_refused_in_words() throws Exception {
+    void unsupported_or_invalid_requests_are_rejected_with_a_reason() throws Exception {
         try (GrpcConnection writer = connect("writes", "read orders/", "write orders/")) {
-            assertThat(error(writer.ask("ConfigQueryRequest", key("orders", "pool.max"))))
+            assertThat(error(writer.request("ConfigQueryRequest", key("orders", "pool.max"))))
                     .as("before the connection is set up")
                     .isEqualTo(301);
             writer.setUp();
-            assertThat(error(writer.ask("FutureRequest", new JsonObject()))).isEqualTo(302);
-            assertThat(writer.ask("ServiceQueryRequest", new JsonObject().put("module", "naming"))
+            assertThat(error(writer.request("FutureRequest", new JsonObject()))).isEqualTo(302);
+            assertThat(writer.request("ServiceQueryRequest", new JsonObject().put("module", "naming"))
                             .getString("message"))
                     .contains("service discovery");
-            JsonObject wish = key("orders", "pool.max").put("content", "18");
-            assertThat(writer.ask(
+            JsonObject body = key("orders", "pool.max").put("content", "18");
+            assertThat(writer.request(
                                     "ConfigPublishRequest",
-                                    wish.copy().put("additionMap", new JsonObject().put("betaIps", "10.0.0.1")))
+                                    body.copy().put("additionMap", new JsonObject().put("betaIps", "10.0.0.1")))
                             .getString("message"))
                     .contains("gray start");
-            assertThat(writer.ask("ConfigPublishRequest", wish.copy().put("content", "x".repeat(1_000_001)))
+            assertThat(writer.request("ConfigPublishRequest", body.copy().put("content", "x".repeat(1_000_001)))
                             .getString("message"))
                     .contains("limit of 1000000");
-            assertThat(writer.ask("ConfigPublishRequest", wish.copy().put("content", 18))
+            assertThat(writer.request("ConfigPublishRequest", body.copy().put("content", 18))
                             .getString("message"))
                     .contains("\"content\" must be a string");
-            assertThat(writer.ask("ConfigQueryRequest", key("orders", "pool.max"))
+            assertThat(writer.request("ConfigQueryRequest", key("orders", "pool.max"))
                             .getString("content"))
                     .isEqualTo("17");
-            assertThat(writer.refusal(Buffer.buffer("no message"))).startsWith("INVALID_ARGUMENT");
-            assertThat(writer.refusal(Buffer.buffer(new byte[5_000_000])))
+            assertThat(writer.sendInvalid(Buffer.buffer("no message"))).startsWith("INVALID_ARGUMENT");
+            assertThat(writer.sendInvalid(Buffer.buffer(new byte[5_000_000])))
                     .startsWith("RESOURCE_EXHAUSTED")
                     .contains("1000000");
         }
@@ -145,9 +145,9 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_client_that_says_what_it_can_do_need_not_wait_before_its_first_request() throws Exception {
+    void setup_with_an_ability_table_is_acknowledged() throws Exception {
         try (GrpcConnection client = connect("negotiates", "read orders/")) {
-            assertThat(client.ask("ServerCheckRequest", new JsonObject()).getBoolean("supportAbilityNegotiation"))
+            assertThat(client.request("ServerCheckRequest", new JsonObject()).getBoolean("supportAbilityNegotiation"))
                     .isTrue();
             client.setUpWith(new JsonObject().put("abilityTable", new JsonObject()));
             assertThat(client.next()).isEqualTo("SetupAckRequest");
@@ -155,13 +155,16 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void who_hangs_up_disturbs_nobody() throws Exception {
+    void cancelled_calls_do_not_affect_later_requests() throws Exception {
         try (GrpcConnection writer =
                 connect("hurries", "read orders/", "write orders/").setUp()) {
             for (int i = 0; i < 50; i++) {
-                writer.hangUp("ConfigPublishRequest", key("orders", "hurry").put("content", "" + i));
+                writer.sendAndCancel(
+                        "ConfigPublishRequest", key("orders", "hurry").put("content", "" + i));
             }
-            assertThat(writer.ask("ConfigPublishRequest", key("orders", "hurry").put("content", "last"))
+            assertThat(writer.request(
+                                    "ConfigPublishRequest",
+                                    key("orders", "hurry").put("content", "last"))
                             .getInteger("resultCode"))
                     .isEqualTo(200);
         }
@@ -172,31 +175,31 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_client_with_many_keys_hears_of_each_change_until_it_is_shut_out() throws Exception {
+    void subscriber_with_many_keys_is_notified_until_its_user_is_disabled() throws Exception {
         String[] none = IntStream.range(0, KEYS).mapToObj(i -> "none-" + i).toArray(String[]::new);
-        try (GrpcConnection follower = connect("follows", "read orders/").setUp()) {
-            assertThat(follower.listen("orders", none).getJsonArray("changedConfigs"))
+        try (GrpcConnection subscriber = connect("follows", "read orders/").setUp()) {
+            assertThat(subscriber.listen("orders", none).getJsonArray("changedConfigs"))
                     .isEmpty();
-            assertThat(follower.listen("missing", "later").getJsonArray("changedConfigs"))
+            assertThat(subscriber.listen("missing", "later").getJsonArray("changedConfigs"))
                     .isEmpty();
             String[] more =
                     IntStream.range(0, 3 * KEYS).mapToObj(i -> "more-" + i).toArray(String[]::new);
-            assertThat(follower.listen("orders", more).getString("message")).contains("more than 10000");
+            assertThat(subscriber.listen("orders", more).getString("message")).contains("more than 10000");
             publish("none-7", "1");
-            assertThat(follower.next()).isEqualTo("none-7");
-            publish("none-7", "2"); // it was told, and has not asked yet
+            assertThat(subscriber.next()).isEqualTo("none-7");
+            publish("none-7", "2"); // the client was notified and has not fetched the value yet
             publish("none-8", "1");
-            assertThat(follower.next()).isEqualTo("none-8");
+            assertThat(subscriber.next()).isEqualTo("none-8");
             assertThat(delivery().getInteger("pending")).isEqualTo(1);
             put(USERS + "follows", new JsonObject().put("disabled", true), admin);
             publish("none-9", "1");
-            assertThat(follower.next()).isEqualTo(END);
+            assertThat(subscriber.next()).isEqualTo(END);
         }
         Waiting.until("it is no longer among those who follow", () -> delivery().getInteger("pending") == 0);
     }
 
     @Test
-    void gray_releases_reach_it_by_its_address() throws Exception {
+    void gray_release_selects_a_client_by_address() throws Exception {
         try (GrpcConnection client = connect("gray", "read orders/").setUp()) {
             client.listen("orders", "limit");
             JsonObject gray = new JsonObject()
@@ -208,7 +211,8 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
             assertThat(post("/api/v1/namespaces/orders/gray", gray, admin).statusCode())
                     .isEqualTo(201);
             assertThat(client.next()).isEqualTo("limit");
-            assertThat(client.ask("ConfigQueryRequest", key("orders", "limit")).getString("content"))
+            assertThat(client.request("ConfigQueryRequest", key("orders", "limit"))
+                            .getString("content"))
                     .isEqualTo("5");
         }
     }
@@ -233,16 +237,16 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
 
     private static String content(GrpcConnection client, String dataId) {
         try {
-            return client.ask("ConfigQueryRequest", key("orders", dataId)).getString("content");
+            return client.request("ConfigQueryRequest", key("orders", dataId)).getString("content");
         } catch (Exception e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void labels_tell_apart_who_runs_at_one_address() throws Exception {
-        JsonObject ofApplication = new JsonObject().put("app_zone", "a").put("zone", "b");
-        try (GrpcConnection inA = connect("in-a", "read orders/").setUp(ofApplication);
+    void gray_release_selects_by_label_among_clients_at_one_address() throws Exception {
+        JsonObject appLabels = new JsonObject().put("app_zone", "a").put("zone", "b");
+        try (GrpcConnection inA = connect("in-a", "read orders/").setUp(appLabels);
                 GrpcConnection inB = connect("in-b", "read orders/")
                         .setUp(new JsonObject().put("zone", "b").put("Amory-Tag", ""))) {
             inA.listen("orders", "rate");
@@ -256,9 +260,9 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
             HttpResponse<String> started = post("/api/v1/namespaces/orders/gray", gray, admin);
             assertThat(started.statusCode()).isEqualTo(201);
             assertThat(inA.next()).isEqualTo("rate");
-            assertThat(inA.ask("ConfigQueryRequest", key("orders", "rate")).getString("content"))
+            assertThat(inA.request("ConfigQueryRequest", key("orders", "rate")).getString("content"))
                     .isEqualTo("5");
-            assertThat(error(inB.ask("ConfigQueryRequest", key("orders", "rate"))))
+            assertThat(error(inB.request("ConfigQueryRequest", key("orders", "rate"))))
                     .isEqualTo(300);
             assertThat(delivery().getJsonArray("clients"))
                     .extracting(client -> ((JsonObject) client).getJsonObject("labels"))

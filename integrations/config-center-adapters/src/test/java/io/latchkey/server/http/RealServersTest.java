@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What clients and scripts ask the servers that ours stands in for, and what those answered. Ours has to answer the
- * same; where it differs on purpose, its own answer and the reason are kept beside the other. {@code bin/test --real}
- * asks the real ones anew.
+ * Replays requests that were recorded against real Nacos and Spring Cloud Config servers, and expects the same
+ * responses. Where Latchkey differs on purpose, the recording also contains its response and the reason. {@code
+ * bin/test --real} records the real responses again.
  */
 class RealServersTest {
-    private static final Path KEPT = Path.of("src/test/resources/real");
-    /** What no two servers or runs have in common, and what only Nacos keeps. */
-    private static final Set<String> OWN = Set.of(
+    private static final Path RECORDINGS = Path.of("src/test/resources/real");
+    /** Fields that differ between servers or runs, or that only Nacos stores. */
+    private static final Set<String> IGNORED_FIELDS = Set.of(
             "accessToken",
             "appName",
             "beta",
@@ -56,21 +56,22 @@ class RealServersTest {
             "srcIp",
             "srcUser");
 
-    /** What decides for whom a document is, and plain files, which ours offers as properties too. */
-    private static final Pattern LEFT_OUT = Pattern.compile("spring\\.config\\.activate\\..*|.*\\.(conf|txt)");
+    /** Document activation properties, and plain files, which Latchkey also serves as properties. */
+    private static final Pattern IGNORED_PROPERTIES =
+            Pattern.compile("spring\\.config\\.activate\\..*|.*\\.(conf|txt)");
 
     private static final Pattern SPRING_FILE = Pattern.compile("(.+)\\.(yml|yaml|properties)");
-    /** A real server may tell of a change a little later than it has taken it. */
+    /** A real server may expose a change shortly after it has acknowledged it. */
     private static final long SETTLED_MS = 700;
 
-    /** A server of either kind. */
-    private static final class Asked implements AutoCloseable {
+    /** A connection to either Latchkey or a real server. */
+    private static final class Target implements AutoCloseable {
         private final HttpClient http;
         private final String address;
         private final int rpcPort;
         private @Nullable GrpcConnection rpc;
 
-        Asked(HttpClient http, String address, int rpcPort) {
+        Target(HttpClient http, String address, int rpcPort) {
             this.http = http;
             this.address = address;
             this.rpcPort = rpcPort;
@@ -96,18 +97,18 @@ class RealServersTest {
             }
         }
 
-        JsonObject answer(JsonObject question) throws Exception {
-            String type = question.getString("rpc");
+        JsonObject send(JsonObject exchange) throws Exception {
+            String type = exchange.getString("rpc");
             if (type != null) {
-                return comparable(rpc().ask(type, question.getJsonObject("body")));
+                return comparable(rpc().request(type, exchange.getJsonObject("body")));
             }
-            String[] words = question.getString("ask").split(" ", 2);
+            String[] words = exchange.getString("ask").split(" ", 2);
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + words[1]));
-            String form = question.getString("form");
+            String form = exchange.getString("form");
             if (form != null) {
                 request.header("Content-Type", "application/x-www-form-urlencoded");
             }
-            question.getJsonObject("headers", new JsonObject())
+            exchange.getJsonObject("headers", new JsonObject())
                     .forEach(header ->
                             request.header(header.getKey(), header.getValue().toString()));
             return comparable(http.send(
@@ -117,36 +118,36 @@ class RealServersTest {
         }
     }
 
-    private static JsonObject comparable(HttpResponse<String> answer) {
-        JsonObject kept = new JsonObject().put("status", answer.statusCode());
-        if (answer.statusCode() >= 400) {
-            return kept; // each says it in its own words
+    private static JsonObject comparable(HttpResponse<String> response) {
+        JsonObject result = new JsonObject().put("status", response.statusCode());
+        if (response.statusCode() >= 400) {
+            return result; // error messages differ between servers
         }
         for (String name : List.of("Config-Type", "Content-MD5")) {
-            answer.headers().firstValue(name).ifPresent(value -> kept.put(name, value));
+            response.headers().firstValue(name).ifPresent(value -> result.put(name, value));
         }
-        String body = answer.body();
-        boolean json = answer.headers().firstValue("Content-Type").orElse("").contains("json");
+        String body = response.body();
+        boolean json = response.headers().firstValue("Content-Type").orElse("").contains("json");
         if (json && body.startsWith("{")) {
-            return kept.put("body", comparable(new JsonObject(body)));
+            return result.put("body", comparable(new JsonObject(body)));
         }
-        return kept.put("body", json && body.startsWith("[") ? comparable(new JsonArray(body)) : body.strip());
+        return result.put("body", json && body.startsWith("[") ? comparable(new JsonArray(body)) : body.strip());
     }
 
-    private static JsonObject comparable(JsonObject answer) {
-        JsonArray sources = answer.getJsonArray("propertySources");
+    private static JsonObject comparable(JsonObject response) {
+        JsonArray sources = response.getJsonArray("propertySources");
         if (sources != null) {
             return properties(sources);
         }
-        JsonObject kept = new JsonObject(new TreeMap<>());
-        answer.forEach(field -> {
+        JsonObject result = new JsonObject(new TreeMap<>());
+        response.forEach(field -> {
             boolean none = field.getValue() == null
                     || (field.getKey().equals("tenant") && field.getValue().equals(""));
-            if (!none && !OWN.contains(field.getKey())) {
-                kept.put(field.getKey(), comparable(field.getValue()));
+            if (!none && !IGNORED_FIELDS.contains(field.getKey())) {
+                result.put(field.getKey(), comparable(field.getValue()));
             }
         });
-        return kept;
+        return result;
     }
 
     private static Object comparable(Object value) {
@@ -161,12 +162,12 @@ class RealServersTest {
                 : value;
     }
 
-    /** As an application of Spring has them: the first source wins, and all are texts. */
+    /** Merges the sources as a Spring application does: the first source wins, and all values are strings. */
     private static JsonObject properties(JsonArray sources) {
         Map<String, Object> all = new TreeMap<>();
         for (Object source : sources) {
             ((JsonObject) source).getJsonObject("source").forEach(each -> {
-                if (!LEFT_OUT.matcher(each.getKey()).matches()) {
+                if (!IGNORED_PROPERTIES.matcher(each.getKey()).matches()) {
                     all.putIfAbsent(each.getKey(), String.valueOf(each.getValue()));
                 }
             });
@@ -174,65 +175,69 @@ class RealServersTest {
         return new JsonObject(all);
     }
 
-    private static HttpTestServer serve(CompatProtocol center) {
-        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, center.externalName()));
+    private static HttpTestServer serve(CompatProtocol protocol) {
+        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, protocol.externalName()));
     }
 
-    /** @param prefix below which ours stands in for the other */
-    private static void compare(String name, HttpTestServer ours, String prefix) throws Exception {
-        Path file = KEPT.resolve(name + ".json");
-        JsonObject kept = new JsonObject(Files.readString(file));
+    /** @param prefix the path under which Latchkey serves the protocol */
+    private static void compare(String name, HttpTestServer latchkey, String prefix) throws Exception {
+        Path file = RECORDINGS.resolve(name + ".json");
+        JsonObject result = new JsonObject(Files.readString(file));
         String real = System.getProperty("real." + name);
         if (real != null) {
-            try (Asked there = new Asked(ours.client(), real, URI.create(real).getPort() + 1_000)) {
-                record(there, kept);
+            try (Target realServer =
+                    new Target(latchkey.client(), real, URI.create(real).getPort() + 1_000)) {
+                record(realServer, result);
             }
-            Files.writeString(file, kept.encodePrettily() + "\n");
+            Files.writeString(file, result.encodePrettily() + "\n");
         }
         List<String> differences = new ArrayList<>();
-        try (Asked here = new Asked(ours.client(), "http://127.0.0.1:" + ours.port() + prefix, ours.nacosPort())) {
-            for (Object each : kept.getJsonArray("asked")) {
-                JsonObject question = (JsonObject) each;
-                JsonObject expected = question.getJsonObject("ours", question.getJsonObject("real"));
-                JsonObject answer = here.answer(question);
-                if (!answer.equals(comparable(expected))) {
-                    differences.add(question.copy().put("answered", answer).encodePrettily());
+        try (Target target =
+                new Target(latchkey.client(), "http://127.0.0.1:" + latchkey.port() + prefix, latchkey.nacosPort())) {
+            for (Object each : result.getJsonArray("asked")) {
+                JsonObject exchange = (JsonObject) each;
+                JsonObject expected = exchange.getJsonObject("ours", exchange.getJsonObject("real"));
+                JsonObject response = target.send(exchange);
+                if (!response.equals(comparable(expected))) {
+                    differences.add(exchange.copy().put("answered", response).encodePrettily());
                 }
             }
         }
         assertThat(differences).isEmpty();
     }
 
-    private static void record(Asked real, JsonObject kept) throws Exception {
-        for (Object each : kept.getJsonArray("asked")) {
-            JsonObject question = (JsonObject) each;
-            question.put("real", real.answer(question));
+    private static void record(Target real, JsonObject result) throws Exception {
+        for (Object each : result.getJsonArray("asked")) {
+            JsonObject exchange = (JsonObject) each;
+            exchange.put("real", real.send(exchange));
             Thread.sleep(SETTLED_MS);
         }
     }
 
     @Test
-    void as_spring_cloud_config() throws Exception {
-        try (HttpTestServer ours = serve(CompatProtocol.SPRING_CLOUD_CONFIG)) {
-            JsonObject files = new JsonObject(Files.readString(KEPT.resolve("spring.json"))).getJsonObject("files");
-            String folder = System.getProperty("real.spring.files");
+    void responses_match_those_recorded_from_spring_cloud_config() throws Exception {
+        try (HttpTestServer latchkey = serve(CompatProtocol.SPRING_CLOUD_CONFIG)) {
+            JsonObject files =
+                    new JsonObject(Files.readString(RECORDINGS.resolve("spring.json"))).getJsonObject("files");
+            String directory = System.getProperty("real.spring.files");
             for (String name : files.fieldNames()) {
                 var properties = SPRING_FILE.matcher(name);
-                ours.publish(properties.matches() ? properties.group(1) : "application", name, files.getString(name));
-                if (folder != null) {
-                    Path file = Path.of(folder, name);
+                latchkey.publish(
+                        properties.matches() ? properties.group(1) : "application", name, files.getString(name));
+                if (directory != null) {
+                    Path file = Path.of(directory, name);
                     Files.createDirectories(file.getParent());
                     Files.writeString(file, files.getString(name));
                 }
             }
-            compare("spring", ours, "/spring");
+            compare("spring", latchkey, "/spring");
         }
     }
 
     @Test
-    void as_nacos() throws Exception {
-        try (HttpTestServer ours = serve(CompatProtocol.NACOS)) {
-            compare("nacos", ours, "");
+    void responses_match_those_recorded_from_nacos() throws Exception {
+        try (HttpTestServer latchkey = serve(CompatProtocol.NACOS)) {
+            compare("nacos", latchkey, "");
         }
     }
 }

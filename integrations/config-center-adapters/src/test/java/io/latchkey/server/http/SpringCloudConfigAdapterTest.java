@@ -14,20 +14,20 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What clients of Spring Cloud Config are answered. */
+/** Tests the responses to Spring Cloud Config clients. */
 class SpringCloudConfigAdapterTest {
     private static final String STATE = "X-Config-State";
-    /** After this time a request is answered in any case. */
+    /** The time after which a long poll returns even without a change. */
     private static final long HOLD_MS = 10_000;
 
     private static HttpTestServer server;
 
     @BeforeAll
     static void start() {
-        server = served();
+        server = startServer();
     }
 
-    private static HttpTestServer served() {
+    private static HttpTestServer startServer() {
         return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, "spring-cloud-config"));
     }
 
@@ -36,21 +36,21 @@ class SpringCloudConfigAdapterTest {
         server.close();
     }
 
-    private static JsonObject ask(String path, String... headers) {
-        return ask(server, path, headers);
+    private static JsonObject fetch(String path, String... headers) {
+        return fetch(server, path, headers);
     }
 
-    private static JsonObject ask(HttpTestServer at, String path, String... headers) {
-        var request = at.request("/spring/" + path).GET();
-        HttpResponse<String> answer = at.send(headers.length == 0 ? request : request.headers(headers));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return HttpTestServer.json(answer);
+    private static JsonObject fetch(HttpTestServer target, String path, String... headers) {
+        var request = target.request("/spring/" + path).GET();
+        HttpResponse<String> response = target.send(headers.length == 0 ? request : request.headers(headers));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return HttpTestServer.json(response);
     }
 
-    /** As an application has them: the first source wins. */
-    private static Map<String, Object> properties(JsonObject answer) {
+    /** Merges the sources as an application does: the first source wins. */
+    private static Map<String, Object> properties(JsonObject response) {
         Map<String, Object> all = new HashMap<>();
-        answer.getJsonArray("propertySources")
+        response.getJsonArray("propertySources")
                 .forEach(source -> ((JsonObject) source)
                         .getJsonObject("source")
                         .forEach(each -> all.putIfAbsent(each.getKey(), each.getValue())));
@@ -58,7 +58,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void the_most_special_namespace_wins_and_keys_win_over_files() {
+    void most_specific_namespace_wins_and_keys_override_files() {
         server.publish("shop", "pool/max", "20");
         server.publish("shop", "wait", "5s\n");
         server.publish("shop", "a.yaml", "pool: {max: 1, min: 2}\nsizes: [1, 2, 3]");
@@ -68,7 +68,7 @@ class SpringCloudConfigAdapterTest {
         server.publish("shop-eu", "pool/max", "80");
         server.publish("application", "pool/max", "3");
         server.publish("application", "currency", "CNY");
-        assertThat(properties(ask("shop/default")))
+        assertThat(properties(fetch("shop/default")))
                 .containsEntry("pool.max", "20")
                 .containsEntry("pool.min", "2")
                 .containsEntry("wait", "5s")
@@ -76,14 +76,14 @@ class SpringCloudConfigAdapterTest {
                 .containsEntry("sizes[0]", "7")
                 .doesNotContainKey("sizes[1]")
                 .containsEntry("currency", "CNY");
-        assertThat(properties(ask("shop/prod"))).containsEntry("pool.max", "70");
-        assertThat(properties(ask("shop/prod,eu/main?whatever=1"))).containsEntry("pool.max", "80");
-        assertThat(properties(ask("none,shop/prod"))).containsEntry("pool.max", "70");
-        assertThat(properties(ask("application/default"))).containsEntry("pool.max", "3");
+        assertThat(properties(fetch("shop/prod"))).containsEntry("pool.max", "70");
+        assertThat(properties(fetch("shop/prod,eu/main?whatever=1"))).containsEntry("pool.max", "80");
+        assertThat(properties(fetch("none,shop/prod"))).containsEntry("pool.max", "70");
+        assertThat(properties(fetch("application/default"))).containsEntry("pool.max", "3");
     }
 
     @Test
-    void a_file_is_given_as_it_is() {
+    void plain_file_is_served_verbatim() {
         server.publish("files", "logging/logback.xml", "<configuration/>");
         server.publish("files-prod", "logging/logback.xml", "<configuration debug='true'/>");
         String file = "/main/logging/logback.xml";
@@ -94,7 +94,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void documents_for_other_profiles_are_sent_to_nobody() {
+    void documents_for_inactive_profiles_are_omitted() {
         server.publish("staged", "staged.yml", """
                 db: test
                 ---
@@ -105,16 +105,16 @@ class SpringCloudConfigAdapterTest {
                 db: far
                 """);
         server.publish("staged", "wrong.yml", "spring.config.activate.on-profile: a & b | c\nx: 1");
-        assertThat(properties(ask("staged/default")))
+        assertThat(properties(fetch("staged/default")))
                 .containsEntry("db", "test")
                 .doesNotContainKey("x");
-        assertThat(properties(ask("staged/dev"))).containsEntry("db", "test");
-        assertThat(properties(ask("staged/prod"))).containsEntry("db", "production");
-        assertThat(properties(ask("staged/prod,eu"))).containsEntry("db", "far");
+        assertThat(properties(fetch("staged/dev"))).containsEntry("db", "test");
+        assertThat(properties(fetch("staged/prod"))).containsEntry("db", "production");
+        assertThat(properties(fetch("staged/prod,eu"))).containsEntry("db", "far");
     }
 
     @Test
-    void properties_are_filled_into_text_files_of_which_the_profiles_own_comes_first() {
+    void text_file_resolves_placeholders_and_prefers_the_profile_variant() {
         server.publish("texts", "web.port", "8443");
         server.publish("texts", "web.name", "port-${web.port}");
         server.publish("texts", "web.circle", "${web.circle}");
@@ -142,29 +142,30 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void a_file_that_is_malformed_keeps_what_it_was() {
+    void malformed_file_is_served_with_its_last_valid_content() {
         server.publish("broken", "a.yaml", "x: 1");
         server.publish("broken", "a.yaml", "x: [1");
         server.publish("broken", "b.yaml", "y: [1");
         server.publish("broken", "c", "3");
-        assertThat(properties(ask("broken/default")))
+        assertThat(properties(fetch("broken/default")))
                 .containsEntry("x", "1")
                 .containsEntry("c", "3")
                 .doesNotContainKey("y[0]");
     }
 
     @Test
-    void a_request_that_tells_its_state_waits_for_a_change_of_any_profile() {
+    void request_with_a_state_header_waits_for_a_change_in_any_profile() {
         server.publish("held", "x", "1");
-        String state = ask("held/default").getString("state");
-        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(() -> ask("held/default", STATE, state));
+        String state = fetch("held/default").getString("state");
+        CompletableFuture<JsonObject> waiting =
+                CompletableFuture.supplyAsync(() -> fetch("held/default", STATE, state));
         server.publish("other", "x", "2");
         server.publish("held-prod", "x", "2");
         assertThat(properties(waiting.join())).containsEntry("x", "1");
         assertThat(issuedMs(waiting.join().getString("state")) - issuedMs(state))
                 .as("it was the change, not the end of the time")
                 .isLessThan(HOLD_MS);
-        JsonObject second = ask("held/prod", STATE, state);
+        JsonObject second = fetch("held/prod", STATE, state);
         assertThat(properties(second)).containsEntry("x", "2");
         assertThat(second.getString("state")).isNotEqualTo(state);
     }
@@ -174,26 +175,26 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void the_second_request_of_a_refresh_does_not_wait_once_more() {
+    void request_with_an_expired_or_unknown_state_returns_without_waiting() {
         server.publish("calm", "x", "1");
-        String changed = ask("calm/default").getString("version");
-        assertThat(ask("calm/default", STATE, changed + ".1").getString("state"))
+        String changed = fetch("calm/default").getString("version");
+        assertThat(fetch("calm/default", STATE, changed + ".1").getString("state"))
                 .as("the first has waited since long ago")
                 .startsWith(changed + ".")
                 .isNotEqualTo(changed + ".1");
-        assertThat(properties(ask("calm/default", STATE, "from another server")))
+        assertThat(properties(fetch("calm/default", STATE, "from another server")))
                 .containsEntry("x", "1");
     }
 
     @Test
-    void gray_releases_reach_who_has_the_label() {
+    void gray_release_selects_a_client_by_label() {
         server.publish("gray", "x", "1");
         JsonObject release = new JsonObject("""
                 {"labels": {"zone": "a"}, "changes": [{"key": "x", "value": "2"}]}""");
         assertThat(server.post("/api/v1/namespaces/gray/gray", release).statusCode())
                 .isEqualTo(201);
-        assertThat(properties(ask("gray/default"))).containsEntry("x", "1");
-        assertThat(properties(ask("gray/default", "Latchkey-Labels", "rack=1, zone=a")))
+        assertThat(properties(fetch("gray/default"))).containsEntry("x", "1");
+        assertThat(properties(fetch("gray/default", "Latchkey-Labels", "rack=1, zone=a")))
                 .containsEntry("x", "2");
     }
 
@@ -206,18 +207,20 @@ class SpringCloudConfigAdapterTest {
                 .isEqualTo(201);
 
         Waiting.until("the watching client has the value", () -> {
-            String expired = ask("rolled/default").getString("version") + ".1";
-            return "2".equals(properties(ask("rolled/default", STATE, expired)).get("x"));
+            String expired = fetch("rolled/default").getString("version") + ".1";
+            return "2"
+                    .equals(properties(fetch("rolled/default", STATE, expired)).get("x"));
         });
-        assertThat(properties(ask("rolled/default", "Latchkey-Labels", "watch=off")))
+        assertThat(properties(fetch("rolled/default", "Latchkey-Labels", "watch=off")))
                 .containsEntry("x", "1");
     }
 
     @Test
-    void who_follows_counts_in_delivery() throws Exception {
+    void watching_client_appears_in_the_delivery_status() throws Exception {
         server.publish("told", "x", "1");
-        String state = ask("told/default").getString("state");
-        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(() -> ask("told/default", STATE, state));
+        String state = fetch("told/default").getString("state");
+        CompletableFuture<JsonObject> waiting =
+                CompletableFuture.supplyAsync(() -> fetch("told/default", STATE, state));
         Waiting.until("it says what it has", () -> delivery("told").getInteger("applied") == 1);
         assertThat(delivery("told").getJsonArray("clients").getJsonObject(0).getString("application"))
                 .isEqualTo("told");
@@ -233,12 +236,12 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void a_server_that_stops_answers_those_who_wait() throws Exception {
-        HttpTestServer stopping = served();
+    void server_shutdown_completes_pending_long_polls() throws Exception {
+        HttpTestServer stopping = startServer();
         stopping.publish("last", "x", "1");
-        String state = ask(stopping, "last/default").getString("state");
+        String state = fetch(stopping, "last/default").getString("state");
         CompletableFuture<JsonObject> waiting =
-                CompletableFuture.supplyAsync(() -> ask(stopping, "last/default", STATE, state));
+                CompletableFuture.supplyAsync(() -> fetch(stopping, "last/default", STATE, state));
         Waiting.until(
                 "it waits",
                 () -> HttpTestServer.json(stopping.get("/api/v1/namespaces/last/delivery"))
@@ -249,7 +252,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void nothing_is_served_that_is_not_switched_on() {
+    void disabled_adapter_unknown_label_and_invalid_name_are_rejected() {
         try (HttpTestServer plain = new HttpTestServer()) {
             assertThat(plain.get("/spring/shop/default").statusCode()).isEqualTo(404);
         }

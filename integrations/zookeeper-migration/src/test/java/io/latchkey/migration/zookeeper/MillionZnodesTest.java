@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As many as large installations have. */
+/** Migrates a tree of the size that large installations have. */
 @Tag("long")
 class MillionZnodesTest {
     private static final int PARENTS = 1_000;
@@ -28,37 +28,37 @@ class MillionZnodesTest {
     Path dir;
 
     @Test
-    void a_million_znodes_go_there_and_back() throws Exception {
-        DataTree theirs = new DataTree();
+    void million_znodes_are_imported_and_exported() throws Exception {
+        DataTree source = new DataTree();
         long zxid = 0;
         for (int i = 0; i < PARENTS; i++) {
             String parent = "/service-" + i;
-            theirs.createNode(parent, null, Ids.OPEN_ACL_UNSAFE, 0, i + 1, ++zxid, zxid);
+            source.createNode(parent, null, Ids.OPEN_ACL_UNSAFE, 0, i + 1, ++zxid, zxid);
             for (int j = 0; j < CHILDREN; j++) {
                 String child = parent + "/key-" + j;
                 byte[] data = ("value of " + child).repeat(3).getBytes(StandardCharsets.UTF_8);
-                theirs.createNode(child, data, Ids.OPEN_ACL_UNSAFE, 0, j + 1, ++zxid, zxid);
+                source.createNode(child, data, Ids.OPEN_ACL_UNSAFE, 0, j + 1, ++zxid, zxid);
             }
         }
-        theirs.lastProcessedZxid = zxid;
-        save(theirs);
-        List<String> told = new ArrayList<>();
+        source.lastProcessedZxid = zxid;
+        save(source);
+        List<String> progress = new ArrayList<>();
         Path data = dir.resolve("data");
         long start = System.nanoTime();
         OfflineImport.ImportResult outcome =
-                new OfflineImport(told::add).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
+                new OfflineImport(progress::add).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
         System.out.println("import: " + (System.nanoTime() - start) / 1_000_000 + " ms");
-        assertThat(outcome.znodes()).isEqualTo(theirs.getNodeCount() - 1);
-        assertThat(told).contains("read 1,000,000 znodes", "made 1,000,000 znodes");
+        assertThat(outcome.znodes()).isEqualTo(source.getNodeCount() - 1);
+        assertThat(progress).contains("read 1,000,000 znodes", "made 1,000,000 znodes");
         assertThat(TreeComparison.check(
-                        theirs,
+                        source,
                         Objects.requireNonNull(DataVerifier.of(OfflineServerData.read(data, null))
                                 .tree())))
                 .isEqualTo(outcome.znodes());
         start = System.nanoTime();
-        OfflineExport.ExportResult back = new OfflineExport(told::add).run(data, null, dir.resolve("back"));
+        OfflineExport.ExportResult exported = new OfflineExport(progress::add).run(data, null, dir.resolve("back"));
         System.out.println("export: " + (System.nanoTime() - start) / 1_000_000 + " ms");
-        assertThat(back.znodes()).isEqualTo(outcome.znodes());
+        assertThat(exported.znodes()).isEqualTo(outcome.znodes());
     }
 
     private void save(DataTree tree) throws IOException {

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What ZooKeeper's own code has written, read by ours. */
+/** Imports data files that ZooKeeper's own classes wrote. */
 class OfflineImportTest {
     @TempDir
     Path dir;
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> progress = new ArrayList<>();
 
     @AfterEach
     void uncompressed() {
@@ -43,38 +43,38 @@ class OfflineImportTest {
     private OfflineImport.ImportResult importOf(long seed) throws IOException {
         Path logs = dir.resolve("zk-log" + seed);
         Path to = dir.resolve("data" + seed);
-        return new OfflineImport(told::add).run(dir.resolve("zk" + seed), logs, to, to);
+        return new OfflineImport(progress::add).run(dir.resolve("zk" + seed), logs, to, to);
     }
 
     private DataTree read(long seed) throws IOException {
-        return new OfflineImport(told::add).read(dir.resolve("zk" + seed), dir.resolve("zk-log" + seed));
+        return new OfflineImport(progress::add).read(dir.resolve("zk" + seed), dir.resolve("zk-log" + seed));
     }
 
-    /** As {@code latchkey inspect} reads it: all checksums and digests are looked at. */
+    /** Reads the tree as {@code latchkey inspect} does, verifying all checksums and digests. */
     private DataTree imported(long seed) throws IOException {
         DataVerifier verified = DataVerifier.of(OfflineServerData.read(dir.resolve("data" + seed), null));
         assertThat(verified.problems()).isEmpty();
         return Objects.requireNonNull(verified.tree());
     }
 
-    /** Snapshots are not of one moment: what the log has again must change nothing twice. */
+    /** Snapshots are fuzzy, so replaying a transaction that a snapshot already contains must be idempotent. */
     @Test
-    void random_histories_are_the_same_trees() throws IOException {
+    void random_histories_import_to_identical_trees() throws IOException {
         for (long seed = 1; seed <= 40; seed++) {
             try (RandomHistory history = history(seed)) {
-                history.go(60);
+                history.advance(60);
                 history.snapshot();
-                history.go(30);
+                history.advance(30);
                 history.roll();
                 history.nextEpoch();
-                history.go(10);
+                history.advance(10);
                 history.snapshot();
-                history.go((int) seed % 3 * 10);
-                DataTree ours = read(seed);
-                assertThat(TreeComparison.check(history.tree(), ours))
+                history.advance((int) seed % 3 * 10);
+                DataTree latchkeyTree = read(seed);
+                assertThat(TreeComparison.check(history.tree(), latchkeyTree))
                         .isEqualTo(history.tree().getNodeCount() - 1);
-                assertThat(ours.zxid()).isEqualTo(history.zxid());
-                assertThat(ours.sessions())
+                assertThat(latchkeyTree.zxid()).isEqualTo(history.zxid());
+                assertThat(latchkeyTree.sessions())
                         .as("seed " + seed)
                         .extracting(session -> Map.entry(session.id(), session.timeoutMs()))
                         .containsExactlyInAnyOrderElementsOf(history.sessions().entrySet());
@@ -84,23 +84,23 @@ class OfflineImportTest {
 
     @ParameterizedTest
     @EnumSource(SnapStream.StreamMode.class)
-    void snapshots_may_be_compressed(SnapStream.StreamMode mode) throws IOException {
+    void snapshot_is_read_in_every_compression_mode(SnapStream.StreamMode mode) throws IOException {
         SnapStream.setStreamMode(mode);
         try (RandomHistory history = history(1)) {
-            history.go(3_000);
+            history.advance(3_000);
             history.snapshot();
             Files.delete(dir.resolve("zk1/version-2/snapshot.0" + mode.getFileExtension()));
             TreeComparison.check(history.tree(), read(1));
         }
     }
 
-    /** ZooKeeper makes logs longer before it writes, and a crash leaves half a transaction. */
+    /** ZooKeeper preallocates its logs, and a crash can leave a partial transaction. */
     @Test
-    void a_torn_end_is_left_out_and_damage_is_not() throws IOException {
+    void torn_log_tail_is_skipped_but_corruption_fails_the_import() throws IOException {
         Path log = dir.resolve("zk-log1/version-2/log.1");
         long last;
         try (RandomHistory history = history(1)) {
-            history.go(20);
+            history.advance(20);
             last = history.zxid();
         }
         long end = endOf(log);
@@ -113,7 +113,7 @@ class OfflineImportTest {
             file.seek(100);
             file.write(77);
         }
-        assertThatThrownBy(() -> new OfflineImport(told::add)
+        assertThatThrownBy(() -> new OfflineImport(progress::add)
                         .run(dir.resolve("zk1"), dir.resolve("zk-log1"), dir.resolve("other"), dir.resolve("other")))
                 .hasMessageContaining(log + " is corrupt at offset")
                 .hasMessageContaining("another ZooKeeper server");
@@ -130,11 +130,11 @@ class OfflineImportTest {
     }
 
     @Test
-    void a_snapshot_without_its_end_is_left_out_for_an_older_one() throws IOException {
+    void truncated_snapshot_falls_back_to_an_older_one() throws IOException {
         try (RandomHistory history = history(1)) {
-            history.go(50);
+            history.advance(50);
             history.snapshot();
-            history.go(5);
+            history.advance(5);
             Path newest;
             try (var files = Files.list(dir.resolve("zk1/version-2"))) {
                 newest = files.filter(file -> !file.endsWith("snapshot.0"))
@@ -152,33 +152,34 @@ class OfflineImportTest {
         }
     }
 
-    /** ZooKeeper's own code reads what was written for it. */
+    /** ZooKeeper's own classes read the exported files. */
     @Test
-    void the_way_back_leads_to_the_same_tree() throws IOException {
+    void export_restores_the_same_tree_in_zookeeper() throws IOException {
         try (RandomHistory history = history(1)) {
-            history.go(2_000);
+            history.advance(2_000);
             importOf(1);
-            DataTree ours = imported(1);
-            Path back = dir.resolve("back");
-            OfflineExport.ExportResult outcome = new OfflineExport(told::add).run(dir.resolve("data1"), null, back);
-            org.apache.zookeeper.server.DataTree theirs = new org.apache.zookeeper.server.DataTree();
+            DataTree latchkeyTree = imported(1);
+            Path exportDir = dir.resolve("back");
+            OfflineExport.ExportResult outcome =
+                    new OfflineExport(progress::add).run(dir.resolve("data1"), null, exportDir);
+            org.apache.zookeeper.server.DataTree zooKeeperTree = new org.apache.zookeeper.server.DataTree();
             Map<Long, Integer> sessions = new HashMap<>();
-            FileTxnSnapLog files = new FileTxnSnapLog(back.toFile(), back.toFile());
-            assertThat(files.restore(theirs, sessions, (header, txn, digest) -> {}))
+            FileTxnSnapLog files = new FileTxnSnapLog(exportDir.toFile(), exportDir.toFile());
+            assertThat(files.restore(zooKeeperTree, sessions, (header, txn, digest) -> {}))
                     .isEqualTo(history.zxid());
             files.close();
-            assertThat(TreeComparison.check(theirs, ours)).isEqualTo(outcome.znodes());
+            assertThat(TreeComparison.check(zooKeeperTree, latchkeyTree)).isEqualTo(outcome.znodes());
             assertThat(sessions).isEqualTo(history.sessions());
-            assertThatThrownBy(() -> new OfflineExport(told::add).run(dir.resolve("data1"), null, back))
+            assertThatThrownBy(() -> new OfflineExport(progress::add).run(dir.resolve("data1"), null, exportDir))
                     .hasMessageContaining("already exists");
         }
     }
 
     @Test
-    void a_snapshot_alone_is_called_so_and_later_zxids_are_greater_than_all_in_it() throws IOException {
+    void snapshot_without_a_log_is_reported_and_its_zxid_is_read_from_its_content() throws IOException {
         long last;
         try (RandomHistory history = history(1)) {
-            history.go(40);
+            history.advance(40);
             history.snapshot();
             last = history.zxid();
         }
@@ -188,28 +189,29 @@ class OfflineImportTest {
                     .findFirst()
                     .orElseThrow();
         }
-        Path alone = Files.createDirectory(dir.resolve("alone"));
-        Files.copy(snapshot, alone.resolve("snapshot.5"));
+        Path snapshotOnly = Files.createDirectory(dir.resolve("alone"));
+        Files.copy(snapshot, snapshotOnly.resolve("snapshot.5"));
         Path to = dir.resolve("data");
-        OfflineImport.ImportResult outcome = new OfflineImport(told::add).run(alone, alone, to, to);
+        OfflineImport.ImportResult outcome = new OfflineImport(progress::add).run(snapshotOnly, snapshotOnly, to, to);
         assertThat(outcome.zxid()).isBetween(6L, last);
         assertThat(outcome.notices())
                 .anyMatch(notice -> notice.contains("a snapshot but no transaction log"))
                 .anyMatch(notice -> notice.contains("the file was renamed"));
-        assertThatThrownBy(() -> new OfflineImport(told::add).read(snapshot, snapshot))
+        assertThatThrownBy(() -> new OfflineImport(progress::add).read(snapshot, snapshot))
                 .hasMessageContaining("is not a directory");
     }
 
     @Test
-    void a_missing_log_is_noticed() throws IOException {
+    void missing_transaction_log_is_reported() throws IOException {
         try (RandomHistory history = history(1)) {
-            history.go(20);
+            history.advance(20);
             history.roll();
-            history.go(20);
+            history.advance(20);
         }
         Files.delete(dir.resolve("zk-log1/version-2/log.1"));
         assertThat(importOf(1).notices()).singleElement().asString().contains("are not in any log");
-        assertThatThrownBy(() -> new OfflineImport(told::add).run(dir, dir, dir.resolve("other"), dir.resolve("other")))
+        assertThatThrownBy(() ->
+                        new OfflineImport(progress::add).run(dir, dir, dir.resolve("other"), dir.resolve("other")))
                 .hasMessageContaining("specify the dataDir from zoo.cfg");
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Samples that servers of old versions have written, see the README beside them. */
+/** Imports data that old ZooKeeper versions wrote; see the README in the samples directory. */
 class OldVersionsTest {
     private static final Path SAMPLES = Path.of("src/test/resources/zookeeper");
 
@@ -28,15 +28,15 @@ class OldVersionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4"})
-    void each_znode_is_what_the_old_server_told(String version) throws IOException {
+    void every_znode_matches_what_the_old_server_returned(String version) throws IOException {
         Path sample = SAMPLES.resolve(version);
         check(sample, sample);
     }
 
-    /** A new server of 3.4 had no snapshot before the first of its log was full. */
+    /** A new 3.4 server has no snapshot until its first log is full. */
     @ParameterizedTest
     @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4"})
-    void the_log_alone_will_do_if_it_is_whole(String version) throws IOException {
+    void complete_log_is_imported_without_a_snapshot(String version) throws IOException {
         Path sample = SAMPLES.resolve(version);
         Files.copy(sample.resolve("version-2/log.1"), dir.resolve("log.1"));
         check(sample, dir);
@@ -49,8 +49,8 @@ class OldVersionsTest {
         assertThat(expected).hasSizeGreaterThan(20);
         for (String line : expected) {
             String path = line.substring(0, line.indexOf(' '));
-            if (!path.startsWith("/zookeeper")) { // what is there from the start has the times of no transaction
-                assertThat(told(path, Objects.requireNonNull(tree.node(path), path)))
+            if (!path.startsWith("/zookeeper")) { // built-in znodes have timestamps that come from no transaction
+                assertThat(describe(path, Objects.requireNonNull(tree.node(path), path)))
                         .isEqualTo(line);
             }
         }
@@ -58,7 +58,7 @@ class OldVersionsTest {
         assertThat(tree.ephemeralCount()).isEqualTo(6);
     }
 
-    private static String told(String path, ZNode node) {
+    private static String describe(String path, ZNode node) {
         Stat s = HiddenDefaultNodes.stat(path, node);
         StringBuilder acl = new StringBuilder();
         for (Acl entry : TimeToLive.without(node.acl())) {

@@ -34,14 +34,14 @@ import org.apache.zookeeper.txn.Txn;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
- * Data of a ZooKeeper server, made by its own code: a random history in its logs, and snapshots while it goes on, so
- * that none is of one moment.
+ * Generates ZooKeeper data files with ZooKeeper's own classes: a random history in the logs, and fuzzy snapshots that
+ * are written while transactions continue.
  */
 final class RandomHistory implements AutoCloseable {
     private static final int NAMES = 6;
 
     static {
-        System.setProperty("zookeeper.forceSync", "no"); // nothing here survives its test
+        System.setProperty("zookeeper.forceSync", "no"); // the data does not need to outlive the test
         System.setProperty("zookeeper.extendedTypesEnabled", "true");
         FileTxnLog.setPreallocSize(1 << 16);
     }
@@ -55,7 +55,7 @@ final class RandomHistory implements AutoCloseable {
         public void serializeNodeData(OutputArchive out, String path, DataNode node) throws IOException {
             super.serializeNodeData(out, path, node);
             if (!open.isEmpty() && random.nextInt(3) == 0) {
-                go(random.nextInt(4));
+                advance(random.nextInt(4));
             }
         }
     };
@@ -85,17 +85,17 @@ final class RandomHistory implements AutoCloseable {
         files.save(tree, sessions, false);
     }
 
-    /** The next log begins here. */
+    /** Starts a new log file. */
     void roll() throws IOException {
         files.rollLog();
     }
 
-    /** A new leader. */
+    /** Simulates a leader change. */
     void nextEpoch() {
         zxid = ((zxid >>> 32) + 1) << 32;
     }
 
-    void go(int txns) {
+    void advance(int txns) {
         for (int i = 0; i < txns; i++) {
             step();
         }
@@ -137,7 +137,10 @@ final class RandomHistory implements AutoCloseable {
         }
     }
 
-    /** One, since each must fit the tree that the ones before have made; a failed one has a reason besides. */
+    /**
+     * Writes a multi with one operation, because each must be valid after the previous ones. A failed multi also has an
+     * error record.
+     */
     private void multi() {
         long session = open.get(0);
         Op op = change(session);
@@ -153,12 +156,12 @@ final class RandomHistory implements AutoCloseable {
         String path = existing();
         DataNode node = tree.getNode(path);
         long owner = node.stat.getEphemeralOwner();
-        boolean bears = owner == 0 || owner == Long.MIN_VALUE;
+        boolean canHaveChildren = owner == 0 || owner == Long.MIN_VALUE;
         if (node.getChildren().isEmpty() && path.startsWith("/n") && random.nextInt(3) == 0) {
             return new Op(owner == 0 ? OpCode.delete : OpCode.deleteContainer, new DeleteTxn(path));
         }
         String child = (path.equals("/") ? "" : path) + "/n" + random.nextInt(NAMES);
-        if (!bears || tree.getNode(child) != null || child.length() > 15) {
+        if (!canHaveChildren || tree.getNode(child) != null || child.length() > 15) {
             return new Op(OpCode.setData, new SetDataTxn(path, data(), node.stat.getVersion() + 1));
         }
         int cversion = node.stat.getCversion() + 1;

@@ -13,21 +13,21 @@ import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 
-/** Compares a tree of ZooKeeper's with one of ours, znode by znode, as their clients would see them. */
+/** Compares a ZooKeeper tree with a Latchkey tree znode by znode, as clients would see them. */
 final class TreeComparison {
     private static final String CONFIG = "/zookeeper/config";
 
     private TreeComparison() {}
 
     /** Returns how many znodes were compared. */
-    static int check(DataTree theirs, io.latchkey.zab.tree.DataTree ours) {
+    static int check(DataTree zooKeeperTree, io.latchkey.zab.tree.DataTree latchkeyTree) {
         int count = 0;
-        Deque<String> left = new ArrayDeque<>();
-        left.push("/");
-        while (!left.isEmpty()) {
-            String path = left.pop();
-            Set<String> names = children(theirs.getNode(path), path);
-            ZNode node = ours.node(path);
+        Deque<String> pending = new ArrayDeque<>();
+        pending.push("/");
+        while (!pending.isEmpty()) {
+            String path = pending.pop();
+            Set<String> names = children(zooKeeperTree.getNode(path), path);
+            ZNode node = latchkeyTree.node(path);
             if (node == null) {
                 throw new AssertionError(path + " is missing");
             }
@@ -37,9 +37,9 @@ final class TreeComparison {
                         .isEqualTo(names);
             }
             if (!path.equals(CONFIG)) {
-                checkNode(theirs, path, node);
+                checkNode(zooKeeperTree, path, node);
             }
-            names.forEach(name -> left.push((path.equals("/") ? "" : path) + "/" + name));
+            names.forEach(name -> pending.push((path.equals("/") ? "" : path) + "/" + name));
             count++;
         }
         return count;
@@ -48,23 +48,24 @@ final class TreeComparison {
     private static Set<String> children(DataNode node, String path) {
         Set<String> names = new TreeSet<>(node.getChildren());
         if (path.equals("/zookeeper")) {
-            names.add("config"); // versions before 3.5 have none, and ours always
+            names.add("config"); // ZooKeeper before 3.5 has no such znode, but Latchkey always does
         }
         return names;
     }
 
-    private static void checkNode(DataTree theirs, String path, ZNode node) {
-        DataNode their = theirs.getNode(path);
+    private static void checkNode(DataTree zooKeeperTree, String path, ZNode node) {
+        DataNode zooKeeperNode = zooKeeperTree.getNode(path);
         Stat stat = new Stat();
-        their.copyStat(stat);
-        stat.setEphemeralOwner(their.stat.getEphemeralOwner()); // clients are not told of which kind a node is
-        String wanted = text(stat) + " " + theirs.getACL(their);
-        String found = text(HiddenDefaultNodes.stat(path, node), node) + " " + acl(node);
-        if (!path.equals("/zookeeper") && !wanted.equals(found)) { // strings of a million are made, but not described
-            assertThat(found).as(path).isEqualTo(wanted);
+        zooKeeperNode.copyStat(stat);
+        stat.setEphemeralOwner(zooKeeperNode.stat.getEphemeralOwner()); // the stat for clients hides the znode's type
+        String expected = text(stat) + " " + zooKeeperTree.getACL(zooKeeperNode);
+        String actual = text(HiddenDefaultNodes.stat(path, node), node) + " " + acl(node);
+        if (!path.equals("/zookeeper")
+                && !expected.equals(actual)) { // avoids the cost of an assertion for each of a million znodes
+            assertThat(actual).as(path).isEqualTo(expected);
         }
-        if (!java.util.Arrays.equals(their.getData(), node.data())) {
-            assertThat(node.data()).as("data of " + path).isEqualTo(their.getData());
+        if (!java.util.Arrays.equals(zooKeeperNode.getData(), node.data())) {
+            assertThat(node.data()).as("data of " + path).isEqualTo(zooKeeperNode.getData());
         }
     }
 

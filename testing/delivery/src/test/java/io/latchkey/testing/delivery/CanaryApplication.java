@@ -15,7 +15,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
-/** A Java or Spring Boot instance for {@link RolloutIT}. It prints the key {@code mode}, and misbehaves as it says. */
+/**
+ * A Java or Spring Boot instance for {@link RolloutIT}. It prints the key {@code mode}, whose value selects a simulated
+ * failure.
+ */
 public final class CanaryApplication {
     private CanaryApplication() {}
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The applications of a namespace, as somebody sees them in the admin UI. */
+/** Reads the instances of a namespace from the admin UI. */
 final class ClientsPage implements AutoCloseable {
     private static final Map<String, String> STATES = Map.of(
             "applied", "applied",
@@ -20,19 +20,19 @@ final class ClientsPage implements AutoCloseable {
     private String server = "";
 
     /**
-     * What it shows now.
+     * The current content of the page.
      *
-     * @param sentence above the list
-     * @param states   by the names of the instances
+     * @param sentence the summary above the list
+     * @param states the states by instance name
      */
     record Shown(String sentence, Map<String, String> states) {}
 
-    Shown look(String url) {
+    Shown read(String url) {
         if (!url.equals(server)) {
             browser.open(url + "/#/config/truth");
             server = url;
         }
-        // it asks the server each time that it is opened
+        // the page queries the server each time it is opened
         List<?> shown = (List<?>) browser.run("""
                 const seen = async look => {
                   for (let i = 0; i < 250 && !look(); i++) await new Promise(done => setTimeout(done, 20));

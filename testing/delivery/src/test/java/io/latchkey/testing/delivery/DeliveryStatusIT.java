@@ -33,8 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real applications tell by files of theirs which values they use, while releases, gray releases, refusals, restarts,
- * freezes and deaths happen at random. What servers, commands, metrics and the admin UI say of them has to be the same.
+ * Real instances write the values that they use to files, while releases, gray releases, rejections, restarts, pauses
+ * and crashes occur at random. The status in the HTTP API, the CLI, the metrics and the admin UI must match those
+ * files.
  */
 @Tag("e2e")
 class DeliveryStatusIT {
@@ -45,7 +46,7 @@ class DeliveryStatusIT {
     private static final List<String> ZONES = List.of("a", "b");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final long seed = Long.getLong("truth.seed", 20261223);
@@ -55,17 +56,17 @@ class DeliveryStatusIT {
     private final Map<String, RunningInstance> killed = new TreeMap<>();
 
     private final Map<String, String> published = new HashMap<>();
-    private final List<String> done = new ArrayList<>();
+    private final List<String> history = new ArrayList<>();
     private LatchkeyServer server;
     private ClientsPage page;
-    /** The zone and the values of the gray release; empty if there is none. */
+    /** The zone and the values of the gray release; empty if none is active. */
     private String grayZone = "";
 
     private int grayNumber;
     private final Map<String, String> gray = new HashMap<>();
     private int next = 100;
 
-    /** How many things happen. */
+    /** Returns the number of random steps. */
     int steps() {
         return Integer.getInteger("truth.steps", 30);
     }
@@ -94,11 +95,11 @@ class DeliveryStatusIT {
     }
 
     private void start(String kind, String name, String zone, String greeting) throws IOException {
-        running.put(name, new RunningInstance(folder, kind, server.connectString(), name, zone, greeting));
+        running.put(name, new RunningInstance(directory, kind, server.connectString(), name, zone, greeting));
         killed.remove(name);
     }
 
-    // ---- what happens
+    // ---- actions
 
     private HttpResponse<String> send(String method, String path, JsonObject body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + NAMESPACE + path))
@@ -110,17 +111,17 @@ class DeliveryStatusIT {
     }
 
     private JsonObject get(String path) throws Exception {
-        HttpResponse<String> answer = send("GET", path, new JsonObject());
-        return answer.statusCode() == 200 ? new JsonObject(answer.body()) : new JsonObject();
+        HttpResponse<String> response = send("GET", path, new JsonObject());
+        return response.statusCode() == 200 ? new JsonObject(response.body()) : new JsonObject();
     }
 
     private JsonObject change(String method, String path, JsonObject body) throws Exception {
-        HttpResponse<String> answer = send(method, path, body);
-        while (answer.statusCode() == 503) { // nobody leads for a moment; nothing was changed
-            answer = send(method, path, body);
+        HttpResponse<String> response = send(method, path, body);
+        while (response.statusCode() == 503) { // the cluster briefly has no leader; nothing was changed
+            response = send(method, path, body);
         }
-        assertThat(answer.statusCode()).as(answer.body()).isIn(200, 201, 204);
-        return answer.body().isEmpty() ? new JsonObject() : new JsonObject(answer.body());
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201, 204);
+        return response.body().isEmpty() ? new JsonObject() : new JsonObject(response.body());
     }
 
     private static JsonArray changes(Map<String, String> values) {
@@ -131,49 +132,50 @@ class DeliveryStatusIT {
     }
 
     private void release(Map<String, String> values) throws Exception {
-        done.add("release " + values);
+        history.add("release " + values);
         change("POST", "/releases", new JsonObject().put("changes", changes(values)));
         published.putAll(values);
     }
 
-    /** Publishes a value by a command that waits until the applications have it, and looks at them at once. */
+    /** Publishes a value with {@code put --wait}, and checks the instances as soon as it returns. */
     private void putAndWait(String key, String value) throws Exception {
-        done.add("put " + key + "=" + value);
+        history.add("put " + key + "=" + value);
         CliRun put = CliRun.of("put", "truth/" + key, value, "--wait", "60s", "--api", server.httpUrl());
         published.put(key, value);
-        for (RunningInstance one : running.values()) {
-            String truth = truth(one, one.usesNow(), Set.of(key));
-            assertThat(!put.err().contains(one.name))
-                    .as(() -> "put says: " + put + ", but " + one.name + ": " + truth + "\n" + story())
-                    .isEqualTo(truth.equals("applied"));
+        for (RunningInstance instance : running.values()) {
+            String expected = expectedState(instance, instance.usesNow(), Set.of(key));
+            assertThat(!put.err().contains(instance.name))
+                    .as(() ->
+                            "put says: " + put + ", but " + instance.name + ": " + expected + "\n" + describeHistory())
+                    .isEqualTo(expected.equals("applied"));
         }
         assertThat(put.exitCode() == 0).as(put::toString).isEqualTo(put.err().isEmpty());
     }
 
-    private String good(String key) {
+    private String validValue(String key) {
         next++;
         return key.equals("greeting") ? "hello " + next : String.valueOf(next);
     }
 
-    /** A value that none of the applications can use, for keys where there are such. */
-    private String some(String key) {
-        return key.startsWith("pool.") && random.nextInt(4) == 0 ? "many" + next++ : good(key);
+    /** Returns a random value, which for the pool keys is sometimes invalid. */
+    private String randomValue(String key) {
+        return key.startsWith("pool.") && random.nextInt(4) == 0 ? "many" + next++ : validValue(key);
     }
 
-    private Map<String, String> someValues() {
+    private Map<String, String> randomValues() {
         Map<String, String> values = new TreeMap<>();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
             String key = KEYS.get(random.nextInt(KEYS.size()));
-            values.put(key, some(key));
+            values.put(key, randomValue(key));
         }
         return values;
     }
 
     private void delete() throws Exception {
-        List<String> there = KEYS.stream().filter(published::containsKey).toList();
-        if (there.size() > 1) {
-            String key = there.get(random.nextInt(there.size()));
-            done.add("delete " + key);
+        List<String> existing = KEYS.stream().filter(published::containsKey).toList();
+        if (existing.size() > 1) {
+            String key = existing.get(random.nextInt(existing.size()));
+            history.add("delete " + key);
             change("DELETE", "/keys/" + key, new JsonObject());
             published.remove(key);
         }
@@ -182,31 +184,31 @@ class DeliveryStatusIT {
     private void grayStep() throws Exception {
         if (grayZone.isEmpty()) {
             String zone = ZONES.get(random.nextInt(ZONES.size()));
-            Map<String, String> values = someValues();
-            done.add("gray for " + zone + ": " + values);
-            JsonObject wish = new JsonObject()
+            Map<String, String> values = randomValues();
+            history.add("gray for " + zone + ": " + values);
+            JsonObject request = new JsonObject()
                     .put("labels", new JsonObject().put("zone", zone))
                     .put("changes", changes(values));
-            grayNumber = change("POST", "/gray", wish).getInteger("number");
+            grayNumber = change("POST", "/gray", request).getInteger("number");
             grayZone = zone;
             gray.putAll(values);
             return;
         }
-        done.add("abort the gray release");
+        history.add("abort the gray release");
         change("DELETE", "/gray/" + grayNumber, new JsonObject());
         grayZone = "";
         gray.clear();
     }
 
-    /** A bean that can't be bound stops an application at its start, so all values are good then. */
-    private void mend() throws Exception {
+    /** Replaces invalid values, because a bean that cannot be bound would fail the startup of an instance. */
+    private void repairValues() throws Exception {
         if (!grayZone.isEmpty() && gray.values().stream().anyMatch(value -> value.startsWith("many"))) {
             grayStep();
         }
         Map<String, String> good = new TreeMap<>();
         published.forEach((key, value) -> {
             if (value.startsWith("many")) {
-                good.put(key, good(key));
+                good.put(key, validValue(key));
             }
         });
         if (!good.isEmpty()) {
@@ -214,45 +216,45 @@ class DeliveryStatusIT {
         }
     }
 
-    private RunningInstance anyone() {
+    private RunningInstance randomInstance() {
         List<RunningInstance> all = List.copyOf(running.values());
         return all.get(random.nextInt(all.size()));
     }
 
-    private void replace(boolean byForce) throws Exception {
-        mend();
-        RunningInstance before = anyone();
-        done.add((byForce ? "kill " : "terminate ") + before.name);
+    private void replace(boolean kill) throws Exception {
+        repairValues();
+        RunningInstance before = randomInstance();
+        history.add((kill ? "kill " : "terminate ") + before.name);
         running.remove(before.name);
-        if (byForce) {
+        if (kill) {
             before.kill();
             killed.put(before.name, before);
         } else {
             before.terminate();
         }
         settle();
-        done.add("start " + before.name);
+        history.add("start " + before.name);
         start(before.kind, before.name, before.zone, before.greeting);
         running.get(before.name).awaitStart();
     }
 
     private void freeze() throws Exception {
-        RunningInstance one = anyone();
-        done.add("freeze " + one.name);
-        one.freeze(true);
-        release(someValues());
+        RunningInstance instance = randomInstance();
+        history.add("freeze " + instance.name);
+        instance.freeze(true);
+        release(randomValues());
         settle();
-        done.add("thaw " + one.name);
-        one.freeze(false);
+        history.add("thaw " + instance.name);
+        instance.freeze(false);
     }
 
     private void step() throws Exception {
         int dice = random.nextInt(100);
         if (dice < 50) {
-            release(someValues());
+            release(randomValues());
         } else if (dice < 62) {
             String key = KEYS.get(random.nextInt(KEYS.size()));
-            putAndWait(key, some(key));
+            putAndWait(key, randomValue(key));
         } else if (dice < 70) {
             delete();
         } else if (dice < 84) {
@@ -262,14 +264,14 @@ class DeliveryStatusIT {
         } else if (dice < 96) {
             freeze();
         } else {
-            done.add("kill the leader");
+            history.add("kill the leader");
             server.killLeader();
             server.start();
         }
     }
 
     @Test
-    void what_servers_say_of_applications_is_what_these_use() throws Exception {
+    void reported_delivery_status_matches_the_values_that_instances_use() throws Exception {
         settle();
         for (int i = 1; i <= steps(); i++) {
             step();
@@ -280,132 +282,138 @@ class DeliveryStatusIT {
         }
     }
 
-    // ---- what has to be so
+    // ---- checks
 
-    /** What an application should be said to have of these keys, as its own file tells. */
-    private String truth(RunningInstance one, Map<String, String> uses, Collection<String> keys) {
+    /** Returns the state that an instance should have for these keys, according to the file that it writes. */
+    private String expectedState(RunningInstance instance, Map<String, String> uses, Collection<String> keys) {
         List<String> worst = List.of("refused", "restart", "overridden", "gray", "applied");
         return keys.stream()
-                .map(key -> truth(one, uses, key))
+                .map(key -> expectedState(instance, uses, key))
                 .min((a, b) -> worst.indexOf(a) - worst.indexOf(b))
                 .orElse("applied");
     }
 
-    private String truth(RunningInstance one, Map<String, String> uses, String key) {
-        boolean own = key.equals("greeting") && !one.greeting.isEmpty(); // overrides nothing if nothing is published
-        String wanted = published.getOrDefault(key, own ? one.greeting : ReportingApplication.DEFAULTS.get(key));
+    private String expectedState(RunningInstance instance, Map<String, String> uses, String key) {
+        boolean own = key.equals("greeting")
+                && !instance.greeting.isEmpty(); // the local value overrides nothing if no value is published
+        String publishedValue =
+                published.getOrDefault(key, own ? instance.greeting : ReportingApplication.DEFAULTS.get(key));
         String used = uses.get(key);
-        String forItsZone = one.zone.equals(grayZone) ? gray.get(key) : null;
-        boolean keeps = key.equals("limits.soft") && one.kind.equals("spring");
-        if (forItsZone != null && !forItsZone.equals(used)) {
-            // it does not take its own value, and goes on with the one before, which may be the published one
-            return own ? "overridden" : keeps ? "restart" : "refused";
-        } else if (wanted.equals(used)) {
+        String grayValue = instance.zone.equals(grayZone) ? gray.get(key) : null;
+        boolean needsRestart = key.equals("limits.soft") && instance.kind.equals("spring");
+        if (grayValue != null && !grayValue.equals(used)) {
+            // the instance rejected its gray value and keeps the previous one, which may be the published value
+            return own ? "overridden" : needsRestart ? "restart" : "refused";
+        } else if (publishedValue.equals(used)) {
             return "applied";
         } else if (own) {
             return "overridden";
-        } else if (forItsZone != null && forItsZone.equals(used)) {
+        } else if (grayValue != null && grayValue.equals(used)) {
             return "gray";
-        } else if (keeps) {
+        } else if (needsRestart) {
             return "restart";
         }
         return "refused";
     }
 
-    /** Asks until all is said as it is. Nobody may be said to have what he does not use, not for a moment. */
+    /**
+     * Polls until every reported state is correct. An instance must never be reported as applied for a value that it
+     * does not use, even briefly.
+     */
     private void settle() throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLED_SECONDS_MAX);
-        List<String> wrong;
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLED_SECONDS_MAX);
+        List<String> mismatches;
         do {
-            wrong = new ArrayList<>();
+            mismatches = new ArrayList<>();
             JsonObject delivery = get("/delivery");
             List<String> changed = delivery.getJsonArray("keys", new JsonArray()).stream()
                     .map(key -> ((JsonObject) key).getString("key"))
                     .toList();
-            look("delivery", states(delivery, wrong), changed, wrong);
-            look("clients", states(get("/clients"), wrong), KEYS, wrong);
-            if (wrong.isEmpty()) {
-                lookAtPage(wrong);
-                lookAtMetrics(wrong);
+            checkStates("delivery", states(delivery, mismatches), changed, mismatches);
+            checkStates("clients", states(get("/clients"), mismatches), KEYS, mismatches);
+            if (mismatches.isEmpty()) {
+                checkPage(mismatches);
+                checkMetrics(mismatches);
             }
-        } while (!wrong.isEmpty() && System.nanoTime() < end);
-        assertThat(wrong).as(this::story).isEmpty();
+        } while (!mismatches.isEmpty() && System.nanoTime() < deadline);
+        assertThat(mismatches).as(this::describeHistory).isEmpty();
     }
 
-    private String story() {
+    private String describeHistory() {
         return "seed " + seed + ", published " + published + ", gray for " + grayZone + ": " + gray + ", after "
-                + String.join("; ", done.subList(Math.max(0, done.size() - 12), done.size())) + "\n"
+                + String.join("; ", history.subList(Math.max(0, history.size() - 12), history.size())) + "\n"
                 + Stream.concat(running.values().stream(), killed.values().stream())
                         .map(each -> each.name + " uses " + each.uses() + "\n"
-                                + each.said()
+                                + each.output()
                                         .lines()
-                                        .skip(Math.max(0, each.said().lines().count() - 4))
+                                        .skip(Math.max(0, each.output().lines().count() - 4))
                                         .toList())
                         .toList();
     }
 
-    private static Map<String, String> states(JsonObject report, List<String> wrong) {
+    private static Map<String, String> states(JsonObject report, List<String> mismatches) {
         Map<String, String> states = new TreeMap<>();
         for (Object each : report.getJsonArray("clients", new JsonArray())) {
             JsonObject client = (JsonObject) each;
             if (states.put(client.getString("instance"), client.getString("state")) != null) {
-                wrong.add(client.getString("instance") + " is listed twice: " + report);
+                mismatches.add(client.getString("instance") + " is listed twice: " + report);
             }
         }
         return states;
     }
 
-    private void lookAtPage(List<String> wrong) throws Exception {
-        ClientsPage.Shown shown = page.look(server.httpUrl());
+    private void checkPage(List<String> mismatches) throws Exception {
+        ClientsPage.Shown shown = page.read(server.httpUrl());
         Collection<String> states = shown.states().values();
         long applied = states.stream().filter("applied"::equals).count();
         String sentence = applied + " of " + states.size() + (states.size() == 1 ? " instance" : " instances")
                 + " applied the change";
         if (!shown.sentence().equals(sentence)) {
-            wrong.add("the page says " + shown);
+            mismatches.add("the page says " + shown);
         }
-        look("the page", shown.states(), KEYS, wrong);
+        checkStates("the page", shown.states(), KEYS, mismatches);
     }
 
-    /** Each application's own metrics count what it does not use. */
-    private void lookAtMetrics(List<String> wrong) throws Exception {
-        for (RunningInstance one : running.values()) {
-            Map<String, String> uses = one.usesNow();
+    /** Checks that each instance's metrics count the keys that it does not use. */
+    private void checkMetrics(List<String> mismatches) throws Exception {
+        for (RunningInstance instance : running.values()) {
+            Map<String, String> uses = instance.usesNow();
             String counts = ReportingApplication.UNUSED.stream()
-                    .map(why -> KEYS.stream()
-                            .filter(key -> truth(one, uses, key).equals(why))
+                    .map(reason -> KEYS.stream()
+                            .filter(key -> expectedState(instance, uses, key).equals(reason))
                             .count())
                     .map(String::valueOf)
                     .collect(Collectors.joining(","));
-            if (!one.isFrozen() && !counts.equals(uses.get("unused"))) {
-                wrong.add("metrics of " + one.name + " count " + uses.get("unused") + " of "
+            if (!instance.isFrozen() && !counts.equals(uses.get("unused"))) {
+                mismatches.add("metrics of " + instance.name + " count " + uses.get("unused") + " of "
                         + ReportingApplication.UNUSED + ", but: " + counts);
             }
         }
     }
 
-    private void look(String where, Map<String, String> states, Collection<String> keys, List<String> wrong)
+    private void checkStates(String where, Map<String, String> states, Collection<String> keys, List<String> mismatches)
             throws Exception {
-        Map<String, String> said = new TreeMap<>(states);
-        for (RunningInstance one : running.values()) {
-            String truth = truth(one, one.usesNow(), keys);
-            String state = said.remove(one.name);
-            if ("applied".equals(state) && !truth.equals("applied")) {
-                throw new AssertionError(where + " says that " + one.name + " has " + keys + ", but: " + truth + "\n"
-                        + states + "\n" + story());
+        Map<String, String> reported = new TreeMap<>(states);
+        for (RunningInstance instance : running.values()) {
+            String expected = expectedState(instance, instance.usesNow(), keys);
+            String state = reported.remove(instance.name);
+            if ("applied".equals(state) && !expected.equals("applied")) {
+                throw new AssertionError(where + " says that " + instance.name + " has " + keys + ", but: " + expected
+                        + "\n" + states + "\n" + describeHistory());
             }
-            boolean silent = one.isFrozen() && ("pending".equals(state) || "offline".equals(state));
-            if (!truth.equals(state) && !silent) {
-                wrong.add(where + " says of " + one.name + " " + state + ", but: " + truth + " of " + keys);
+            boolean unresponsive = instance.isFrozen() && ("pending".equals(state) || "offline".equals(state));
+            if (!expected.equals(state) && !unresponsive) {
+                mismatches.add(
+                        where + " says of " + instance.name + " " + state + ", but: " + expected + " of " + keys);
             }
         }
         killed.keySet().forEach(name -> {
-            if (!"offline".equals(said.remove(name))) {
-                wrong.add(where + " misses " + name + ", which was killed");
+            if (!"offline".equals(reported.remove(name))) {
+                mismatches.add(where + " misses " + name + ", which was killed");
             }
         });
-        if (!said.isEmpty()) {
-            wrong.add(where + " lists " + said);
+        if (!reported.isEmpty()) {
+            mismatches.add(where + " lists " + reported);
         }
     }
 }

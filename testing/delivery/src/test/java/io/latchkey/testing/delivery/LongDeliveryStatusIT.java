@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
-/** The same for longer. */
+/** Runs {@link DeliveryStatusIT} with more steps. */
 @Tag("long")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class LongDeliveryStatusIT extends DeliveryStatusIT {

@@ -29,22 +29,22 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * An application that writes into a file, again and again, which values its own code gets, and how many keys are not in
- * use by its own metrics.
+ * An application that repeatedly writes to a file the values that its code sees, and the number of unused keys
+ * according to its metrics.
  */
 public final class ReportingApplication {
-    /** What the code gets of a key that does not exist. */
+    /** The default for each key that does not exist. */
     static final Map<String, String> DEFAULTS =
             Map.of("pool.max", "10", "pool.min", "1", "greeting", "none", "limits.soft", "5");
 
-    /** Why values are not in use, as metrics have it. */
+    /** The reasons why a value is unused, as the metrics name them. */
     static final List<String> UNUSED = List.of("refused", "restart", "overridden");
 
     private static final int PAUSE_MS = 10;
 
     private ReportingApplication() {}
 
-    /** A bean that follows. */
+    /** A bean that is updated on each change. */
     @ConfigurationProperties("pool")
     public static class Pool {
         private volatile int max = 10;
@@ -67,11 +67,11 @@ public final class ReportingApplication {
         }
     }
 
-    /** A bean that keeps what it was made with. */
+    /** A bean that keeps its initial values. */
     @ConfigurationProperties("limits")
     public record Limits(@DefaultValue("5") int soft) {}
 
-    /** The same for the plain client, where it follows. */
+    /** The equivalent record for the plain client, which does update it. */
     record PlainLimits(@ConfigDefault("5") int soft) {}
 
     @SpringBootConfiguration
@@ -86,7 +86,10 @@ public final class ReportingApplication {
         }
     }
 
-    /** @param args spring or plain, the file, the servers, its name, its zone, then options for Spring */
+    /**
+     * @param args {@code spring} or {@code plain}, the output file, the servers, the instance name, the zone, and then
+     * Spring options
+     */
     public static void main(String[] args) throws Exception {
         Path file = Path.of(args[1]);
         if (args[0].equals("spring")) {
@@ -108,7 +111,7 @@ public final class ReportingApplication {
         Pool pool = context.getBean(Pool.class);
         Limits limits = context.getBean(Limits.class);
         Shop shop = context.getBean(Shop.class);
-        tell(
+        writeStatusForever(
                 file,
                 context.getBean(MeterRegistry.class),
                 Map.of(
@@ -118,7 +121,7 @@ public final class ReportingApplication {
                         "limits.soft", limits::soft));
     }
 
-    /** It never closes its client: when it ends, that is all there is. */
+    /** The client is deliberately never closed; the process simply exits. */
     @SuppressWarnings("resource")
     private static void plain(Path file, String[] args) throws Exception {
         ConfigView view = ConfigClient.connect(ClientOptions.builder(args[2])
@@ -133,7 +136,7 @@ public final class ReportingApplication {
         ConfigValue<PlainLimits> limits = view.bind("limits", PlainLimits.class);
         MeterRegistry metrics = new SimpleMeterRegistry();
         new ConfigViewMetrics(view).bindTo(metrics);
-        tell(
+        writeStatusForever(
                 file,
                 metrics,
                 Map.of(
@@ -149,14 +152,15 @@ public final class ReportingApplication {
 
     private static String unused(MeterRegistry metrics) {
         return UNUSED.stream()
-                .map(why -> {
-                    Gauge gauge = metrics.find("latchkey.client.config." + why).gauge();
+                .map(reason -> {
+                    Gauge gauge =
+                            metrics.find("latchkey.client.config." + reason).gauge();
                     return gauge == null ? "none" : String.valueOf((int) gauge.value());
                 })
                 .collect(Collectors.joining(","));
     }
 
-    private static void tell(Path file, MeterRegistry metrics, Map<String, Supplier<Object>> uses)
+    private static void writeStatusForever(Path file, MeterRegistry metrics, Map<String, Supplier<Object>> uses)
             throws IOException, InterruptedException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         for (int beat = 1; ; beat++) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** One process of {@link ReportingApplication}. */
 final class RunningInstance {
     private static final long START_SECONDS_MAX = 120;
-    /** Without the commands and the browser's driver, which applications do not have. */
+    /** The class path without the CLI and the browser driver, which applications do not have. */
     static final String CLASS_PATH = Stream.of(
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                             .split(File.pathSeparator))
@@ -27,7 +27,7 @@ final class RunningInstance {
     final String kind;
     final String name;
     final String zone;
-    /** A greeting of its own, which wins; empty if none. */
+    /** A local greeting that overrides the published one; empty for none. */
     final String greeting;
 
     private final Path file;
@@ -35,14 +35,14 @@ final class RunningInstance {
     private final Process process;
     private boolean frozen;
 
-    RunningInstance(Path folder, String kind, String servers, String name, String zone, String greeting)
+    RunningInstance(Path directory, String kind, String servers, String name, String zone, String greeting)
             throws IOException {
         this.kind = kind;
         this.name = name;
         this.zone = zone;
         this.greeting = greeting;
-        this.file = Files.createTempFile(folder, name + "-", ".uses");
-        this.log = folder.resolve(name + ".log");
+        this.file = Files.createTempFile(directory, name + "-", ".uses");
+        this.log = directory.resolve(name + ".log");
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx96m",
@@ -66,16 +66,16 @@ final class RunningInstance {
     }
 
     void awaitStart() throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
         while (uses().isEmpty()) {
-            if (!process.isAlive() || System.nanoTime() > end) {
-                throw new AssertionError(name + " does not start: " + said());
+            if (!process.isAlive() || System.nanoTime() > deadline) {
+                throw new AssertionError(name + " does not start: " + output());
             }
             Thread.sleep(5);
         }
     }
 
-    String said() {
+    String output() {
         try {
             return Files.readString(log);
         } catch (IOException e) {
@@ -87,7 +87,7 @@ final class RunningInstance {
         return frozen;
     }
 
-    /** Which values its code gets, as it has written last. */
+    /** Returns the values that the instance last wrote to its file. */
     Map<String, String> uses() {
         Map<String, String> uses = new TreeMap<>();
         try {
@@ -101,17 +101,17 @@ final class RunningInstance {
         return uses;
     }
 
-    /** The same, written after this was called. */
+    /** Returns values that the instance wrote after this call started. */
     Map<String, String> usesNow() throws InterruptedException {
         Map<String, String> before = uses();
         while (!frozen) {
             Map<String, String> now = uses();
-            // the one that was under way may be from before
+            // a write that was in progress may contain older values
             if (beat(now) >= beat(before) + 2) {
                 return now;
             }
             if (!process.isAlive()) {
-                throw new AssertionError(name + " has ended: " + said());
+                throw new AssertionError(name + " has ended: " + output());
             }
             Thread.sleep(2);
         }
@@ -127,7 +127,7 @@ final class RunningInstance {
         signal(stop ? "STOP" : "CONT");
         boolean done = !stop;
         while (!done) {
-            done = isStopped(); // on a busy machine its threads go on for a while
+            done = isStopped(); // on a busy machine, its threads keep running for a while
         }
     }
 

@@ -1,3 +1,3 @@
-/** Whether servers tell the truth about which values applications use. */
+/** Tests that the delivery status matches the values that instances actually use. */
 @org.jspecify.annotations.NullMarked
 package io.latchkey.testing.delivery;

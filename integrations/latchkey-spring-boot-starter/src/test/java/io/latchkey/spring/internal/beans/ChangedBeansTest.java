@@ -35,9 +35,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.stereotype.Component;
 
-/** What beans see of changes. Each test has keys of its own. */
+/** Tests how configuration changes reach beans. Each test uses its own keys. */
 class ChangedBeansTest {
-    /** As applications have them that come from Spring Cloud. */
+    /** A refresh-scoped bean, as in applications that migrate from Spring Cloud. */
     @Component
     @RefreshScope
     static class Banner {
@@ -72,7 +72,7 @@ class ChangedBeansTest {
         });
         application = context.getBean(Application.class);
         pool = context.getBean(Pool.class);
-        change("warm", "up"); // so that changes of the tests come one by one
+        change("warm", "up"); // so that the tests' changes arrive one at a time
     }
 
     @AfterAll
@@ -86,7 +86,7 @@ class ChangedBeansTest {
         application.nextChange();
     }
 
-    private static void refuse(String key, String value) throws Exception {
+    private static void publishRejected(String key, String value) throws Exception {
         assertThat(new Delivery(server, admin, "shop").of(Map.of(key, value))).contains("\"refused\":1");
     }
 
@@ -96,13 +96,13 @@ class ChangedBeansTest {
     }
 
     @Test
-    void a_value_that_does_not_bind_leaves_the_last_good_one_and_a_line_in_the_log() throws Exception {
+    void unbindable_value_is_logged_and_the_last_valid_value_is_kept() throws Exception {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         Logger log = (Logger) LoggerFactory.getLogger(ConfigRefresher.class);
         log.addAppender(lines);
         change("pool/max-size", "20");
-        refuse("pool/max-size", "many");
+        publishRejected("pool/max-size", "many");
         assertThat(pool.getMaxSize()).isEqualTo(20);
         assertThat(List.copyOf(lines.list))
                 .map(ILoggingEvent::getFormattedMessage)
@@ -123,19 +123,19 @@ class ChangedBeansTest {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
     }
 
-    /** Asks until the answer says so; the test's time is the limit. */
-    private static void awaitDelivery(String wanted) throws Exception {
-        while (!delivery().contains(wanted)) {
+    /** Polls until the delivery status contains the text. The test's timeout is the limit. */
+    private static void awaitDelivery(String expected) throws Exception {
+        while (!delivery().contains(expected)) {
             Thread.onSpinWait();
         }
     }
 
     @Test
-    void who_has_published_a_value_hears_that_it_does_not_bind() throws Exception {
+    void unbindable_value_is_reported_in_the_delivery_status_and_health() throws Exception {
         change("pool/max-size", "20");
         awaitDelivery("\"applied\":1");
         assertThat(delivery()).contains("\"application\":\"web-shop\"", "\"zone\":\"a\"");
-        refuse("pool/max-size", "a secret");
+        publishRejected("pool/max-size", "a secret");
         awaitDelivery("\"refused\":1");
         assertThat(delivery()).contains("pool.max-size").doesNotContain("secret");
         assertThat(context.getBean("latchkeyHealthIndicator", HealthIndicator.class)
@@ -149,7 +149,7 @@ class ChangedBeansTest {
     }
 
     @Test
-    void lists_and_settings_within_settings_change_in_place() throws Exception {
+    void lists_and_nested_properties_are_updated_in_place() throws Exception {
         Pool.Limits limits = pool.getLimits();
         change("pool.yaml", """
                 pool:
@@ -164,7 +164,7 @@ class ChangedBeansTest {
     }
 
     @Test
-    void a_property_made_of_another_by_a_placeholder_follows_it() throws Exception {
+    void property_with_a_placeholder_is_updated_when_the_referenced_key_changes() throws Exception {
         assertThat(pool.getLimits().getIdle()).isEqualTo(7);
         change("idle-limit", "8");
         assertThat(pool.getLimits().getIdle()).isEqualTo(8);
@@ -179,7 +179,7 @@ class ChangedBeansTest {
     }
 
     @Test
-    void a_field_with_a_value_follows_and_keeps_its_default() throws Exception {
+    void value_field_is_updated_and_reverts_to_its_default_on_deletion() throws Exception {
         change("greeting", "good morning");
         assertThat(application.greeting()).isEqualTo("good morning to all");
         remove("greeting");
@@ -187,16 +187,16 @@ class ChangedBeansTest {
     }
 
     @Test
-    void a_bean_of_the_scope_refresh_is_made_anew() throws Exception {
+    void refresh_scoped_bean_is_recreated_on_change() throws Exception {
         Banner banner = context.getBean(Banner.class);
         assertThat(banner.text()).isEqualTo("none");
         change("banner", "open until ten");
         assertThat(banner.text()).isEqualTo("open until ten");
     }
 
-    /** {@code ThirdPartyLockProvidersTest} has them with users. */
+    /** {@code ThirdPartyLockProvidersTest} covers these locks with authentication. */
     @Test
-    void the_locks_of_spring_integration_and_shedlock_need_no_users() {
+    void spring_integration_and_shedlock_locks_work_without_authentication() {
         Lock lock = context.getBean(LockRegistry.class).obtain(42);
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();

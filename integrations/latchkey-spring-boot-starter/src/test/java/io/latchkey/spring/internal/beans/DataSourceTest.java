@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Bean;
 class DataSourceTest {
     private static final String DATABASE = "jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1";
 
-    /** That of a pool which nobody has set up. */
+    /** The default size of a Hikari pool. */
     private static final int POOL_SIZE = 10;
 
     @SpringBootConfiguration
@@ -36,7 +36,7 @@ class DataSourceTest {
     static class App {}
 
     @Test
-    void the_pool_has_the_new_password_and_needs_a_restart_for_another_database() throws Exception {
+    void pool_applies_a_new_password_but_a_new_url_requires_a_restart() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started();
                 Connection database = DriverManager.getConnection(DATABASE, "shop", "first")) {
             ConfigClient admin = Delivery.publisher(server);
@@ -59,7 +59,7 @@ class DataSourceTest {
                 assertThat(delivery.of(Map.of("spring.datasource.password", "second")))
                         .contains("\"applied\":1");
                 List<Connection> all = new ArrayList<>();
-                for (int i = 0; i < POOL_SIZE; i++) { // so none of them is an old one
+                for (int i = 0; i < POOL_SIZE; i++) { // fills the pool, which forces new connections
                     all.add(pool.getConnection());
                 }
                 for (Connection each : all) {

@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** An application that closes waits for its own tasks, and these keep their locks until their end. */
+/** During shutdown, an application waits for its tasks, which hold their locks until they finish. */
 class ContextShutdownTest {
     @Configuration(proxyBeanMethods = false)
     static class Tasks {
@@ -45,18 +45,18 @@ class ContextShutdownTest {
                 new String[] {"--latchkey.servers=" + server.connectString()});
     }
 
-    /** Completes when it is closed. */
-    private static CompletableFuture<Void> beginToClose(ConfigurableApplicationContext context)
+    /** Starts closing the context, and returns a future that completes when it is closed. */
+    private static CompletableFuture<Void> startClosing(ConfigurableApplicationContext context)
             throws InterruptedException {
-        CountDownLatch begun = new CountDownLatch(1);
-        context.addApplicationListener((ContextClosedEvent event) -> begun.countDown());
+        CountDownLatch started = new CountDownLatch(1);
+        context.addApplicationListener((ContextClosedEvent event) -> started.countDown());
         CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
-        assertThat(begun.await(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(started.await(2, TimeUnit.MINUTES)).isTrue();
         return closed;
     }
 
     @Test
-    void nobody_else_has_the_lock_before_the_last_task_has_ended() throws Exception {
+    void lock_is_held_during_shutdown_until_the_running_task_finishes() throws Exception {
         CountDownLatch working = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -83,8 +83,8 @@ class ContextShutdownTest {
             CompletableFuture<LockLease> next = other.lock("orders/1")
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture();
-            CompletableFuture<Void> closed = beginToClose(context);
-            other.lock("beside").acquire().close(); // the servers still serve
+            CompletableFuture<Void> closed = startClosing(context);
+            other.lock("beside").acquire().close(); // the server is still responding
             assertThat(next).isNotDone();
             end.countDown();
             assertThat(ended.get(2, TimeUnit.MINUTES)).as("held to its end").isTrue();
@@ -94,7 +94,7 @@ class ContextShutdownTest {
     }
 
     @Test
-    void a_lock_of_shedlock_is_given_back_by_a_task_that_ends_while_the_application_closes() throws Exception {
+    void task_that_finishes_during_shutdown_releases_its_shedlock_lock() throws Exception {
         LockConfiguration task = new LockConfiguration(Instant.now(), "report", Duration.ofHours(1), Duration.ZERO);
         CountDownLatch working = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
@@ -115,7 +115,7 @@ class ContextShutdownTest {
                             },
                             Instant.now());
             assertThat(working.await(2, TimeUnit.MINUTES)).isTrue();
-            CompletableFuture<Void> closed = beginToClose(context);
+            CompletableFuture<Void> closed = startClosing(context);
             end.countDown();
             closed.get(2, TimeUnit.MINUTES);
             try (ConfigurableApplicationContext next = open(server)) {

@@ -10,32 +10,32 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** When it connects, with servers that answer at once. */
+/** Tests when the client retries connecting, with attempts that complete immediately. */
 class LazyClientTest {
     private final AtomicInteger attempts = new AtomicInteger();
 
-    /** Refuses some attempts, as a server does that does not know the token. */
-    private CompletionStage<String> connect(int refusals) {
-        return attempts.incrementAndGet() > refusals
+    /** Fails the first attempts, as a server does for an unknown access token. */
+    private CompletionStage<String> connect(int failures) {
+        return attempts.incrementAndGet() > failures
                 ? CompletableFuture.completedFuture("client")
                 : CompletableFuture.failedFuture(new ServiceUnavailableException("authentication failed"));
     }
 
-    private LazyClient<String> client(Duration attemptTime, int refusals) {
+    private LazyClient<String> client(Duration attemptTime, int failures) {
         return new LazyClient<>(
-                "test", attemptTime, () -> connect(refusals), client -> ConnectionState.CONNECTED, client -> {});
+                "test", attemptTime, () -> connect(failures), client -> ConnectionState.CONNECTED, client -> {});
     }
 
     @Test
-    void it_does_not_ask_again_at_once_when_it_is_refused() {
-        try (LazyClient<String> refused = client(Duration.ofDays(1), 10)) {
-            refused.onceOpen(client -> {});
+    void rejected_connection_is_not_retried_immediately() {
+        try (LazyClient<String> rejected = client(Duration.ofDays(1), 10)) {
+            rejected.onceOpen(client -> {});
             assertThat(attempts).hasValue(1);
         }
     }
 
     @Test
-    void it_asks_again_until_it_is_let_in() {
+    void connection_is_retried_until_it_is_accepted() {
         try (LazyClient<String> late = client(Duration.ofMillis(1), 3)) {
             CompletableFuture<String> open = new CompletableFuture<>();
             late.onceOpen(open::complete);

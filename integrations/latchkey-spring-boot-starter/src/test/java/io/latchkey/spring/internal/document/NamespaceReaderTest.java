@@ -28,13 +28,13 @@ class NamespaceReaderTest {
         return reader.documents(contents);
     }
 
-    private String faultOf(String key, String text) {
+    private String errorOf(String key, String text) {
         return catchThrowableOfType(UnreadableKeysException.class, () -> reader.read(key, text))
                 .getMessage();
     }
 
     @Test
-    void levels_become_dots_and_files_lie_in_their_folder() {
+    void key_paths_become_dotted_names_and_files_are_merged_by_directory() {
         Map<String, String> keys = Map.of(
                 "pool/max", "20",
                 "application.yaml", "pool:\n  max: 10\n  min: 1\n",
@@ -44,24 +44,24 @@ class NamespaceReaderTest {
     }
 
     @Test
-    void a_fault_names_the_line_and_says_what_is_wrong() {
-        assertThat(faultOf("a.yaml", "y: 1\nx: 1\nx: 2"))
+    void parse_error_reports_the_line_and_the_cause() {
+        assertThat(errorOf("a.yaml", "y: 1\nx: 1\nx: 2"))
                 .isEqualTo("latchkey:orders/a.yaml, line 3: found duplicate key x");
-        assertThat(faultOf("b.yaml", "y: 1\nx: a\u0007b")).contains("b.yaml, line 2: ", "special characters");
-        assertThat(faultOf("c.properties", "# C:\\users\na=\\\\u\ndir=C:\\users"))
+        assertThat(errorOf("b.yaml", "y: 1\nx: a\u0007b")).contains("b.yaml, line 2: ", "special characters");
+        assertThat(errorOf("c.properties", "# C:\\users\na=\\\\u\ndir=C:\\users"))
                 .contains("line 3: \\u must be followed by four");
-        assertThat(faultOf("d.yaml", "spring.profiles: prod\nx: 1")).contains("spring.config.activate.on-profile");
-        assertThat(faultOf("e.yaml", "spring.config.activate.on-profile: a & b | c\nx: 1"))
+        assertThat(errorOf("d.yaml", "spring.profiles: prod\nx: 1")).contains("spring.config.activate.on-profile");
+        assertThat(errorOf("e.yaml", "spring.config.activate.on-profile: a & b | c\nx: 1"))
                 .contains("Malformed profile expression");
-        assertThat(faultOf("f.yaml", "spring.config.activate.on-cloud-platform: moon\nx: 1"))
+        assertThat(errorOf("f.yaml", "spring.config.activate.on-cloud-platform: moon\nx: 1"))
                 .contains("on-cloud-platform");
-        assertThat(faultOf("application-prod.yaml", "spring.profiles.active: eu"))
+        assertThat(errorOf("application-prod.yaml", "spring.profiles.active: eu"))
                 .contains("spring.profiles.active must not be set");
-        assertThat(faultOf("spring/config/activate/on-profile", "prod")).contains("must be set in a file");
+        assertThat(errorOf("spring/config/activate/on-profile", "prod")).contains("must be set in a file");
     }
 
     @Test
-    void text_is_what_it_is_for_whoever_published_it() {
+    void values_are_read_as_utf_8_and_single_lines_lose_the_trailing_newline() {
         Map<String, String> keys = Map.of(
                 "a.properties", "greeting=Grüße 你好 \uD83D\uDE00\nescaped=\\u00fc\nü.你=1\nodd=\\你\neven=\\\\你",
                 "b.yaml", "yaml: Grüße 你好",

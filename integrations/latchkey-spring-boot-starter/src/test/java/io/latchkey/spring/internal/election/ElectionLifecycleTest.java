@@ -41,7 +41,7 @@ class ElectionLifecycleTest {
     }
 
     @Test
-    void an_application_hears_of_its_terms_and_leaves_the_election_when_it_closes() throws Exception {
+    void application_receives_election_events_and_resigns_on_close() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started()) {
             LockClient other = server.lockClient("other");
             CompletableFuture<Leadership> successor;
@@ -120,7 +120,7 @@ class ElectionLifecycleTest {
         }
     }
 
-    /** Works until it is interrupted, and then takes part in closing the application, after the election. */
+    /** Works until it is interrupted, and is stopped in a later shutdown phase than the election. */
     @Configuration(proxyBeanMethods = false)
     static class Worker implements SmartLifecycle {
         private final CompletableFuture<Boolean> working = new CompletableFuture<>();
@@ -158,7 +158,7 @@ class ElectionLifecycleTest {
     }
 
     @Test
-    void who_leads_in_the_listener_is_interrupted_when_the_application_begins_to_close() throws Exception {
+    void elected_listener_is_interrupted_when_shutdown_starts() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started()) {
             Worker worker;
             try (ConfigurableApplicationContext context = SpringApplication.run(

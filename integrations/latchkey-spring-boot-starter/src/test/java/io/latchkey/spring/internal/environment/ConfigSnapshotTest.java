@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Settings for times without a server, and for values that only the application may know. */
+/** Tests local snapshots, failover files and encrypted values. */
 class ConfigSnapshotTest {
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
@@ -55,7 +55,7 @@ class ConfigSnapshotTest {
     }
 
     @Test
-    void it_starts_with_what_it_had_last() throws Exception {
+    void application_starts_from_its_snapshot_when_no_server_is_reachable() throws Exception {
         String[] options = {"--spring.config.import=latchkey:kept", "--latchkey.snapshot-dir=" + dir};
         publish("kept/greeting", AesCipher.of(KEY).encrypt("good day"));
         try (ConfigurableApplicationContext context = run(options)) {
@@ -76,7 +76,7 @@ class ConfigSnapshotTest {
     }
 
     @Test
-    void secrets_in_files_are_decrypted_and_the_last_good_ones_stay() throws Exception {
+    void secrets_in_files_are_decrypted_and_undecryptable_updates_are_ignored() throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         publish("secrets/app.yaml", "greeting: '" + cipher.encrypt("hello") + "'");
         publish("secrets/word", cipher.encrypt("first"));
@@ -95,9 +95,9 @@ class ConfigSnapshotTest {
         }
     }
 
-    /** Spring fills in placeholders in all values, wherever they come from. */
+    /** Spring resolves placeholders in all values, regardless of their source. */
     @Test
-    void a_secret_may_have_any_text() throws Exception {
+    void placeholder_syntax_in_a_decrypted_secret_is_not_resolved() throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         String secret = "a\\${x}${tiger42}q{${b{}";
         publish("odd/greeting", cipher.encrypt(secret));

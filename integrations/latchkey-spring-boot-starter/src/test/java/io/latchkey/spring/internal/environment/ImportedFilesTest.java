@@ -34,7 +34,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Files in a namespace mean what they mean to Spring Boot in a folder. */
+/** Files in a namespace have the same meaning as files that Spring Boot reads from a directory. */
 class ImportedFilesTest {
     private static final Map<String, String> FILES = Map.of(
             "application.yaml",
@@ -91,7 +91,7 @@ class ImportedFilesTest {
     private static ConfigClient admin;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @BeforeAll
     static void start() {
@@ -125,9 +125,9 @@ class ImportedFilesTest {
     }
 
     @Test
-    void they_count_as_in_a_folder_at_start_and_after_each_change() throws Exception {
+    void imported_files_match_a_local_directory_at_startup_and_after_a_change() throws Exception {
         for (Map.Entry<String, String> file : FILES.entrySet()) {
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
         for (String profiles : List.of("prod,eu", "eu,prod", "test", "")) {
             String namespace = "files" + profiles.replace(",", "-");
@@ -135,7 +135,7 @@ class ImportedFilesTest {
             String[] common = {"--spring.profiles.active=" + profiles, "--spring.main.cloud-platform=kubernetes"};
             List<String> expected;
             try (ConfigurableApplicationContext context =
-                    run(common[0], common[1], "--spring.config.location=" + folder + "/")) {
+                    run(common[0], common[1], "--spring.config.location=" + directory + "/")) {
                 expected = seen(context);
             }
             try (ConfigurableApplicationContext context = run(
@@ -153,7 +153,7 @@ class ImportedFilesTest {
     }
 
     @Test
-    void a_document_that_comes_while_the_application_runs_counts_for_its_profiles_alone() throws Exception {
+    void document_published_at_runtime_applies_only_to_its_profiles() throws Exception {
         publish("running/app.yaml", "\uFEFFgreeting: for all");
         try (ConfigurableApplicationContext context = run(
                 "--spring.profiles.active=prod",
@@ -175,7 +175,7 @@ class ImportedFilesTest {
     }
 
     @Test
-    void a_file_imports_another_namespace_and_wins_only_over_what_is_below_it() throws Exception {
+    void nested_import_overrides_the_importing_file_but_not_single_keys() throws Exception {
         publish("common/greeting", "from common");
         publish("common/name", "common");
         publish("importing/application.yaml", "greeting: from importing\nspring.config.import: latchkey:common");
@@ -192,7 +192,7 @@ class ImportedFilesTest {
     }
 
     @Test
-    void a_broken_file_is_left_out_of_an_optional_namespace_and_named_otherwise() {
+    void malformed_file_is_skipped_if_optional_and_fails_the_startup_otherwise() {
         publish("broken/bad.yaml", "x: 1\ny: [1");
         publish("broken/greeting", "good");
         String servers = "--latchkey.servers=" + server.connectString();
@@ -207,9 +207,9 @@ class ImportedFilesTest {
                                 .contains("latchkey rollback"));
     }
 
-    /** First by the view that is read while the application starts, then by the one that follows changes. */
+    /** The file is read twice: by the view used at startup, and by the view that watches for changes. */
     @Test
-    void a_file_in_another_encoding_is_named_once() throws Exception {
+    void non_utf_8_file_is_ignored_with_one_warning() throws Exception {
         publish("encoded/greeting", "good");
         HttpRequest german = HttpRequest.newBuilder(
                         URI.create(server.httpUrl() + "/api/v1/namespaces/encoded/keys/application.properties"))
@@ -223,16 +223,16 @@ class ImportedFilesTest {
                 new LatchkeyResource(
                         "encoded", ClientOptions.builder(server.connectString()), false, false, Set.of("application")),
                 new ReadTracker());
-        List<String> said = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             try (ConfigView view = admin.view("encoded").ready(Duration.ofMinutes(5))) {
-                namespace.read(view, said::add);
+                namespace.read(view, warnings::add);
                 assertThat(namespace.pending())
                         .extracting(change -> change.key().name())
                         .containsExactly("greeting");
             }
         }
-        assertThat(said)
+        assertThat(warnings)
                 .singleElement()
                 .asString()
                 .contains("encoded/application.properties", "UTF-8", "ignoring the key");
@@ -243,20 +243,20 @@ class ImportedFilesTest {
     }
 
     @Test
-    void the_applications_file_may_say_where_the_servers_are_when_an_argument_imports() throws IOException {
+    void import_from_an_argument_uses_the_servers_in_the_application_file() throws IOException {
         publish("argument/greeting", "found");
         Files.writeString(
-                folder.resolve("application.yaml"),
+                directory.resolve("application.yaml"),
                 "latchkey.servers: " + server.connectString(),
                 StandardCharsets.UTF_8);
         try (ConfigurableApplicationContext context =
-                run("--spring.config.location=" + folder + "/", "--spring.config.import=latchkey:argument")) {
+                run("--spring.config.location=" + directory + "/", "--spring.config.import=latchkey:argument")) {
             assertThat(context.getBean(Application.class).greeting()).isEqualTo("found to all");
         }
     }
 
     @Test
-    void health_is_off_when_all_of_it_is_off_by_default() {
+    void health_indicator_follows_management_health_defaults_enabled() {
         String all = "--management.health.defaults.enabled=false";
         try (ConfigurableApplicationContext context = run(all)) {
             assertThat(context.containsBean("latchkeyHealthIndicator")).isFalse();

@@ -133,7 +133,7 @@ class CanaryHealthTest {
     }
 
     /** Rewrites a gray release, as a rollout does at the end of a hold, and returns the first settled status. */
-    private static String ask(String path, int round) {
+    private static String redeliver(String path, int round) {
         send("PUT", path, "{'addresses': ['127.0.0.0/8', '::1', '10.0.0." + round + "']}");
         return settled(path);
     }
@@ -149,7 +149,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void the_acknowledgment_of_a_repeated_delivery_reports_anything_worse_than_before() {
+    void redelivery_reports_health_that_is_worse_than_the_baseline() {
         publish("worse");
         try (ConfigurableApplicationContext context = run("worse")) {
             Shop shop = context.getBean(Shop.class);
@@ -157,27 +157,27 @@ class CanaryHealthTest {
             startGray("worse", "{'key': 'mode', 'value': 'other'}");
             String gray = "worse/gray/1";
             settled(gray);
-            assertThat(ask(gray, 1)).doesNotContain("unhealthy");
+            assertThat(redeliver(gray, 1)).doesNotContain("unhealthy");
 
             shop.fault = "out";
-            assertThat(ask(gray, 2)).contains("unhealthy: health indicator 'checkout' is OUT_OF_SERVICE");
+            assertThat(redeliver(gray, 2)).contains("unhealthy: health indicator 'checkout' is OUT_OF_SERVICE");
             shop.fault = "throw";
-            assertThat(ask(gray, 3)).contains("'checkout' is DOWN");
+            assertThat(redeliver(gray, 3)).contains("'checkout' is DOWN");
             shop.fault = "reactive";
-            assertThat(ask(gray, 4)).contains("'stream' is DOWN");
+            assertThat(redeliver(gray, 4)).contains("'stream' is DOWN");
             shop.fault = "";
             AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
-            assertThat(ask(gray, 5)).contains("the readiness state is REFUSING_TRAFFIC");
+            assertThat(redeliver(gray, 5)).contains("the readiness state is REFUSING_TRAFFIC");
             AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
-            assertThat(ask(gray, 6)).contains("the liveness state is BROKEN");
+            assertThat(redeliver(gray, 6)).contains("the liveness state is BROKEN");
             shop.fault = "hang";
-            assertThat(ask(gray, 7)).contains("'checkout' is unresponsive");
+            assertThat(redeliver(gray, 7)).contains("'checkout' is unresponsive");
             shop.hang.complete(Health.up().build());
         }
     }
 
     @Test
-    void a_deletion_can_be_unhealthy() {
+    void gray_deletion_that_breaks_health_is_reported() {
         publish("deleted");
         try (ConfigurableApplicationContext context = run("deleted")) {
             settled("deleted/delivery");

@@ -108,7 +108,7 @@ class LockedOutageTest {
     }
 
     @Test
-    void shutdown_ends_the_waits_for_other_holders() throws Exception {
+    void shutdown_cancels_calls_that_wait_for_a_held_lock() throws Exception {
         locks.other.lock("job").acquire();
         try (var context = locks.context(Map.of(), Jobs.class)) {
             Jobs jobs = context.getBean(Jobs.class);

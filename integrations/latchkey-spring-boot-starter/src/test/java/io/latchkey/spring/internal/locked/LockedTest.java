@@ -37,8 +37,8 @@ import org.springframework.context.annotation.Role;
 
 class LockedTest {
     /**
-     * Stands around methods as Spring's transactions do, and sees how many hold the lock when it begins and when it
-     * ends.
+     * Wraps methods as Spring's transaction advice does, and records the number of lock holders before and after each
+     * call.
      */
     @Configuration(proxyBeanMethods = false)
     static class Transactions {
@@ -81,7 +81,7 @@ class LockedTest {
     }
 
     @Test
-    void a_lock_that_somebody_else_holds_fails_the_call_or_skips_it() throws Exception {
+    void call_fails_or_is_skipped_if_another_client_holds_the_lock() throws Exception {
         LockClient other = server.lockClient("other");
         try (LockLease lease = other.lock("orders/1").acquire()) {
             lease.ensureValid();
@@ -93,22 +93,22 @@ class LockedTest {
         }
     }
 
-    /** Else all instances would skip it while the servers elect a leader. */
+    /** Otherwise all instances would skip the job during a leader election. */
     @Test
-    void a_job_is_not_skipped_because_no_server_answers() throws Exception {
+    void job_is_not_skipped_during_a_short_outage() throws Exception {
         server.line("app").partition();
         CompletableFuture<String> soon = CompletableFuture.supplyAsync(() -> shipping.shipSoon(11));
-        CompletableFuture<String> atOnce = CompletableFuture.supplyAsync(() -> shipping.shipIfFree(12));
+        CompletableFuture<String> immediate = CompletableFuture.supplyAsync(() -> shipping.shipIfFree(12));
         LockClient client = context.getBean(LockClient.class);
         assertThatThrownBy(() -> client.lock("other").tryAcquire(Duration.ofSeconds(1))) // longer than the job waits
                 .isInstanceOf(LockUnavailableException.class);
         server.heal();
         assertThat(soon.get(2, TimeUnit.MINUTES)).isEqualTo("shipped 11");
-        assertThat(atOnce.get(2, TimeUnit.MINUTES)).isEqualTo("shipped 12");
+        assertThat(immediate.get(2, TimeUnit.MINUTES)).isEqualTo("shipped 12");
     }
 
     @Test
-    void a_method_may_call_another_with_the_same_lock() throws Exception {
+    void nested_call_with_the_same_lock_is_reentrant() throws Exception {
         assertThat(shipping.<String>ship(3, () -> shipping.shipNow(3))).isEqualTo("shipped 3");
         assertThat(context.getBean(LockClient.class).lock("orders/3").inspect().queue())
                 .isEmpty();
@@ -124,26 +124,26 @@ class LockedTest {
     }
 
     @Test
-    void a_transaction_lies_within_the_lock() {
+    void transaction_advice_runs_inside_the_lock() {
         Transactions.HOLDERS.clear();
         shipping.shipNow(5);
         assertThat(Transactions.HOLDERS).containsExactly(1, 1);
     }
 
     @Test
-    void a_name_with_a_part_that_is_null_is_no_name() {
+    void null_expression_in_the_lock_name_is_rejected() {
         assertThatThrownBy(() -> shipping.shipNow(null))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("#{#id} is null");
     }
 
     @Test
-    void what_can_not_be_null_can_not_be_skipped() {
+    void skip_is_rejected_for_a_primitive_return_type() {
         assertThatThrownBy(() -> shipping.count()).hasMessageContainingAll("SKIP", "Shipping.count", "int");
     }
 
     @Test
-    void a_method_knows_its_lock() throws Exception {
+    void current_lock_returns_the_fencing_token_of_the_innermost_lock() throws Exception {
         CurrentLock current = context.getBean(CurrentLock.class);
         FencingToken first = shipping.ship(6, current::token);
         assertThat(first.lock()).isEqualTo("orders/6");
@@ -156,7 +156,7 @@ class LockedTest {
     }
 
     @Test
-    void who_wants_to_fails_or_is_stopped_when_the_lock_is_lost() {
+    void lost_lock_fails_or_interrupts_the_method_according_to_if_lost() {
         Callable<Object> loses = () -> {
             LockLease lease = context.getBean(CurrentLock.class).lease();
             server.expireSession(server.line("app").sessionId().orElseThrow());

@@ -210,7 +210,7 @@ class DeliveryStatusTest extends ApplicationFixture {
     }
 
     @Test
-    void a_bean_that_is_handed_to_a_library_leaves_its_keys_unconfirmed() throws Exception {
+    void bean_passed_to_a_library_leaves_its_keys_unconfirmed() throws Exception {
         start(BeanStyles.Shared.class, HandOver.class, BeanStyles.Settings.class, Checked.class);
         assertThat(put("p.d", "1")).contains(UNCONFIRMED, "bean 'copy'");
         assertThat(put("p.a", "2")).contains(APPLIED);
@@ -218,7 +218,7 @@ class DeliveryStatusTest extends ApplicationFixture {
     }
 
     @Test
-    void an_edit_of_a_file_is_judged_by_the_properties_that_it_changed() throws Exception {
+    void status_of_a_file_edit_depends_only_on_the_properties_that_it_changed() throws Exception {
         given("a.yaml", "{p.a: 5, client.limit: 1}");
         start(BeanStyles.Parameter.class, Client.class);
         assertThat(put("a.yaml", "{p.a: 2, client.limit: 1}")).contains(RESTART);

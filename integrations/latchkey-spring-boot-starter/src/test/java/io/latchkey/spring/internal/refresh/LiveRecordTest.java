@@ -108,7 +108,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void an_invalid_release_is_refused_as_a_whole_until_it_becomes_valid() throws Exception {
+    void invalid_release_is_rejected_as_a_whole_until_it_becomes_valid() throws Exception {
         start(Orders.class, Greeter.class);
         Pool initial = pool();
         assertThat(put("pool.min", "-77")).contains(REFUSED).doesNotContain("-77");

@@ -59,7 +59,7 @@ class RandomChangesTest {
     private final List<Class<?>> styles = new ArrayList<>();
     private final Map<String, String> published = new TreeMap<>();
 
-    /** What is published, except that a refused key has its previous value. */
+    /** The published values, except that a rejected key has its previous value. */
     private final Map<String, String> accepted = new TreeMap<>();
 
     private final Map<String, List<String>> history = new HashMap<>();
@@ -160,7 +160,7 @@ class RandomChangesTest {
         ConfigWatchLifecycle watch = context.getBean(ConfigWatchLifecycle.class);
         Map<String, String> notInUse = byKey(watch.refused());
         Map<String, String> unconfirmed = byKey(watch.unconfirmed());
-        String story = when + ", not in use " + notInUse + ", unconfirmed " + unconfirmed;
+        String description = when + ", not in use " + notInUse + ", unconfirmed " + unconfirmed;
         Set<String> refused = new HashSet<>(notInUse.keySet());
         refused.removeIf(key -> WhyUnused.of(notInUse.get(key)) != WhyUnused.REFUSED);
         for (String key : PropertyChanges.union(accepted, published)) {
@@ -182,34 +182,36 @@ class RandomChangesTest {
         }
         Set<String> notApplied = PropertyChanges.union(notInUse, unconfirmed);
         assertThat(report.contains("\"applied\":1"))
-                .as("%s, server %s", story, report)
+                .as("%s, server %s", description, report)
                 .isEqualTo(changed.stream().noneMatch(notApplied::contains));
         if (!refused.isEmpty()) {
             assertThat(fresh(published))
-                    .as("valid values are not refused: %s", story)
+                    .as("valid values are not refused: %s", description)
                     .isNull();
         }
         if (liveOnly) {
-            assertThat(unconfirmed).as(story).isEmpty();
-            assertThat(notInUse.values()).as(story).noneMatch(reason -> WhyUnused.of(reason) == WhyUnused.RESTART);
+            assertThat(unconfirmed).as(description).isEmpty();
+            assertThat(notInUse.values())
+                    .as(description)
+                    .noneMatch(reason -> WhyUnused.of(reason) == WhyUnused.RESTART);
         }
         Map<String, Object> expected = fresh(accepted);
         Map<String, Object> actual = uses(context);
         if (expected == null) {
             // Only code that cannot be run again, such as a @Bean method, can fail unnoticed.
             assertThat(notApplied)
-                    .as("a fresh instance does not start: %s", story)
+                    .as("a fresh instance does not start: %s", description)
                     .isNotEmpty();
             assertThat(liveOnly)
-                    .as("a fresh instance does not start: %s", story)
+                    .as("a fresh instance does not start: %s", description)
                     .isFalse();
             return;
         }
         for (String usage : PropertyChanges.union(expected, actual)) {
             if (!Objects.equals(expected.get(usage), actual.get(usage))) {
                 String property = usage.substring(usage.indexOf(' ') + 1);
-                String difference =
-                        "%s is %s instead of %s: %s".formatted(usage, actual.get(usage), expected.get(usage), story);
+                String difference = "%s is %s instead of %s: %s"
+                        .formatted(usage, actual.get(usage), expected.get(usage), description);
                 assertThat(liveOnly).as(difference).isFalse();
                 Set<String> responsible = responsible(property, before, changed);
                 responsible.removeIf(key -> FILES.contains(key)

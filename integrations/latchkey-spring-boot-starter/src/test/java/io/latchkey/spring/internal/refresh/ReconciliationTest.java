@@ -38,7 +38,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What beans get after a change, and the delivery status that is reported for it. */
+/** Tests the values that beans receive after a change, and the delivery status that is reported for it. */
 class ReconciliationTest extends ApplicationFixture {
     static class Shop {
         @Value("${shop.open:true}")
@@ -52,7 +52,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void a_rollback_arrives_while_another_value_of_the_bean_is_rejected() throws Exception {
+    void rollback_is_applied_while_another_value_of_the_bean_is_rejected() throws Exception {
         given("shop.open", "true");
         start(Shop.class, BeanStyles.Settings.class);
         Shop shop = context.getBean(Shop.class);
@@ -91,7 +91,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void nothing_of_a_refused_key_is_in_use_and_the_trial_has_no_side_effects() throws Exception {
+    void rejected_key_is_not_partially_applied_and_validation_has_no_side_effects() throws Exception {
         given("app.yaml", "{upload: {folder: old, megabytes: 5}, shop.open: true}");
         start(Upload.class, Shop.class);
         Upload.CALLS.clear();
@@ -182,7 +182,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void setters_that_validate_each_other_get_all_values_or_none() throws Exception {
+    void setters_that_validate_each_other_are_updated_atomically() throws Exception {
         given("range.id", "${random.uuid}");
         start(Range.class, Converters.class);
         Range range = context.getBean(Range.class);

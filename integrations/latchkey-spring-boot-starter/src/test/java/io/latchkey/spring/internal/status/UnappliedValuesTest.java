@@ -36,7 +36,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
-/** An application says of each value that is published and that it does not use why that is. */
+/** An instance reports the reason for each published value that it does not use. */
 class UnappliedValuesTest {
     private static LatchkeyServer server;
     private static ConfigClient admin;
@@ -101,16 +101,16 @@ class UnappliedValuesTest {
         return run(App.class, namespace, more);
     }
 
-    private static ConfigurableApplicationContext run(Class<?> another, String namespace, String... more) {
+    private static ConfigurableApplicationContext run(Class<?> extraSource, String namespace, String... more) {
         List<String> arguments = new ArrayList<>(List.of(more));
         arguments.add("--spring.main.banner-mode=off");
         arguments.add("--latchkey.servers=" + server.connectString());
         arguments.add("--spring.config.import=optional:latchkey:" + namespace);
-        return SpringApplication.run(new Class<?>[] {App.class, another}, arguments.toArray(String[]::new));
+        return SpringApplication.run(new Class<?>[] {App.class, extraSource}, arguments.toArray(String[]::new));
     }
 
-    /** Somebody publishes while the application starts: after it has read the namespace, and before it follows it. */
-    static class Meanwhile {
+    /** Publishes during startup, after the application has read the namespace and before it watches it. */
+    static class PublishesDuringStartup {
         private final long zxid = admin.release()
                 .put("meanwhile/pool.max", "30")
                 .publish()
@@ -118,8 +118,8 @@ class UnappliedValuesTest {
                 .join();
     }
 
-    /** As libraries do that keep what they have found. */
-    static class Copies implements BeanFactoryPostProcessor, EnvironmentAware {
+    /** Replaces the property source with a copy, as libraries that cache properties do. */
+    static class PropertySourceCopier implements BeanFactoryPostProcessor, EnvironmentAware {
         private @Nullable ConfigurableEnvironment environment;
 
         @Override
@@ -142,11 +142,11 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void one_key_of_a_release_can_be_used_and_another_can_not() throws Exception {
+    void invalid_key_is_rejected_while_other_keys_of_the_release_apply() throws Exception {
         try (ConfigurableApplicationContext context = run("two")) {
             Delivery delivery = new Delivery(server, admin, "two");
-            String said = delivery.of(Map.of("greeting", "servus", "pool.max", "many", "zone", "a"));
-            assertThat(said).contains("\"refused\":1", "'pool.max'");
+            String status = delivery.of(Map.of("greeting", "servus", "pool.max", "many", "zone", "a"));
+            assertThat(status).contains("\"refused\":1", "'pool.max'");
             assertThat(refused(context)).containsOnlyKeys("two/pool.max");
             assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("servus");
             assertThat(delivery.of(Map.of("pool.max", "30"))).contains("\"applied\":1");
@@ -155,7 +155,7 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void another_source_wins_when_the_value_comes_and_at_the_start() throws Exception {
+    void key_overridden_by_the_command_line_is_reported_on_change_and_at_startup() throws Exception {
         String[] above = {"--above=here", "--file.above=here"};
         Delivery delivery = new Delivery(server, admin, "above");
         try (ConfigurableApplicationContext context = run("above", above)) {
@@ -179,7 +179,7 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void a_list_comes_as_a_whole_from_the_first_source_that_has_some_of_it() throws Exception {
+    void list_is_overridden_as_a_whole_by_a_source_that_defines_any_element() throws Exception {
         Delivery delivery = new Delivery(server, admin, "lists");
         try (ConfigurableApplicationContext context = run("lists", "--hosts[0]=x")) {
             assertThat(delivery.of(Map.of("hosts", "l,m")))
@@ -191,7 +191,7 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void what_was_made_at_the_start_needs_a_restart_until_the_old_value_is_back() throws Exception {
+    void value_read_at_startup_requires_a_restart_until_it_is_reverted() throws Exception {
         Map<String, String> before = Map.of(
                 "fixed.size", "1", "once", "a", "feature.on", "false", "spring.task.execution.pool.core-size", "8");
         Map<String, String> after = Map.of(
@@ -203,7 +203,7 @@ class UnappliedValuesTest {
             assertThat(delivery.of(after)).contains("\"restart\":1", "needs a restart: ");
             assertThat(refused(context))
                     .hasSize(4)
-                    .allSatisfy((key, why) -> assertThat(why).startsWith("needs a restart: "));
+                    .allSatisfy((key, reason) -> assertThat(reason).startsWith("needs a restart: "));
             assertThat(delivery.of(Map.of("free", "2", "fixed.other", "1"))).contains("\"applied\":1");
             assertThat(refused(context)).hasSize(4);
             assertThat(delivery.of(before)).contains("\"applied\":1");
@@ -213,7 +213,7 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void a_listener_that_throws_has_not_taken_the_change() throws Exception {
+    void listener_exception_rejects_and_rolls_back_the_change() throws Exception {
         try (ConfigurableApplicationContext context = run("heard")) {
             Delivery delivery = new Delivery(server, admin, "heard");
             assertThat(delivery.of(Map.of("heard", "bad", "other", "1")))
@@ -229,19 +229,19 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void a_value_that_comes_while_it_starts_is_applied_when_the_beans_have_it() throws Exception {
+    void value_published_during_startup_is_applied_to_the_beans() throws Exception {
         admin.publish("meanwhile/pool.max", "20").toCompletableFuture().join();
-        try (ConfigurableApplicationContext context = run(Meanwhile.class, "meanwhile")) {
-            long zxid = context.getBean(Meanwhile.class).zxid;
+        try (ConfigurableApplicationContext context = run(PublishesDuringStartup.class, "meanwhile")) {
+            long zxid = context.getBean(PublishesDuringStartup.class).zxid;
             assertThat(new Delivery(server, admin, "meanwhile").settled(zxid)).contains("\"applied\":1");
             assertThat(context.getBean(Pool.class).getMax()).isEqualTo(30);
         }
     }
 
     @Test
-    void a_library_that_keeps_a_copy_of_the_properties_is_named() throws Exception {
+    void copied_property_source_is_reported_as_requiring_a_restart() throws Exception {
         admin.publish("copied/pool.max", "20").toCompletableFuture().join();
-        try (ConfigurableApplicationContext context = run(Copies.class, "copied")) {
+        try (ConfigurableApplicationContext context = run(PropertySourceCopier.class, "copied")) {
             Delivery delivery = new Delivery(server, admin, "copied");
             assertThat(delivery.of(Map.of("pool.max", "30")))
                     .contains("needs a restart: another library keeps a copy of the application's properties");
@@ -250,7 +250,7 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void levels_of_loggers_follow() throws Exception {
+    void logger_levels_are_updated_and_an_invalid_level_is_rejected() throws Exception {
         ch.qos.logback.classic.Logger logger =
                 (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("com.example.Levels");
         try (ConfigurableApplicationContext context = run("levels")) {

@@ -47,15 +47,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * From a real ZooKeeper to a server of ours, both at work. Ours has users, lets in only those who sign in, and is copied
- * to by TLS.
- */
+/** Imports from a running ZooKeeper server into a running Latchkey server that requires authentication and TLS. */
 @Tag("e2e")
 class LiveImportTest {
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
     private static final String JOE = "joe:secret";
-    /** To whom no ACL of ours applies; in ZooKeeper he is a user like others. */
+    /** The super user, which bypasses Latchkey's ACLs. In ZooKeeper it is an ordinary user. */
     private static final String SUPER_DIGEST = "joe:oesAybBun9icKJjQSTRN8OBueSc=";
 
     private static final int TICK_MS = 2_000;
@@ -68,12 +65,12 @@ class LiveImportTest {
 
     private static final Vertx VERTX = Vertx.vertx();
     private static StockServer stock;
-    private static ZooKeeper theirs;
-    private static ZooKeeper ours;
+    private static ZooKeeper source;
+    private static ZooKeeper target;
     private static int port;
 
-    private final List<String> said = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean entered = new AtomicBoolean();
+    private final List<String> output = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean enterPressed = new AtomicBoolean();
 
     @BeforeAll
     static void start() throws Exception {
@@ -100,30 +97,30 @@ class LiveImportTest {
                         SUPER_DIGEST,
                         Settings.CLIENT_SIGN_IN_REQUIRED,
                         "true")));
-        NodeVerticle node = new NodeVerticle(config, problem -> {});
-        Waiting.get(VERTX.deployVerticle(node).toCompletionStage());
-        Waiting.until("it leads itself", node::isReady);
-        port = node.clientTlsPort();
-        makeUser(node);
-        theirs = connected(stock.port());
-        ours = connected(node.clientPort());
+        NodeVerticle verticle = new NodeVerticle(config, problem -> {});
+        Waiting.get(VERTX.deployVerticle(verticle).toCompletionStage());
+        Waiting.until("it leads itself", verticle::isReady);
+        port = verticle.clientTlsPort();
+        createUser(verticle);
+        source = connected(stock.port());
+        target = connected(verticle.clientPort());
     }
 
-    private static void makeUser(NodeVerticle node) throws Exception {
+    private static void createUser(NodeVerticle verticle) throws Exception {
         String key = Files.readString(dir.resolve("data/admin.key")).strip();
         HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + node.httpPort() + "/api/v1/access/users/ann"))
+                        URI.create("http://127.0.0.1:" + verticle.httpPort() + "/api/v1/access/users/ann"))
                 .headers("Content-Type", "application/json", "Authorization", "Bearer " + key)
                 .PUT(BodyPublishers.ofString("{\"password\": \"correct horse\", \"roles\": [\"admin\"]}"))
                 .build();
-        HttpResponse<String> made = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+        HttpResponse<String> created = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(200);
     }
 
     @AfterAll
     static void stop() throws Exception {
-        theirs.close();
-        ours.close();
+        source.close();
+        target.close();
         stock.close();
         Waiting.get(VERTX.close().toCompletionStage());
     }
@@ -136,8 +133,8 @@ class LiveImportTest {
         return client;
     }
 
-    private static void make(String path) throws Exception {
-        theirs.create(path, path.getBytes("UTF-8"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    private static void createInSource(String path) throws Exception {
+        source.create(path, path.getBytes("UTF-8"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
     private LiveImport copy(boolean resume, boolean eachNode) {
@@ -149,16 +146,16 @@ class LiveImportTest {
         ClientOptions.Builder to = ClientOptions.builder("127.0.0.1:" + port)
                 .tls(TLS.resolve("server.crt"))
                 .digest("joe", "secret");
-        Duration patient = Duration.ofMinutes(2);
+        Duration timeout = Duration.ofMinutes(2);
         return new LiveImport(
                 new LiveImport.Plan(
-                        from.connectTimeout(patient).build(),
-                        to.connectTimeout(patient).build(),
+                        from.connectTimeout(timeout).build(),
+                        to.connectTimeout(timeout).build(),
                         resume,
                         false,
                         eachNode),
-                said::add,
-                () -> entered.getAndSet(false));
+                output::add,
+                () -> enterPressed.getAndSet(false));
     }
 
     private CompletableFuture<Integer> started(LiveImport copy) {
@@ -166,7 +163,7 @@ class LiveImportTest {
             try {
                 return copy.run();
             } catch (Exception e) {
-                throw new AssertionError(String.join("\n", said), e);
+                throw new AssertionError(String.join("\n", output), e);
             }
         });
     }
@@ -175,76 +172,76 @@ class LiveImportTest {
         CompletableFuture<Integer> done = started(copy);
         Waiting.until(
                 "all is copied",
-                () -> done.isDone() || said.stream().anyMatch(line -> line.startsWith("Latchkey has copied all")));
+                () -> done.isDone() || output.stream().anyMatch(line -> line.startsWith("Latchkey has copied all")));
         return done;
     }
 
     @Test
-    void all_changes_are_there_at_the_switch() throws Exception {
-        make("/app");
+    void cutover_includes_all_changes_and_resume_reconciles_existing_data() throws Exception {
+        createInSource("/app");
         for (int i = 0; i < 300; i++) {
-            theirs.create("/app/job-", null, SECRET, CreateMode.PERSISTENT_SEQUENTIAL);
+            source.create("/app/job-", null, SECRET, CreateMode.PERSISTENT_SEQUENTIAL);
             if (i < 290) {
-                theirs.delete(String.format("/app/job-%010d", i), -1);
+                source.delete(String.format("/app/job-%010d", i), -1);
             }
         }
-        make("/app/a");
-        make("/app/a/b");
-        make("/app/old");
-        theirs.create("/joes", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        theirs.create("/joes/own", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        theirs.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        createInSource("/app/a");
+        createInSource("/app/a/b");
+        createInSource("/app/old");
+        source.create("/joes", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        source.create("/joes/own", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        source.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         try (LiveImport copy = copy(false, false)) {
             CompletableFuture<Integer> done = running(copy);
             change();
-            entered.set(true);
-            assertThat(Waiting.get(done)).isEqualTo(copied(theirs).size() + 2);
+            enterPressed.set(true);
+            assertThat(Waiting.get(done)).isEqualTo(copied(source).size() + 2);
             assertThat(copy.ephemerals()).isEqualTo(1);
         }
-        assertThat(copied(ours)).isEqualTo(copied(theirs));
-        assertThat(ours.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
-                .isEqualTo(theirs.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+        assertThat(copied(target)).isEqualTo(copied(source));
+        assertThat(target.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
+                .isEqualTo(source.create("/app/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
 
-        make("/app/later");
-        ours.create("/only", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        ours.create("/only/ours", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        createInSource("/app/later");
+        target.create("/only", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        target.create("/only/ours", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         try (LiveImport copy = copy(false, false)) {
             assertThatThrownBy(copy::run)
                     .hasMessageContaining("Latchkey already contains data (")
                     .hasMessageContaining("--resume");
         }
         try (LiveImport copy = copy(true, true)) {
-            said.clear();
+            output.clear();
             CompletableFuture<Integer> done = running(copy);
-            theirs.delete("/app/later", -1);
-            theirs.delete("/app/new", -1);
+            source.delete("/app/later", -1);
+            source.delete("/app/new", -1);
             change();
-            entered.set(true);
+            enterPressed.set(true);
             Waiting.get(done);
         }
-        assertThat(copied(ours)).isEqualTo(copied(theirs));
+        assertThat(copied(target)).isEqualTo(copied(source));
     }
 
-    /** With the session its watches end, as after a long outage. */
+    /** An expired session loses its watches, as after a long outage. */
     @Test
-    void changes_are_followed_when_a_session_has_expired() throws Exception {
-        make("/first");
+    void import_keeps_copying_changes_after_its_session_expires() throws Exception {
+        createInSource("/first");
         for (boolean eachNode : List.of(false, true)) {
             try (LiveImport copy = copy(true, eachNode)) {
-                said.clear();
+                output.clear();
                 CompletableFuture<Integer> done = running(copy);
                 for (long session : stock.server().getSessionTracker().globalSessions()) {
-                    if (session != theirs.getSessionId()) {
+                    if (session != source.getSessionId()) {
                         stock.expire(session);
                     }
                 }
                 String later = "/first/later-" + eachNode;
-                make(later);
+                createInSource(later);
                 Waiting.until("it is copied", () -> exists(later));
-                String last = "/first/last-" + eachNode; // the first one may have been found by comparing all
-                make(last);
+                String last = "/first/last-" + eachNode; // the first znode may have been found by the full comparison
+                createInSource(last);
                 Waiting.until("it is copied", () -> exists(last));
-                entered.set(true);
+                enterPressed.set(true);
                 Waiting.get(done);
             }
         }
@@ -252,84 +249,84 @@ class LiveImportTest {
 
     private static boolean exists(String path) {
         try {
-            return ours.exists(path, false) != null;
+            return target.exists(path, false) != null;
         } catch (Exception e) {
             throw new AssertionError(e);
         }
     }
 
-    /** A server that starts or has too much to do takes the connection, and answers late. */
+    /** A starting or overloaded server accepts the connection but responds late. */
     @Test
-    void a_server_that_does_not_answer_yet_is_waited_for_and_named() throws Exception {
+    void import_waits_for_an_unresponsive_server_and_reports_it() throws Exception {
         try (FaultProxy slow = new FaultProxy(stock.port())) {
             slow.blackhole();
             ClientOptions.Builder from = ClientOptions.builder(slow.address()).digest("joe", "secret");
             try (LiveImport copy = copy(from, true, false)) {
-                said.clear();
+                output.clear();
                 CompletableFuture<Integer> done = started(copy);
-                Waiting.until("it says what it waits for", () -> !said.isEmpty());
-                assertThat(said.get(0))
+                Waiting.until("it says what it waits for", () -> !output.isEmpty());
+                assertThat(output.get(0))
                         .startsWith("waiting for ZooKeeper at " + slow.address())
                         .contains("no response yet", "press Ctrl-C to abort");
                 slow.heal();
-                entered.set(true);
+                enterPressed.set(true);
                 Waiting.get(done);
-                assertThat(said).contains("ZooKeeper is responding again");
+                assertThat(output).contains("ZooKeeper is responding again");
             }
         }
     }
 
     @Test
-    void a_part_of_the_tree_that_is_not_there_is_named() throws Exception {
+    void missing_chroot_path_fails_the_import() throws Exception {
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port() + "/none"), true, false)) {
             assertThatThrownBy(copy::run).hasMessageContaining("the chroot path of the connect string does not exist");
         }
     }
 
     @Test
-    void what_may_not_be_read_is_named_and_never_called_copied() throws Exception {
-        theirs.create("/hidden", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        entered.set(true);
+    void unreadable_znode_fails_the_import_with_its_path() throws Exception {
+        source.create("/hidden", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        enterPressed.set(true);
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port()), true, false)) {
             assertThatThrownBy(copy::run)
                     .hasMessageContaining("ZooKeeper rejected /hidden (NO_AUTH)")
                     .hasMessageContaining("--super-file");
         }
-        theirs.delete("/hidden", -1);
+        source.delete("/hidden", -1);
     }
 
     @Test
     void a_znode_above_the_request_size_limit_is_reported_instead_of_retried_indefinitely() throws Exception {
-        make("/large");
-        theirs.setData("/large", new byte[0xfffff - 26], -1); // Fits a setData request, but not a create with its ACL.
-        entered.set(true);
+        createInSource("/large");
+        source.setData("/large", new byte[0xfffff - 26], -1); // Fits a setData request, but not a create with its ACL.
+        enterPressed.set(true);
         try (LiveImport copy = copy(true, false)) {
             assertThatThrownBy(copy::run)
                     .hasMessageContaining("Latchkey rejected /large")
                     .hasMessageContaining("client.frameBytesMax");
         } finally {
-            theirs.delete("/large", -1);
+            source.delete("/large", -1);
         }
     }
 
     private static void change() throws Exception {
-        ZKUtil.deleteRecursive(theirs, "/app/old");
-        make("/app/old"); // another one
-        theirs.setData("/app/a", null, -1);
-        theirs.setData("/joes/own", new byte[2], -1);
-        theirs.setACL("/app/a/b", SECRET, -1); // no watch tells of that
-        make("/app/new");
-        theirs.multi(List.of(
+        ZKUtil.deleteRecursive(source, "/app/old");
+        createInSource("/app/old"); // a new znode at the same path
+        source.setData("/app/a", null, -1);
+        source.setData("/joes/own", new byte[2], -1);
+        source.setACL("/app/a/b", SECRET, -1); // an ACL change triggers no watch
+        createInSource("/app/new");
+        source.multi(List.of(
                 Op.create("/app/old/x", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                 Op.create("/app/old/x/y", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
     }
 
-    /** All nodes but ephemerals and the system's, with data and ACL. */
+    /** Returns the data and ACL of all znodes except ephemeral and system znodes. */
     private static Map<String, String> copied(ZooKeeper client) throws Exception {
         Map<String, String> all = new TreeMap<>();
-        Deque<String> left = new ArrayDeque<>(List.of("/"));
-        while (!left.isEmpty()) {
-            String path = left.pop();
+        Deque<String> pending = new ArrayDeque<>(List.of("/"));
+        while (!pending.isEmpty()) {
+            String path = pending.pop();
             Stat stat = new Stat();
             byte[] data = client.getData(path, false, stat);
             if (stat.getEphemeralOwner() == 0) {
@@ -337,7 +334,7 @@ class LiveImportTest {
                 List<String> names = new ArrayList<>(client.getChildren(path, false));
                 Collections.sort(names);
                 names.removeAll(List.of("zookeeper", "latchkey"));
-                names.forEach(name -> left.push((path.equals("/") ? "" : path) + "/" + name));
+                names.forEach(name -> pending.push((path.equals("/") ? "" : path) + "/" + name));
             }
         }
         return all;
