@@ -11,7 +11,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A web application on Netty that takes a lock with our client and the same lock with Curator's. */
+/** A Netty web application that acquires the same lock with the Latchkey client and with Curator. */
 @SpringBootApplication
 public class Application {
     public static void main(String[] arguments) throws Exception {
@@ -24,11 +24,11 @@ public class Application {
                         + Runtime.version().feature() + ": held " + lease.token());
             }
             curator.start();
-            InterProcessMutex theirs = new InterProcessMutex(curator, "/locks/orders/42");
-            theirs.acquire();
+            InterProcessMutex curatorMutex = new InterProcessMutex(curator, "/locks/orders/42");
+            curatorMutex.acquire();
             System.out.println("free while Curator holds it: "
                     + client.lock("orders/42").tryAcquire().isPresent());
-            theirs.release();
+            curatorMutex.release();
         }
     }
 }

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Installs the package, runs its service, restores a backup, upgrades and purges it on a copy of this machine, which is in memory and
-# goes with this process: run it by unshare --mount, as root. Arguments: the package, and a directory to mount the copy in. Exit code
-# 77: no such copy can be made.
+# Installs the package, runs its service, restores a backup, upgrades and purges it in an in-memory copy of this machine, which
+# disappears with this process. Run it as root with unshare --mount. Arguments: the package, and a directory to mount the copy in.
+# Exits with 77 if the copy cannot be created.
 set -eu
 package=$1
 mount -t tmpfs tmpfs "$2" || exit 77
@@ -20,7 +20,7 @@ trap 'if [ -n "$service" ]; then kill "$service"; fi' EXIT
 on_copy() { env -u JAVA_HOME chroot "$copy" "$@"; }
 of_unit() { sed -n "s/^$1=//p" "$unit"; }
 
-# What systemd does with the unit, on free ports: its user, its directory, its command.
+# Starts the service as systemd does, with the unit's user, directory and command, but on free ports.
 start_service() {
   : >"$log"
   # shellcheck disable=SC2046 # words of a command
@@ -47,7 +47,7 @@ on_copy setpriv --reuid latchkey --regid latchkey --clear-groups latchkey config
 on_copy stat --format '%n: %U %a' /var/lib/latchkey /var/log/latchkey
 if on_copy sh -c 'command -v systemd-analyze' >/dev/null; then on_copy systemd-analyze verify latchkey.service; fi
 
-# as the manual has it, by root
+# as root, following the manual
 start_service
 on_copy latchkey put shop/greeting hello
 on_copy latchkey backup /package/latchkey.backup
@@ -69,7 +69,7 @@ echo '# changed here' >>"$copy/etc/latchkey/latchkey.yaml"
 on_copy dpkg -i package/latchkey.deb </dev/null
 echo "after the upgrade: $(tail -n 1 "$copy/etc/latchkey/latchkey.yaml")"
 
-# as root's commands leave it there
+# simulates a file that a command run by root left behind
 touch "$copy/usr/share/latchkey/lib/latchkey-command-1.jsa"
 on_copy dpkg --purge latchkey
 echo "left: $(cd "$copy" && find etc usr/bin usr/lib/systemd usr/share var/lib var/log -name '*latchkey*' -not -path 'var/lib/dpkg/*')"

@@ -1,9 +1,9 @@
 #!/bin/sh
-# Hosts of their own on this machine, network namespaces behind one switch, which know each other by a hosts file. As root.
-#   hosts.sh DIR up                       makes the switch; exit code 77 if that can't be done
-#   hosts.sh DIR move HOST ADDRESS NAME   gives a host, made if need be, an address instead of the one that it had
+# Simulates hosts as network namespaces on one bridge, which resolve each other through a hosts file. Requires root.
+#   hosts.sh DIR up                       creates the bridge; exits with 77 if that is not possible
+#   hosts.sh DIR move HOST ADDRESS NAME   replaces a host's address, creating the host if necessary
 #   hosts.sh DIR run HOST COMMAND...
-#   hosts.sh DIR down                     removes all of it
+#   hosts.sh DIR down                     removes the hosts and the bridge
 set -eu
 dir=$1 what=$2
 shift 2
@@ -27,7 +27,7 @@ case $what in
     fi
     ip -n "$host" address flush dev eth0
     ip -n "$host" address add "$2/16" dev eth0
-    # in place, since the hosts have this very file
+    # in place, because this file is mounted into the hosts
     others=$(grep -v " $3\$" "$dir/hosts")
     printf '%s\n%s %s\n' "$others" "$2" "$3" >"$dir/hosts"
     ;;

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Does what the Dockerfile of the archive says, with a copy of this machine as the base, and runs the image as Kubernetes does: its root
-# is read-only but for /tmp and the volume. The copy is in memory and goes with this process: run it by unshare --mount, as root.
-# Arguments: the archive, and a directory to mount the copy in. Exit code 77: no such copy can be made.
+# Executes the archive's Dockerfile on an in-memory copy of this machine, and runs the image as Kubernetes does: read-only except for
+# /tmp and the volume. The copy disappears with this process. Run it as root with unshare --mount.
+# Arguments: the archive, and a directory to mount the copy in. Exits with 77 if the copy cannot be created.
 set -eu
 archive=$1
 mount -t tmpfs tmpfs "$2" || exit 77
@@ -16,7 +16,7 @@ cd "$2/context"
 
 words() { echo "$1" | tr -d '[]",'; }
 
-# COPY: directories by what is in them, and patterns that may find nothing.
+# COPY copies the contents of a directory, and allows patterns that match nothing.
 copy_in() {
   to=
   for word in "$@"; do to=$copy$word; done

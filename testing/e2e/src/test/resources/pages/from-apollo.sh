@@ -2,4 +2,4 @@
 source "$here/users.sh"
 # shellcheck source=/dev/null
 source "$here/exports.sh"
-diff() { elsewhere diff; } # Apollo's own service is not here
+diff() { elsewhere diff; } # requires a real Apollo config service

@@ -1,12 +1,12 @@
-# A reader who types what a page tells, from top to bottom. What fails is named.
+# Runs the commands of a page from top to bottom, and reports each one that fails.
 #
-#   bash reader.sh COMMANDS PAGE      in an empty folder, with the program on the PATH and a server at LATCHKEY_API
+#   bash reader.sh COMMANDS PAGE      in an empty directory, with latchkey on the PATH and a server at LATCHKEY_API
 set -Eo pipefail
 failed=0
 trap 'failed=1; echo "FAILED: $BASH_COMMAND, $*" >&2' ERR
 trap 'trap - ERR; kill $(jobs -p) 2>/dev/null; exit $failed' EXIT
 
-# what needs a machine of its own, or changes this one; the packages, the image and the libraries have tests for it
+# skips commands that need another machine or change this one; the package, image and library tests cover them
 elsewhere() {
   cat >/dev/null
   echo "left to other tests: $*"
@@ -14,22 +14,22 @@ elsewhere() {
 for program in sudo docker kubectl mvn npm pip java; do
   eval "$program() { elsewhere $program \"\$@\"; }"
 done
-tee() { cat; } # to where only root writes
+tee() { cat; } # the target is writable only by root
 command -v jq >/dev/null || jq() { python3 -m json.tool --sort-keys; }
 
-# answers what a terminal is asked, and opens another one for what goes on until it is ended
+# answers prompts, and runs long-running commands in the background
 latchkey() {
   case "$* " in
     "users add "*) command latchkey "$@" --password-file secret ;;
     "login "*) LATCHKEY_USER=ann command latchkey "$@" --password-file secret ;;
     "dev "* | "import zookeeper "*) elsewhere "$@" ;;
     "drafts approve "*) LATCHKEY_LOGIN_FILE=ben command latchkey "$@" ;;
-    "users set "*) # who has signed in at the company's provider meanwhile
+    "users set "*) # a user who has signed in through SSO by this point
       command latchkey users add "$3" --role viewer --password-file secret
       command latchkey "$@" <<<yes
       ;;
-    "diff "*) command latchkey "$@" || [ $? = 1 ] ;; # there is a difference
-    "access status "*) command latchkey "$@" || [ $? = 8 ] ;; # the port allows something
+    "diff "*) command latchkey "$@" || [ $? = 1 ] ;; # 1: the sources differ
+    "access status "*) command latchkey "$@" || [ $? = 8 ] ;; # 8: anonymous access is allowed
     "rollout status "*) command latchkey "$@" || [ $? = 10 ] ;; # without instances, it pauses
     "rm "* | "access close "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
     "watch "* | *" --watch "*) command latchkey "$@" & ;;
@@ -39,7 +39,7 @@ latchkey() {
   esac
 }
 
-# his own files, and what others have exported for him
+# the reader's own files, and exports from other systems
 echo "correct horse" | command tee secret >password
 printf 'pool: {max: 30}\n' | command tee app.yaml application.yml shop.yml shop-prod.yml >/dev/null
 printf '{"items": 100}' >limits.json

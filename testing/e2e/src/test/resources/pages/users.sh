@@ -1,4 +1,4 @@
-# There are users: he is one, and somebody else another.
+# Creates two users: the reader and a colleague.
 latchkey users add ann --role admin
 latchkey login
 latchkey users add ben --role admin

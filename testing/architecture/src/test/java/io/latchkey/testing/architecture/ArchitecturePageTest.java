@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Reads the sources of all modules, and {@code docs/inside/architecture.md}. */
+/** Compares {@code docs/inside/architecture.md} with the sources of all modules. */
 class ArchitecturePageTest {
     private static final String BASE = "io.latchkey.";
 
@@ -38,7 +38,7 @@ class ArchitecturePageTest {
     private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.([a-z]\\w*))?");
 
     private record Source(String module, Path file, String text) {
-        /** Without {@link #BASE}. */
+        /** Returns the package name without {@link #BASE}. */
         String packageName() {
             Path java = ROOT.resolve(module).resolve("src/main/java");
             String name = java.relativize(file.getParent()).toString().replace('/', '.');
@@ -65,7 +65,7 @@ class ArchitecturePageTest {
         return sources;
     }
 
-    /** What stands in backquotes on the page, pictures not included. */
+    /** Returns the code spans on the page, excluding diagrams. */
     private static Set<String> quoted() throws IOException {
         String page =
                 Files.readString(ROOT.resolve("docs/inside/architecture.md")).replaceAll("(?s)```.*?```", "");
@@ -75,7 +75,7 @@ class ArchitecturePageTest {
     }
 
     @Test
-    void the_page_names_every_shipped_package_and_no_other() throws IOException {
+    void architecture_page_lists_exactly_the_shipped_packages() throws IOException {
         Set<String> packages = new TreeSet<>();
         shipped().forEach(source -> packages.add(source.packageName()));
         Set<String> named = quoted();
@@ -90,12 +90,12 @@ class ArchitecturePageTest {
     }
 
     @Test
-    void classes_and_methods_that_the_page_names_are_there() throws IOException {
+    void classes_and_methods_on_the_architecture_page_exist() throws IOException {
         List<Source> sources = shipped();
         List<String> missing = new ArrayList<>();
         for (String word : quoted()) {
             Matcher name = CLASS.matcher(word);
-            if (name.matches() && !isThere(name.group(1), name.group(2), sources)) {
+            if (name.matches() && !exists(name.group(1), name.group(2), sources)) {
                 missing.add(word);
             }
         }
@@ -104,7 +104,7 @@ class ArchitecturePageTest {
                 .isEmpty();
     }
 
-    private static boolean isThere(String className, String method, List<Source> sources) throws IOException {
+    private static boolean exists(String className, String method, List<Source> sources) throws IOException {
         if (className.equals(ArchitecturePageTest.class.getSimpleName())) {
             return true;
         }

@@ -68,7 +68,7 @@ class ArchitectureRulesTest {
     private static final String COMMANDS = "io.latchkey.cli..";
     private static final String MAIN = "io\\.latchkey\\.cli\\.Main(\\$.*)?";
 
-    /** Test code that other modules use comes in a jar of its own. */
+    /** Excludes the test jars, which contain test code that other modules use. */
     static final class NoPackedTests implements ImportOption {
         @Override
         public boolean includes(Location location) {
@@ -86,7 +86,7 @@ class ArchitectureRulesTest {
                     "org.jspecify.annotations")
             .as("the language and its collections");
 
-    private static final DescribedPredicate<JavaClass> OF_SERVER = resideInAnyPackage(SERVER, "io.latchkey.compat..");
+    private static final DescribedPredicate<JavaClass> IN_SERVER = resideInAnyPackage(SERVER, "io.latchkey.compat..");
 
     // ---- all modules
 
@@ -114,7 +114,7 @@ class ArchitectureRulesTest {
 
     /** {@code Main} reads the environment and passes it on. */
     @ArchTest
-    static final ArchRule NO_SYSTEM_SETTINGS = noClasses()
+    static final ArchRule ONLY_MAIN_USES_SYSTEM_PROPERTIES_ENVIRONMENT_AND_EXIT = noClasses()
             .that()
             .haveNameNotMatching(MAIN)
             .should()
@@ -122,7 +122,7 @@ class ArchitectureRulesTest {
                     .and(target(
                             nameMatching("getProperty|getProperties|setProperty|getenv|exit|load|loadLibrary|gc"))));
 
-    /** The exceptions stop a locked command or a gate check when its parent process exits. */
+    /** The exempt classes stop a locked command or a gate check when its parent process exits. */
     @ArchTest
     static final ArchRule THREAD_CREATION_IS_CONFINED = noClasses()
             .that()
@@ -185,7 +185,7 @@ class ArchitectureRulesTest {
                     .forSubtype());
 
     @ArchTest
-    static final ArchRule PROTOCOL_KNOWS_NO_OTHER_PACKAGE = noClasses()
+    static final ArchRule PROTOCOL_DEPENDS_ON_NO_OTHER_PACKAGE = noClasses()
             .that()
             .resideInAPackage(PROTOCOL)
             .should()
@@ -201,7 +201,7 @@ class ArchitectureRulesTest {
                     .or(type(ByteOrder.class)));
 
     @ArchTest
-    static final ArchRule FORMAT_KNOWS_TREE_AND_CONFIGURATIONS_ALONE = noClasses()
+    static final ArchRule CODEC_USES_ONLY_MEMBERSHIP_TYPES_OF_CORE_AND_NO_STORAGE_OR_RUNTIME = noClasses()
             .that()
             .resideInAPackage(FORMAT)
             .should()
@@ -211,7 +211,7 @@ class ArchitectureRulesTest {
                     .and(not(type(Member.MemberType.class))));
 
     @ArchTest
-    static final ArchRule STORAGE_KNOWS_CORE_ALONE = noClasses()
+    static final ArchRule STORAGE_DOES_NOT_DEPEND_ON_TREE_OR_RUNTIME = noClasses()
             .that()
             .resideInAPackage(STORAGE)
             .should()
@@ -219,7 +219,7 @@ class ArchitectureRulesTest {
             .resideInAnyPackage(TREE, RUNTIME);
 
     @ArchTest
-    static final ArchRule THE_ENGINE_KNOWS_NO_SERVER = noClasses()
+    static final ArchRule ENGINE_DOES_NOT_DEPEND_ON_SERVER_CLIENT_OR_NETWORK_LIBRARIES = noClasses()
             .that()
             .resideInAPackage(ENGINE)
             .should()
@@ -227,7 +227,7 @@ class ArchitectureRulesTest {
             .resideInAnyPackage("io.vertx..", "io.netty..", "org.apache..", SERVER, CLIENT);
 
     @ArchTest
-    static final ArchRule EXECUTORS_OF_THE_ENGINE_IN_RUNTIME_ONLY = noClasses()
+    static final ArchRule ENGINE_USES_EXECUTORS_ONLY_IN_RUNTIME = noClasses()
             .that()
             .resideInAnyPackage(CORE, TREE, FORMAT, STORAGE, "io.latchkey.zab.platform")
             .should()
@@ -243,7 +243,7 @@ class ArchitectureRulesTest {
             .should()
             .callMethod(Thread.class, "interrupt");
 
-    /** The wall clock enters as a port, and is read for the times of znodes alone. */
+    /** The wall clock is injected, and is read only for znode timestamps. */
     @ArchTest
     static final ArchRule ENGINE_CLOCKS_ARE_INJECTED = noClasses()
             .that()
@@ -256,14 +256,14 @@ class ArchitectureRulesTest {
             .callMethodWhere(target(owner(resideInAPackage("java.time.."))).and(target(nameMatching("now"))));
 
     @ArchTest
-    static final ArchRule RUNTIME_HAS_NO_CYCLES_WITH_OTHERS = noClasses()
+    static final ArchRule LOWER_ENGINE_LAYERS_DO_NOT_DEPEND_ON_RUNTIME = noClasses()
             .that()
             .resideInAnyPackage(CORE, TREE, FORMAT, STORAGE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(RUNTIME);
 
-    /** Of {@code runtime}: each package may depend only on later ones, and on the public interface. */
+    /** The packages of {@code runtime}. Each may depend only on later ones and on the public interface. */
     private static final List<String> RUNTIME_LAYERS =
             List.of("engine", "leader", "recovery", "peers", "snapshots", "log", "dispatch");
 
@@ -292,7 +292,7 @@ class ArchitectureRulesTest {
     // ---- the client
 
     @ArchTest
-    static final ArchRule THE_CLIENT_KNOWS_NEITHER_ENGINE_NOR_SERVER = noClasses()
+    static final ArchRule CLIENT_DOES_NOT_DEPEND_ON_ENGINE_OR_SERVER = noClasses()
             .that()
             .resideInAPackage(CLIENT)
             .should()
@@ -311,14 +311,14 @@ class ArchitectureRulesTest {
             .resideInAPackage("io.vertx..");
 
     @ArchTest
-    static final ArchRule NO_INTERNALS_OF_VERTX_IN_THE_CLIENT = noClasses()
+    static final ArchRule CLIENT_USES_NO_VERTX_INTERNALS = noClasses()
             .that()
             .resideInAPackage(CLIENT)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.vertx.core.internal..", "io.netty..");
 
-    /** Applications need not have these. */
+    /** These dependencies are optional for applications. */
     @ArchTest
     static final ArchRule MICROMETER_AND_YAML_ARE_OPTIONAL = noClasses()
             .that()
@@ -350,7 +350,7 @@ class ArchitectureRulesTest {
             .callMethod(System.class, "currentTimeMillis");
 
     @ArchTest
-    static final ArchRule ONE_CLOCK = noClasses()
+    static final ArchRule CLIENT_READS_NANO_TIME_ONLY_IN_MONOTONIC_CLOCK = noClasses()
             .that()
             .resideInAPackage(CLIENT)
             .and()
@@ -361,14 +361,14 @@ class ArchitectureRulesTest {
     // ---- the server
 
     @ArchTest
-    static final ArchRule ONLY_THE_NODE_KNOWS_THE_DISK = noClasses()
-            .that(OF_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.backup"))))
+    static final ArchRule ONLY_SERVER_WIRING_AND_BACKUP_DEPEND_ON_STORAGE = noClasses()
+            .that(IN_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.backup"))))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(STORAGE);
 
     @ArchTest
-    static final ArchRule PEERS_KNOW_ONLY_THE_PORT_OF_THE_ENGINE = noClasses()
+    static final ArchRule PEER_TRANSPORT_DOES_NOT_DEPEND_ON_ENGINE_OR_SERVER_INTERNALS = noClasses()
             .that()
             .resideInAPackage("io.latchkey.server.peer")
             .should()
@@ -411,7 +411,7 @@ class ArchitectureRulesTest {
             .haveNameMatching("java\\.lang\\.System|java\\.io\\..*|io\\.vertx\\..*|.*\\.(WallClock|DataTree)");
 
     @ArchTest
-    static final ArchRule SETTINGS_START_NOTHING = noClasses()
+    static final ArchRule SETTINGS_DO_NOT_DEPEND_ON_VERTX_OR_NETTY = noClasses()
             .that()
             .resideInAPackage("io.latchkey.server.settings")
             .should()
@@ -419,14 +419,14 @@ class ArchitectureRulesTest {
             .resideInAnyPackage("io.vertx..", "io.netty..");
 
     @ArchTest
-    static final ArchRule THE_SERVER_KNOWS_NEITHER_CLIENT_NOR_COMMAND_LINE = noClasses()
-            .that(OF_SERVER)
+    static final ArchRule SERVER_DOES_NOT_DEPEND_ON_CLIENT_OR_CLI = noClasses()
+            .that(IN_SERVER)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(CLIENT, COMMANDS, "picocli..");
 
     @ArchTest
-    static final ArchRule HTTP_AND_CLIENT_PORT_MEET_IN_CONNECTIONS_ONLY = noClasses()
+    static final ArchRule CLIENT_PORT_DOES_NOT_DEPEND_ON_HTTP = noClasses()
             .that()
             .resideInAPackage("io.latchkey.server.zk")
             .should()
@@ -436,18 +436,18 @@ class ArchitectureRulesTest {
     // ---- the command line
 
     @ArchTest
-    static final ArchRule ONLY_INSPECT_KNOWS_THE_DISK = noClasses()
+    static final ArchRule ONLY_THE_INSPECT_COMMAND_DEPENDS_ON_STORAGE = noClasses()
             .that()
             .resideInAPackage(COMMANDS)
             .and()
-            .haveNameNotMatching(".*\\.Inspect[^.]*") // with the classes in it
+            .haveNameNotMatching(".*\\.Inspect[^.]*") // including its nested classes
             .should()
             .dependOnClassesThat()
             .resideInAPackage(STORAGE);
 
     /**
-     * Locks must not depend on a clock that people set; one of these prints the time, the others ask what was since
-     * then.
+     * Locks must not depend on the wall clock, which can be set. The exempt classes only print the time or resolve
+     * relative times.
      */
     @ArchTest
     static final ArchRule ONLY_ELECT_AUDIT_AND_BACKUP_READ_THE_CLOCK = noClasses()

@@ -26,7 +26,7 @@ class DocumentationLinksTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
     private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^\\|.*(?=\n\\| *:?---)");
     private static final Pattern CODE = Pattern.compile("(?s)```\\w+\n(.*?)```");
-    /** Of commands, settings and Java. */
+    /** A comment in shell commands, settings or Java. */
     private static final Pattern COMMENT = Pattern.compile("(?m) *(# |// ).*$");
 
     private static final Pattern RELEASED = Pattern.compile("(?m)^## (\\S+), \\d{4}-");
@@ -52,12 +52,12 @@ class DocumentationLinksTest {
         }
     }
 
-    /** Without the code in it. */
+    /** Returns the page without its code blocks. */
     private static String text(Path page) throws IOException {
         return Files.readString(page).replaceAll("(?s)```.*?```", "");
     }
 
-    /** As GitHub makes addresses of headings. */
+    /** Returns the anchors that GitHub generates for the headings. */
     private static Set<String> headings(Path page) throws IOException {
         return HEADING.matcher(text(page))
                 .results()
@@ -83,19 +83,19 @@ class DocumentationLinksTest {
     }
 
     @Test
-    void each_link_leads_to_a_file_and_a_heading() throws IOException {
-        List<String> astray = new ArrayList<>();
+    void every_link_resolves_to_a_file_and_a_heading() throws IOException {
+        List<String> broken = new ArrayList<>();
         for (Path page : pages()) {
             for (MatchResult link : LINK.matcher(text(page)).results().toList()) {
                 Path to = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                boolean there = Files.exists(to)
+                boolean resolves = Files.exists(to)
                         && (link.group(2) == null || headings(to).contains(link.group(2)));
-                if (!there) {
-                    astray.add(ROOT.relativize(page) + ": " + link.group());
+                if (!resolves) {
+                    broken.add(ROOT.relativize(page) + ": " + link.group());
                 }
             }
         }
-        assertThat(astray).isEmpty();
+        assertThat(broken).isEmpty();
     }
 
     @Test
@@ -107,14 +107,14 @@ class DocumentationLinksTest {
         }
     }
 
-    /** Only comments are in another language. */
+    /** Only the comments are translated. */
     @ParameterizedTest
     @ValueSource(strings = {"README", "docs/quick-start", "docs/use/command-line"})
     void chinese_pages_have_the_same_commands_and_code(String page) throws IOException {
         assertThat(code(page + ".zh.md")).isEqualTo(code(page + ".md")).hasSizeGreaterThan(4);
     }
 
-    /** What is released last; before the first release, what a clone makes. */
+    /** Returns the latest released version, or the POM's version before the first release. */
     private static String version() throws IOException {
         return Stream.of(
                         RELEASED.matcher(Files.readString(ROOT.resolve("CHANGELOG.md"))),
@@ -126,7 +126,7 @@ class DocumentationLinksTest {
     }
 
     @Test
-    void people_copy_the_version_that_they_can_have() throws IOException {
+    void dependency_examples_use_the_latest_released_version() throws IOException {
         Set<String> named = new TreeSet<>();
         for (Path page : pages()) {
             DEPENDENCY.matcher(Files.readString(page)).results().forEach(found -> named.add(found.group(1)));

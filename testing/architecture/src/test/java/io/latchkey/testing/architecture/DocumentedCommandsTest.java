@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
-/** Each command of ours on any page is one that the program understands, with all of its options. */
+/** The CLI can parse every {@code latchkey} command in the documentation, including all its options. */
 class DocumentedCommandsTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```([^\n]*)\n(.*?)^ *```");
-    /** Behind what may stand before it: a prompt, a pipe, variables, sudo, docker and kubectl. */
+    /** A command and what may precede it: a prompt, a pipe, variables, sudo, docker or kubectl. */
     private static final Pattern COMMAND = Pattern.compile(
             "(?m)(?:^|[|(] *|sudo |-- |docker exec .*?latchkey |-u latchkey )(?:bin/)?latchkey +([a-z][a-z-]*(?: .*)?)$");
-    /** A word as the shell takes it; the last group is what ends the command. */
+    /** A shell word; the last group matches a character that terminates the command. */
     private static final Pattern WORD = Pattern.compile(
             "\\s*((?:'[^']*'|\"(?:\\$\\([^)]*\\)|[^\"])*\"|\\$\\([^)]*\\)|[^\\s'\"|&;<>()#])+|([|&;<>()#]))");
 
@@ -39,10 +39,10 @@ class DocumentedCommandsTest {
     }
 
     @Test
-    void the_program_understands_what_the_pages_tell_to_type() throws IOException {
+    void every_documented_command_is_accepted_by_the_parser() throws IOException {
         ProcessContext context = new ProcessContext(
-                Map.of(), "", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, end -> {});
-        List<String> wrong = new ArrayList<>();
+                Map.of(), "", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, action -> {});
+        List<String> errors = new ArrayList<>();
         int found = 0;
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             for (Path page : Stream.concat(docs, Stream.of(ROOT.resolve("README.md"), ROOT.resolve("README.zh.md")))
@@ -58,13 +58,13 @@ class DocumentedCommandsTest {
                         try {
                             LatchkeyCommand.commandLine(context, words).parseArgs(words);
                         } catch (ParameterException e) {
-                            wrong.add(ROOT.relativize(page) + ": " + command.group(1) + ": " + e.getMessage());
+                            errors.add(ROOT.relativize(page) + ": " + command.group(1) + ": " + e.getMessage());
                         }
                     }
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(errors).isEmpty();
         assertThat(found).isGreaterThan(150);
     }
 }

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the files for Kubernetes say of each other and of the server fits. */
+/** The Kubernetes manifests are consistent with each other and with the server's settings. */
 class KubernetesTest {
     private static final Path FILES = Repository.DISTRIBUTION.resolve("kubernetes");
-    /** Of the command line, and of the launcher. */
+    /** The variables of the CLI and the launcher. */
     private static final Set<String> OTHER_VARIABLES = Set.of("LATCHKEY_API", "LATCHKEY_CA", "LATCHKEY_JAVA_OPTS");
 
     @TempDir
@@ -41,26 +41,27 @@ class KubernetesTest {
         return Manifests.parse(text.toString());
     }
 
-    /** As {@code kubectl} puts them together for somebody who has a kustomization of his own. */
+    /** Returns the manifests that {@code kubectl} renders for a user's own kustomization. */
     private static Manifests kustomized(String servers, String components) throws Exception {
         Tools.require("kubectl");
-        Path mine = Files.createDirectories(Path.of("target", "kubernetes-" + servers + components.length()));
-        String files = mine.toAbsolutePath().relativize(FILES) + "/"; // Kustomize rejects absolute paths.
+        Path overlay = Files.createDirectories(Path.of("target", "kubernetes-" + servers + components.length()));
+        String files = overlay.toAbsolutePath().relativize(FILES) + "/"; // Kustomize rejects absolute paths.
         String list = components.isEmpty()
                 ? "[]"
                 : Arrays.stream(components.split(" ")).collect(Collectors.joining(", " + files, "[" + files, "]"));
         Files.writeString(
-                mine.resolve("kustomization.yaml"), "resources: [" + files + servers + "]\ncomponents: " + list + "\n");
-        Process kubectl = new ProcessBuilder("kubectl", "kustomize", mine.toString())
+                overlay.resolve("kustomization.yaml"),
+                "resources: [" + files + servers + "]\ncomponents: " + list + "\n");
+        Process kubectl = new ProcessBuilder("kubectl", "kustomize", overlay.toString())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(kubectl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(kubectl.waitFor()).as(said).isZero();
-        return Manifests.parse(said);
+        String output = new String(kubectl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(kubectl.waitFor()).as(output).isZero();
+        return Manifests.parse(output);
     }
 
-    /** Names that one part gives and another one uses. */
-    private static void assertNamesFit(Manifests manifests) {
+    /** Asserts that every name that one object refers to is defined by another. */
+    private static void assertReferencesResolve(Manifests manifests) {
         JsonObject set = manifests.one("StatefulSet");
         JsonObject pod = manifests.pod();
         JsonObject container = manifests.container();
@@ -89,7 +90,7 @@ class KubernetesTest {
         assertThat(Manifests.names(container.getJsonArray("volumeMounts"))).isEqualTo(volumes);
     }
 
-    /** What a pod's server makes of its environment and of the file that all have. */
+    /** Returns the configuration that a pod's server derives from its environment and the shared file. */
     private ServerConfig configOf(Manifests manifests, int ordinal) throws Exception {
         Map<String, String> environment = manifests.environment(ordinal);
         Set<String> known = Settings.ALL.stream().map(Setting::variable).collect(Collectors.toSet());
@@ -98,15 +99,15 @@ class KubernetesTest {
                 .isSubsetOf(known);
         Path secret = Files.writeString(dir.resolve("secret"), "as long as it has to be");
         environment.put(Settings.PEERS_SECRET_FILE.variable(), secret.toString());
-        // those of a Secret are not here
+        // the files of the TLS Secret do not exist here
         environment.replaceAll((name, value) -> value.startsWith("/etc/latchkey/tls/") ? secret.toString() : value);
         return ServerConfig.of(SettingsLoader.load(FILES.resolve("base/latchkey.yaml"), environment, Map.of()));
     }
 
-    private void assertServersFit(Manifests manifests, int count) throws Exception {
+    private void assertServerConfigsValid(Manifests manifests, int count) throws Exception {
         assertThat(manifests.one("StatefulSet").getJsonObject("spec").getInteger("replicas"))
                 .isEqualTo(count);
-        // and one that is added later
+        // includes a server that is added later
         for (int ordinal = 1; ordinal <= count + 1; ordinal++) {
             ServerConfig config = configOf(manifests, ordinal);
             assertThat(config.id()).isEqualTo(ordinal);
@@ -129,17 +130,18 @@ class KubernetesTest {
     }
 
     @Test
-    void the_files_fit() throws Exception {
-        assertNamesFit(base());
-        assertServersFit(base(), 1);
+    void base_manifests_are_consistent_and_configure_valid_servers() throws Exception {
+        assertReferencesResolve(base());
+        assertServerConfigsValid(base(), 1);
     }
 
     @ParameterizedTest
     @CsvSource({"one, '', 1", "three, '', 3", "three, tls http, 3"})
     @Tag("e2e")
-    void what_kubectl_makes_of_them_fits(String servers, String components, int count) throws Exception {
+    void kustomized_manifests_are_consistent_and_configure_valid_servers(String servers, String components, int count)
+            throws Exception {
         Manifests manifests = kustomized(servers, components);
-        assertNamesFit(manifests);
-        assertServersFit(manifests, count);
+        assertReferencesResolve(manifests);
+        assertServerConfigsValid(manifests, count);
     }
 }

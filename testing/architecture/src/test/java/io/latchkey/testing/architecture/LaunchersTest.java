@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** There is one launcher for shells, and one for Windows. */
+/** Tests the launcher scripts for POSIX shells and for Windows. */
 class LaunchersTest {
     private static final Pattern OPTION = Pattern.compile("(-XX:[-+:\\w=]+|--sun-[\\w=-]+)");
 
@@ -25,7 +25,7 @@ class LaunchersTest {
     }
 
     @Test
-    void both_give_java_the_same_options() throws IOException {
+    void both_launchers_pass_the_same_jvm_options() throws IOException {
         String shell = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey"));
         String windows = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey.cmd"));
         assertThat(options(shell)).isNotEmpty();
@@ -51,9 +51,9 @@ class LaunchersTest {
         return names;
     }
 
-    /** With others, cmd does not find all labels. */
+    /** With other line endings, cmd does not find all labels. */
     @Test
-    void that_for_windows_has_its_line_ends() throws IOException {
+    void windows_launcher_has_crlf_line_endings() throws IOException {
         String windows = Files.readString(Repository.DISTRIBUTION.resolve("bin/latchkey.cmd"));
         assertThat(windows.replace("\r\n", "")).isNotEmpty().doesNotContain("\n", "\r");
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Objects of Kubernetes, one StatefulSet with one container among them. */
+/** Kubernetes objects that include one StatefulSet with one container. */
 record Manifests(List<JsonObject> objects) {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
 
@@ -21,7 +21,7 @@ record Manifests(List<JsonObject> objects) {
         List<JsonObject> objects = new ArrayList<>();
         for (Object each :
                 new Load(LoadSettings.builder().setLabel("kubernetes").build()).loadAllFromString(yaml)) {
-            @SuppressWarnings("unchecked") // what Kubernetes takes has names for keys
+            @SuppressWarnings("unchecked") // Kubernetes objects have string keys
             Map<String, Object> object = (Map<String, Object>) each;
             objects.add(new JsonObject(object));
         }
@@ -70,7 +70,7 @@ record Manifests(List<JsonObject> objects) {
                 .getInteger("containerPort");
     }
 
-    /** As the container of one pod gets it: a value may name variables that stand before it. */
+    /** Returns the environment of one pod's container. A value may refer to variables that are defined before it. */
     Map<String, String> environment(int ordinal) {
         Map<String, String> environment = new LinkedHashMap<>();
         for (JsonObject variable : objects(container().getJsonArray("env"))) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/release}, with a stub in Maven's place, which would take some minutes. */
+/** Tests {@code bin/release} with a stub instead of Maven, which would take minutes. */
 @Tag("e2e")
 class ReleaseTest {
 
@@ -57,19 +57,19 @@ class ReleaseTest {
     private Path dir;
 
     private String run(int exitCode, String... command) throws IOException, InterruptedException {
-        Path said = dir.resolve("said");
+        Path output = dir.resolve("said");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(dir.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile());
+                .redirectOutput(output.toFile());
         builder.environment().merge("PATH", dir.toString(), (path, first) -> first + File.pathSeparator + path);
-        int ended = builder.start().waitFor();
-        String text = Files.readString(said);
-        assertThat(ended).as(text).isEqualTo(exitCode);
+        int actualExitCode = builder.start().waitFor();
+        String text = Files.readString(output);
+        assertThat(actualExitCode).as(text).isEqualTo(exitCode);
         return text;
     }
 
-    /** All files of a release that a clone in that folder makes. */
+    /** Builds a release in a clone, and returns its files. */
     private SortedMap<String, String> release(String clone) throws IOException, InterruptedException {
         Path out = dir.resolve("out").resolve(clone);
         String script = clone + "/bin/release";
@@ -93,7 +93,7 @@ class ReleaseTest {
     }
 
     @Test
-    void two_clones_make_the_same_files_which_name_version_and_address() throws Exception {
+    void release_is_reproducible_and_contains_its_version_and_project_url() throws Exception {
         Stream.of("git", "python3").forEach(Tools::require);
         assertThat(Files.writeString(dir.resolve("mvn"), MAVEN).toFile().setExecutable(true))
                 .isTrue();

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The configuration file that is shipped has every setting, as the manual says. */
+/** The shipped configuration file lists every setting, as the manual states. */
 class SettingsFileTest {
-    /** A section, or a setting in one; a section that is left out as a whole has its marks in front. */
+    /** A section or a setting. In a section that is commented out entirely, the comment marker starts the line. */
     private static final Pattern LINE = Pattern.compile("#?(?:(  #?)|)([a-zA-Z]\\w*):(?: (.*))?");
 
     private static Map<String, String> shipped() throws IOException {
@@ -38,10 +38,10 @@ class SettingsFileTest {
     }
 
     @Test
-    void it_shows_each_setting_with_its_default() throws IOException {
+    void shipped_configuration_lists_every_setting_with_its_default() throws IOException {
         Map<String, String> shipped = shipped();
         for (Setting<?> setting : Settings.ALL) {
-            // a secret had better stand in a file of its own, which a setting names
+            // a secret is listed through the setting that names its file, if there is one
             if (!setting.secret() || !shipped.containsKey(setting.name() + "File")) {
                 assertThat(shipped).containsKey(setting.name());
             }

@@ -1,4 +1,4 @@
-/** What must be true of the sources themselves, and of the page that leads through them. */
+/** Checks the sources against the architecture rules and the documentation. */
 @NullMarked
 package io.latchkey.testing.architecture;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Users, roles, tokens and logins from the command line, on a server that speaks TLS. */
+/** Tests users, roles, access tokens and logins from the command line, against a TLS server. */
 @Tag("e2e")
 class AccessCommandsIT {
     private static final String STORE_PASSWORD = "changeit";
@@ -28,7 +28,7 @@ class AccessCommandsIT {
     @TempDir
     private static Path dir;
 
-    private static Path authority;
+    private static Path caFile;
     private static Path password;
     private static Program server;
     private static String api;
@@ -37,7 +37,7 @@ class AccessCommandsIT {
     @BeforeAll
     static void start() throws Exception {
         Path store = dir.resolve("server.p12");
-        authority = certificate(store);
+        caFile = certificate(store);
         password = Files.writeString(dir.resolve("password"), "correct horse\n");
         int http = Ports.free();
         int tls = Ports.free();
@@ -48,18 +48,18 @@ class AccessCommandsIT {
                 client: {port: 0, tlsPort: %d, maxSessionTimeoutMs: 300000, tlsAuthority: %s, tlsClientAuth: want}
                 http: {port: %d, passwordRounds: 10000, tlsCertificate: %s, tlsPassword: %s, tlsAuthority: %s}
                 """.formatted(
-                        dir.resolve("data"), tls, authority, http, store, STORE_PASSWORD, authority));
+                        dir.resolve("data"), tls, caFile, http, store, STORE_PASSWORD, caFile));
         server = Program.latchkey(dir.resolve("node.log"), List.of("server", "--config", config.toString()));
         server.awaitSaid("is accepting clients");
-        // the first, by the key that the command finds itself
-        CommandResult first =
-                CommandResult.alone(dir, asked("users", "add", "ann", "--role", "admin", "--password-file", password));
+        // the first user, created with the admin key that the command finds automatically
+        CommandResult first = CommandResult.alone(
+                dir, withServer("users", "add", "ann", "--role", "admin", "--password-file", password));
         assertThat(first.said()).contains("created user ann with roles: admin", "latchkey login --api " + api);
         assertThat(first.exitCode()).isZero();
-        assertThat(ann("roles", "set", "locker", "lock orders/", "read lock:orders/"))
+        assertThat(runAsAnn("roles", "set", "locker", "lock orders/", "read lock:orders/"))
                 .startsWith("0 locker allows");
-        // what clients may do who do not sign in
-        assertThat(ann("roles", "set", "anonymous", "--no-rules")).startsWith("0 ");
+        // removes all permissions of unauthenticated clients
+        assertThat(runAsAnn("roles", "set", "anonymous", "--no-rules")).startsWith("0 ");
     }
 
     @AfterAll
@@ -67,7 +67,7 @@ class AccessCommandsIT {
         server.close();
     }
 
-    /** Made by Java's own tool, which puts it into a store; commands want it in PEM. */
+    /** Generates a certificate with keytool, which writes a keystore, and exports it as PEM for the CLI. */
     private static Path certificate(Path store) throws Exception {
         String tool = Path.of(Program.java()).resolveSibling("keytool").toString();
         List<String> command = List.of(
@@ -100,47 +100,49 @@ class AccessCommandsIT {
                 dir.resolve(name), "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n");
     }
 
-    /** A command for the server, with nothing to sign in with. */
-    private static List<String> asked(Object... words) {
+    /** Returns the arguments of a command for this server, without credentials. */
+    private static List<String> withServer(Object... words) {
         List<String> arguments = new ArrayList<>();
         for (Object word : words) {
             arguments.add(word.toString());
         }
-        arguments.addAll(List.of("--api", api, "--ca", authority.toString()));
+        arguments.addAll(List.of("--api", api, "--ca", caFile.toString()));
         return arguments;
     }
 
-    /** Exit code and all that was said. */
+    /** Returns the exit code followed by the output. */
     private static String run(List<String> arguments) {
-        CommandResult ended = CommandResult.here(arguments);
-        return ended.exitCode() + " " + ended.said();
+        CommandResult result = CommandResult.here(arguments);
+        return result.exitCode() + " " + result.said();
     }
 
-    private static String ann(Object... words) {
-        List<String> arguments = asked(words);
-        boolean ofUsers = arguments.get(0).equals("users");
-        arguments.addAll(
-                List.of("--user", "ann", ofUsers ? "--own-password-file" : "--password-file", password.toString()));
+    private static String runAsAnn(Object... words) {
+        List<String> arguments = withServer(words);
+        boolean isUsersCommand = arguments.get(0).equals("users");
+        arguments.addAll(List.of(
+                "--user", "ann", isUsersCommand ? "--own-password-file" : "--password-file", password.toString()));
         return run(arguments);
     }
 
     private static Path token(String role) throws IOException {
-        String said = ann("tokens", "create", "app", "--role", role, "--expires", "90d");
-        String token =
-                said.lines().filter(line -> line.startsWith("lk_")).findFirst().orElseThrow();
+        String output = runAsAnn("tokens", "create", "app", "--role", role, "--expires", "90d");
+        String token = output.lines()
+                .filter(line -> line.startsWith("lk_"))
+                .findFirst()
+                .orElseThrow();
         return Files.writeString(dir.resolve("token-of-" + role), token + "\n");
     }
 
     @Test
     @Tag("access-09")
     @Tag("access-46")
-    void an_administrator_saves_everything_and_it_can_be_restored() throws IOException {
+    void backup_requires_administer_permission_and_can_be_restored() throws IOException {
         Path file = dir.resolve("a.backup");
-        assertThat(run(asked("backup", file, "--token-file", token("viewer"))))
+        assertThat(run(withServer("backup", file, "--token-file", token("viewer"))))
                 .startsWith("1 ")
                 .contains("(viewer) allows: administer");
         assertThat(file).doesNotExist();
-        assertThat(ann("backup", file)).startsWith("0 ").contains("as of transaction 0x");
+        assertThat(runAsAnn("backup", file)).startsWith("0 ").contains("as of transaction 0x");
         assertThat(Files.getPosixFilePermissions(file))
                 .isEqualTo(Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
         assertThat(run(List.of("restore", file.toString(), "--data-dir", dir + "/restored")))
@@ -149,47 +151,49 @@ class AccessCommandsIT {
         assertThat(run(List.of("backup", dir + "/again.backup", "--data-dir", dir + "/restored")))
                 .startsWith("0 ")
                 .contains("as of transaction 0x1000100000001"); // epoch 65537
-        assertThat(ann("backup", password)).startsWith("1 ").contains("is not a backup");
+        assertThat(runAsAnn("backup", password)).startsWith("1 ").contains("is not a backup");
 
-        Path folder = Files.createDirectory(dir.resolve("backups"));
-        Path old = Files.createFile(folder.resolve("latchkey-20200101T000000Z.backup"));
-        Path other = Files.createFile(folder.resolve("latchkey.yaml"));
-        assertThat(ann("backup", folder, "--keep", 1)).contains("deleted " + old);
-        try (Stream<Path> left = Files.list(folder)) {
-            assertThat(left).hasSize(2).contains(other).doesNotContain(old);
+        Path directory = Files.createDirectory(dir.resolve("backups"));
+        Path old = Files.createFile(directory.resolve("latchkey-20200101T000000Z.backup"));
+        Path other = Files.createFile(directory.resolve("latchkey.yaml"));
+        assertThat(runAsAnn("backup", directory, "--keep", 1)).contains("deleted " + old);
+        try (Stream<Path> remaining = Files.list(directory)) {
+            assertThat(remaining).hasSize(2).contains(other).doesNotContain(old);
         }
     }
 
     @Test
-    void who_has_not_signed_in_is_told_how_and_who_may_not_is_told_why() throws IOException {
-        assertThat(run(asked("put", "orders/a", "1"))).startsWith("1 ").contains("latchkey login --api " + api);
-        assertThat(run(asked("members"))).as("whoever may read the key here").startsWith("0 ");
+    void unauthenticated_and_unauthorized_commands_fail_with_advice() throws IOException {
+        assertThat(run(withServer("put", "orders/a", "1"))).startsWith("1 ").contains("latchkey login --api " + api);
+        assertThat(run(withServer("members")))
+                .as("whoever may read the key here")
+                .startsWith("0 ");
         Path token = token("viewer");
-        assertThat(run(asked("ls", "--token-file", token))).startsWith("0 ");
-        assertThat(run(asked("put", "orders/a", "1", "--token-file", token)))
+        assertThat(run(withServer("ls", "--token-file", token))).startsWith("0 ");
+        assertThat(run(withServer("put", "orders/a", "1", "--token-file", token)))
                 .startsWith("1 ")
                 .contains("(viewer) allows: write config:orders/a");
         assertThat(run(List.of("ls", "--api", api))).startsWith("5 ").contains("--ca FILE");
     }
 
     @Test
-    void a_login_is_kept_until_the_logout_which_revokes_it() throws Exception {
+    void login_is_stored_until_logout_revokes_it() throws Exception {
         Path logins = dir.resolve("home/latchkey/logins.json");
-        List<String> login = asked("login", "--user", "ann", "--password-file", password, "--login-file", logins);
+        List<String> login = withServer("login", "--user", "ann", "--password-file", password, "--login-file", logins);
         assertThat(CommandResult.alone(dir, login).said()).contains("signed in to " + api + " as ann until");
-        // without --ca: it is remembered
+        // without --ca, which the login stored
         List<String> put = List.of("put", "orders/b", "1", "--api", api, "--login-file", logins.toString());
         assertThat(run(put)).startsWith("0 ");
-        String kept = Files.readString(logins);
+        String saved = Files.readString(logins);
         assertThat(run(List.of("logout", "--api", api, "--login-file", logins.toString())))
                 .startsWith("0 signed out");
         assertThat(Files.readString(logins)).doesNotContain("lk_");
-        Files.writeString(logins, kept);
+        Files.writeString(logins, saved);
         assertThat(run(put)).startsWith("1 ").contains("revoked");
     }
 
     @Test
-    void a_role_locks_what_its_rules_name_and_nothing_else() throws Exception {
+    void role_can_acquire_only_the_locks_that_its_rules_allow() throws Exception {
         Path token = token("locker");
         for (String lock : List.of("orders/17", "billing/17")) {
             List<String> command = List.of(
@@ -198,7 +202,7 @@ class AccessCommandsIT {
                     "--server",
                     clientPort,
                     "--ca",
-                    authority.toString(),
+                    caFile.toString(),
                     "--token-file",
                     token.toString(),
                     "--session",
@@ -207,27 +211,27 @@ class AccessCommandsIT {
                     "sh",
                     "-c",
                     "echo held $LATCHKEY_LOCK");
-            CommandResult ended = CommandResult.alone(dir, command);
+            CommandResult result = CommandResult.alone(dir, command);
             if (lock.startsWith("orders")) {
-                assertThat(ended.exitCode()).as(ended.said()).isZero();
-                assertThat(ended.said()).contains("held orders/17");
+                assertThat(result.exitCode()).as(result.said()).isZero();
+                assertThat(result.said()).contains("held orders/17");
             } else {
-                assertThat(ended.exitCode()).as(ended.said()).isEqualTo(6);
-                assertThat(ended.said())
+                assertThat(result.exitCode()).as(result.said()).isEqualTo(6);
+                assertThat(result.said())
                         .contains("your roles do not permit this")
                         .doesNotContain("held");
             }
         }
     }
 
-    /** The server's own certificate serves as that of a program, and names its user. */
+    /** The server's certificate doubles as a client certificate, whose common name is the user. */
     @Test
-    void a_certificate_signs_commands_in() throws Exception {
-        assertThat(ann("users", "add", "server", "--role", "locker", "--password-file", password))
+    void client_certificate_authenticates_commands() throws Exception {
+        assertThat(runAsAnn("users", "add", "server", "--role", "locker", "--password-file", password))
                 .startsWith("0 ");
         Path store = dir.resolve("server.p12");
         Path storePassword = Files.writeString(dir.resolve("store-password"), STORE_PASSWORD + "\n");
-        assertThat(run(asked("put", "orders/a", "1", "--cert", store, "--cert-password-file", storePassword)))
+        assertThat(run(withServer("put", "orders/a", "1", "--cert", store, "--cert-password-file", storePassword)))
                 .startsWith("1 ")
                 .contains("no rule of server (locker) allows: write config:orders/a");
         Path key = pem(
@@ -237,26 +241,26 @@ class AccessCommandsIT {
                         .getKey("server", STORE_PASSWORD.toCharArray())
                         .getEncoded());
         List<String> lock = new ArrayList<>(List.of("lock", "orders/19", "--server", clientPort));
-        lock.addAll(List.of("--ca", authority.toString(), "--cert", authority.toString(), "--key", key.toString()));
+        lock.addAll(List.of("--ca", caFile.toString(), "--cert", caFile.toString(), "--key", key.toString()));
         lock.addAll(List.of("--session", TolerantClients.SESSION.toSeconds() + "s", "--", "echo", "held"));
         CommandResult held = CommandResult.alone(dir, lock);
         assertThat(held.exitCode()).as(held.said()).isZero();
 
-        assertThat(run(asked("ls", "--cert", authority)))
+        assertThat(run(withServer("ls", "--cert", caFile)))
                 .startsWith("1 ")
-                .contains(authority + " must contain a private key, but contains a certificate");
-        assertThat(run(asked("ls", "--cert", password)))
+                .contains(caFile + " must contain a private key, but contains a certificate");
+        assertThat(run(withServer("ls", "--cert", password)))
                 .startsWith("1 ")
                 .contains("cannot read certificates or a key from " + password);
-        assertThat(run(asked("ls", "--cert", dir.resolve("absent"))))
+        assertThat(run(withServer("ls", "--cert", dir.resolve("absent"))))
                 .startsWith("1 ")
                 .contains("file not found");
-        assertThat(run(asked("ls", "--key", key))).startsWith("2 ").contains("requires --cert FILE");
+        assertThat(run(withServer("ls", "--key", key))).startsWith("2 ").contains("requires --cert FILE");
     }
 
-    /** As {@code tokens create} prints it, with its id behind {@code lk_}. */
+    /** Creates an access token and returns its file. The token's ID follows {@code lk_}. */
     private static Path tokenOf(String user, String... more) throws IOException {
-        List<String> create = asked("tokens", "create", "shop", "--role", "viewer");
+        List<String> create = withServer("tokens", "create", "shop", "--role", "viewer");
         create.addAll(List.of(more));
         create.addAll(List.of("--user", user, "--password-file", password.toString()));
         String token = run(create)
@@ -268,28 +272,29 @@ class AccessCommandsIT {
     }
 
     @Test
-    void whoever_goes_leaves_tokens_that_are_named_or_revoked_with_him() throws IOException {
-        for (String way : List.of("remove", "remove --with-tokens", "set --disable", "set --disable --with-tokens")) {
-            assertThat(ann("users", "add", "gus", "--role", "viewer", "--password-file", password))
+    void removing_or_disabling_a_user_lists_or_revokes_their_tokens() throws IOException {
+        for (String subcommand :
+                List.of("remove", "remove --with-tokens", "set --disable", "set --disable --with-tokens")) {
+            assertThat(runAsAnn("users", "add", "gus", "--role", "viewer", "--password-file", password))
                     .startsWith("0 ");
             Path token = tokenOf("gus");
             String id = Files.readString(token).substring(3, 11);
             List<Object> words = new ArrayList<>(List.of("users"));
-            words.addAll(List.of(way.replaceFirst(" ", " gus ").split(" ")));
-            if (way.equals("remove")) {
+            words.addAll(List.of(subcommand.replaceFirst(" ", " gus ").split(" ")));
+            if (subcommand.equals("remove")) {
                 words.add("gus");
             }
-            String said = ann(words.toArray());
-            assertThat(said).startsWith("0 ");
-            boolean revoked = way.endsWith("--with-tokens");
+            String output = runAsAnn(words.toArray());
+            assertThat(output).startsWith("0 ");
+            boolean revoked = subcommand.endsWith("--with-tokens");
             if (revoked) {
-                assertThat(said).doesNotContain(id);
+                assertThat(output).doesNotContain(id);
             } else {
-                assertThat(said).contains(id + " (shop)", "latchkey tokens revoke ID");
+                assertThat(output).contains(id + " (shop)", "latchkey tokens revoke ID");
             }
-            assertThat(run(asked("ls", "--token-file", token))).startsWith(revoked ? "1 " : "0 ");
-            if (!way.startsWith("remove")) {
-                assertThat(ann("users", "remove", "gus")).startsWith("0 ");
+            assertThat(run(withServer("ls", "--token-file", token))).startsWith(revoked ? "1 " : "0 ");
+            if (!subcommand.startsWith("remove")) {
+                assertThat(runAsAnn("users", "remove", "gus")).startsWith("0 ");
             }
         }
     }
@@ -297,80 +302,85 @@ class AccessCommandsIT {
     @Test
     @Tag("access-58")
     @Tag("access-64")
-    void one_command_ends_what_somebody_has_and_another_lists_what_he_leaves() throws IOException {
-        assertThat(ann("users", "add", "pam", "--role", "viewer", "--password-file", password))
+    void sign_out_disables_linked_accounts_and_tokens_list_finds_orphaned_tokens() throws IOException {
+        assertThat(runAsAnn("users", "add", "pam", "--role", "viewer", "--password-file", password))
                 .startsWith("0 ");
         String id = Files.readString(tokenOf("pam")).substring(3, 11);
-        assertThat(ann("users", "add", "pam-adm", "--role", "viewer", "--password-file", password))
+        assertThat(runAsAnn("users", "add", "pam-adm", "--role", "viewer", "--password-file", password))
                 .startsWith("0 ");
-        assertThat(ann("users", "set", "pam-adm", "--same-as", "pam")).contains("same person as pam");
-        assertThat(ann("users", "sign-out", "pam", "--disable"))
+        assertThat(runAsAnn("users", "set", "pam-adm", "--same-as", "pam")).contains("same person as pam");
+        assertThat(runAsAnn("users", "sign-out", "pam", "--disable"))
                 .startsWith("1 ")
                 .contains("sign out pam and the linked accounts pam-adm?", "nothing was changed");
-        assertThat(ann("users", "sign-out", "pam", "--disable", "--yes"))
+        assertThat(runAsAnn("users", "sign-out", "pam", "--disable", "--yes"))
                 .startsWith("0 signed out pam and pam-adm, now disabled")
                 .contains(id + " (shop)", "latchkey tokens revoke ID");
-        assertThat(ann("tokens", "list", "--maker-gone")).startsWith("0 ").contains(id, "pam (gone)");
-        assertThat(ann("tokens", "create", "old-device", "--role", "viewer", "--expires", "never"))
+        assertThat(runAsAnn("tokens", "list", "--maker-gone")).startsWith("0 ").contains(id, "pam (gone)");
+        assertThat(runAsAnn("tokens", "create", "old-device", "--role", "viewer", "--expires", "never"))
                 .startsWith("0 ")
                 .contains("old-device, expires: never");
-        assertThat(ann("tokens", "list", "--without-end"))
+        assertThat(runAsAnn("tokens", "list", "--without-end"))
                 .startsWith("0 ")
                 .contains("old-device")
                 .doesNotContain(id);
-        assertThat(ann("tokens", "list", "--unused", "1h")).startsWith("2 ").contains("at least 1d");
-        assertThat(ann("users", "remove", "pam", "--with-tokens")).startsWith("0 ");
-        assertThat(ann("users", "remove", "pam-adm")).startsWith("0 ");
+        assertThat(runAsAnn("tokens", "list", "--unused", "1h"))
+                .startsWith("2 ")
+                .contains("at least 1d");
+        assertThat(runAsAnn("users", "remove", "pam", "--with-tokens")).startsWith("0 ");
+        assertThat(runAsAnn("users", "remove", "pam-adm")).startsWith("0 ");
     }
 
     @Test
-    void a_token_that_would_outlive_its_maker_is_refused_with_what_works() throws IOException {
+    void token_cannot_outlive_the_token_that_creates_it() throws IOException {
         Path token = tokenOf("ann", "--expires", "12h");
-        List<String> create = asked("tokens", "create", "more", "--role", "viewer", "--token-file", token);
+        List<String> create = withServer("tokens", "create", "more", "--role", "viewer", "--token-file", token);
         assertThat(run(create)).startsWith("0 ").contains("the lifetime is limited by the token");
         create.addAll(List.of("--expires", "90d"));
         assertThat(run(create)).startsWith("4 ").contains("use --expires 11h or less");
     }
 
     @Test
-    void rights_are_explained_by_text_and_exit_code() {
-        assertThat(ann("users", "add", "ben", "--role", "locker", "--password-file", password))
+    void access_explain_reports_the_decision_in_text_and_exit_code() {
+        assertThat(runAsAnn("users", "add", "ben", "--role", "locker", "--password-file", password))
                 .startsWith("0 ");
-        assertThat(ann("access", "explain", "ben", "lock", "orders/17"))
+        assertThat(runAsAnn("access", "explain", "ben", "lock", "orders/17"))
                 .startsWith("0 yes: role locker allows: lock lock:orders");
-        assertThat(ann("access", "explain", "ben", "lock", "billing/17")).startsWith("8 no: no rule of ben (locker)");
-        assertThat(ann("access", "explain", "nobody-here", "lock", "x")).startsWith("3 ");
-        assertThat(ann("users", "add", "ben", "--role", "admin", "--password-file", password))
+        assertThat(runAsAnn("access", "explain", "ben", "lock", "billing/17"))
+                .startsWith("8 no: no rule of ben (locker)");
+        assertThat(runAsAnn("access", "explain", "nobody-here", "lock", "x")).startsWith("3 ");
+        assertThat(runAsAnn("users", "add", "ben", "--role", "admin", "--password-file", password))
                 .startsWith("4 ")
                 .contains("latchkey users set ben");
-        assertThat(ann("users", "set", "ben", "--disable")).startsWith("0 ");
-        assertThat(ann("users", "set", "ben", "--role", "viewer")).contains("with roles: viewer, disabled");
-        assertThat(ann("users", "remove", "ben")).startsWith("0 ");
-        assertThat(ann("users", "list")).startsWith("0 ").contains("ann").doesNotContain("ben");
+        assertThat(runAsAnn("users", "set", "ben", "--disable")).startsWith("0 ");
+        assertThat(runAsAnn("users", "set", "ben", "--role", "viewer")).contains("with roles: viewer, disabled");
+        assertThat(runAsAnn("users", "remove", "ben")).startsWith("0 ");
+        assertThat(runAsAnn("users", "list")).startsWith("0 ").contains("ann").doesNotContain("ben");
     }
 
     @Test
-    void the_audit_tells_who_did_what() {
-        assertThat(ann("put", "audited/key", "1")).startsWith("0 ");
-        assertThat(ann("audit", "--since", "2d", "--who", "ann"))
+    void audit_log_records_the_user_action_and_target() {
+        assertThat(runAsAnn("put", "audited/key", "1")).startsWith("0 ");
+        assertThat(runAsAnn("audit", "--since", "2d", "--who", "ann"))
                 .startsWith("0 ")
                 .containsPattern("ann +127.0.0.1 +http +make +config:audited/key +done");
-        assertThat(ann("audit", "--since", "2d", "--who", "ann", "-o", "json"))
+        assertThat(runAsAnn("audit", "--since", "2d", "--who", "ann", "-o", "json"))
                 .contains("\"target\" : \"config:audited/key\"", "\"who\" : \"ann\"");
-        assertThat(ann("audit", "--who", "nobody-here", "-o", "json")).contains("\"records\" : [ ]");
+        assertThat(runAsAnn("audit", "--who", "nobody-here", "-o", "json")).contains("\"records\" : [ ]");
     }
 
-    /** On the server's machine commands find the administrator's key. */
+    /** On the server's host, commands find the admin key automatically. */
     @Test
-    void a_lost_password_is_replaced_without_a_login() throws IOException {
-        assertThat(ann("users", "add", "cid", "--role", "viewer", "--password-file", password))
+    void admin_key_resets_a_lost_password_without_a_login() throws IOException {
+        assertThat(runAsAnn("users", "add", "cid", "--role", "viewer", "--password-file", password))
                 .startsWith("0 ");
         Path other = Files.writeString(dir.resolve("other-password"), "another horse\n");
-        assertThat(run(asked("ls", "--user", "cid", "--password-file", other))).startsWith("1 ");
-        assertThat(run(asked("users", "set", "cid", "--new-password-file", other)))
+        assertThat(run(withServer("ls", "--user", "cid", "--password-file", other)))
+                .startsWith("1 ");
+        assertThat(run(withServer("users", "set", "cid", "--new-password-file", other)))
                 .startsWith("0 ");
-        assertThat(run(asked("ls", "--user", "cid", "--password-file", other))).startsWith("0 ");
-        assertThat(run(asked("ls", "--user", "cid", "--password-file", password)))
+        assertThat(run(withServer("ls", "--user", "cid", "--password-file", other)))
+                .startsWith("0 ");
+        assertThat(run(withServer("ls", "--user", "cid", "--password-file", password)))
                 .startsWith("1 ");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that has an administrator's key, and the commands that want it. */
+/** Tests the commands that require the admin key. */
 @Tag("e2e")
 class AdminKeyIT {
     private static final String KEY = "open sesame, please";
@@ -20,8 +20,8 @@ class AdminKeyIT {
     Path dir;
 
     @Test
-    void a_lock_is_taken_away_and_a_member_added_with_the_key_only() throws Exception {
-        Path right = Files.writeString(dir.resolve("right"), KEY + "\n");
+    void force_release_and_member_add_require_the_admin_key() throws Exception {
+        Path correct = Files.writeString(dir.resolve("right"), KEY + "\n");
         Path wrong = Files.writeString(dir.resolve("wrong"), "open barley, please\n");
         try (Cluster cluster = Cluster.startedWithHttp(dir, 1, "adminKey: " + KEY);
                 Program holder = new Shell(dir, cluster)
@@ -30,12 +30,12 @@ class AdminKeyIT {
             String[] release = {"locks", "a", "--force-release", "--reason", "its host is gone", "--yes"};
             String[] add = {"members", "add", "7=127.0.0.1:1", "--observer"};
             for (String[] command : List.of(release, add)) {
-                refused(cluster, "requires the admin key", command);
-                refused(cluster, "invalid admin key", with(command, "--admin-key-file", wrong));
+                assertRejected(cluster, "requires the admin key", command);
+                assertRejected(cluster, "invalid admin key", with(command, "--admin-key-file", wrong));
             }
             assertThat(holder.running()).isTrue();
             for (String[] command : List.of(release, add)) {
-                assertThat(run(cluster, with(command, "--admin-key-file", right)))
+                assertThat(run(cluster, with(command, "--admin-key-file", correct)))
                         .startsWith("0 ");
             }
             assertThat(holder.awaitEnd()).isEqualTo(7);
@@ -46,21 +46,21 @@ class AdminKeyIT {
     }
 
     @Test
-    void a_server_that_was_given_none_makes_one_for_those_who_may_read_its_data() throws Exception {
+    void server_generates_an_admin_key_file_if_none_is_configured() throws Exception {
         String[] add = {"members", "add", "7=127.0.0.1:1", "--observer"};
         try (Cluster cluster = Cluster.started(dir, 1)) {
             Path file = cluster.dataDir(1).resolve("admin.key");
             Path elsewhere = Files.move(file, dir.resolve("elsewhere"));
-            refused(cluster, "requires the admin key (stored in " + file, add);
+            assertRejected(cluster, "requires the admin key (stored in " + file, add);
             Files.writeString(file, "another secret\n");
-            refused(cluster, "requires the admin key (stored in " + file, add);
+            assertRejected(cluster, "requires the admin key (stored in " + file, add);
             Files.move(elsewhere, file, StandardCopyOption.REPLACE_EXISTING);
             assertThat(run(cluster, add)).startsWith("0 ");
         }
     }
 
-    private void refused(Cluster cluster, String why, String... command) {
-        assertThat(run(cluster, command)).startsWith("1 ").contains(why, "--admin-key-file");
+    private void assertRejected(Cluster cluster, String reason, String... command) {
+        assertThat(run(cluster, command)).startsWith("1 ").contains(reason, "--admin-key-file");
     }
 
     private static String[] with(String[] command, String option, Path file) {
@@ -69,9 +69,9 @@ class AdminKeyIT {
         return all.toArray(String[]::new);
     }
 
-    /** Exit code and all that was said. */
+    /** Returns the exit code followed by the output. */
     private String run(Cluster cluster, String... command) {
-        CommandResult ended = new Shell(dir, cluster).here(command);
-        return ended.exitCode() + " " + ended.said();
+        CommandResult result = new Shell(dir, cluster).here(command);
+        return result.exitCode() + " " + result.said();
     }
 }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What people download: unpacked anywhere by one user, it runs for another, who starts it from the root directory. The
- * other is {@code nobody} if the tests run as root, else the same.
+ * Tests the distribution archive: one user unpacks it anywhere, and another runs it from the root directory. The second
+ * user is {@code nobody} if the tests run as root, and otherwise the same user.
  */
 @Tag("e2e")
 class ArchiveIT {
@@ -38,15 +38,15 @@ class ArchiveIT {
     @BeforeAll
     static void unpack() throws Exception {
         Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path place = Files.createDirectory(dir.resolve("any place"));
+        Path target = Files.createDirectory(dir.resolve("any place"));
         home = Files.createDirectory(dir.resolve("home"));
         if (isRoot()) {
             Files.setOwner(
                     home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(NOBODY));
         }
-        run("tar", "-xzf", archive().toString(), "-C", place.toString());
-        unpacked = only(Files.list(place));
-        // whoever may write there leaves the classes of a first run
+        run("tar", "-xzf", archive().toString(), "-C", target.toString());
+        unpacked = only(Files.list(target));
+        // the first run by a user with write permission creates the class data sharing archive
         assertThat(run(program().toString(), "--version")).contains("Latchkey 0.");
         assertThat(only(Files.list(unpacked.resolve("lib"))
                         .filter(file -> file.toString().endsWith(".jsa"))))
@@ -75,7 +75,7 @@ class ArchiveIT {
     }
 
     private static String run(String... command) throws InterruptedException {
-        return end(start(List.of(command)));
+        return awaitSuccess(start(List.of(command)));
     }
 
     private static Program start(List<String> command) {
@@ -86,7 +86,7 @@ class ArchiveIT {
                 Map.of("JAVA_HOME", java.toString(), "HOME", String.valueOf(home)));
     }
 
-    private static String end(Program program) throws InterruptedException {
+    private static String awaitSuccess(Program program) throws InterruptedException {
         try (program) {
             int exitCode = program.awaitEnd();
             assertThat(exitCode).as(program.said()).isZero();
@@ -105,15 +105,16 @@ class ArchiveIT {
     }
 
     @Test
-    void it_runs_a_server_and_commands() throws Exception {
+    void archive_runs_a_server_and_commands() throws Exception {
         int http = Ports.free();
         int clients = Ports.free();
         try (Program server =
                 latchkey("server", "--data-dir", home.resolve("data"), "--client-port", clients, "--http-port", http)) {
             server.awaitSaid("is accepting clients");
             String api = "localhost:" + http;
-            end(latchkey("put", "app/greeting", "hello", "--api", api));
-            assertThat(end(latchkey("get", "app/greeting", "--api", api))).isEqualTo("hello\n");
+            awaitSuccess(latchkey("put", "app/greeting", "hello", "--api", api));
+            assertThat(awaitSuccess(latchkey("get", "app/greeting", "--api", api)))
+                    .isEqualTo("hello\n");
             assertLoadsLittle("get app/greeting -o json --api " + api);
             String readsNothing = "exec '%s' lock it --server localhost:%d -- wc -c <&-".formatted(program(), clients);
             assertThat(run("sh", "-c", readsNothing).strip()).isEqualTo("0");
@@ -135,9 +136,9 @@ class ArchiveIT {
                 .anyMatch(line -> line.contains(" java.net.http.HttpClient source: shared objects file"));
     }
 
-    /** As after a first start by the wrong user. */
+    /** This happens after a first start by the wrong user. */
     @Test
-    void who_may_not_open_the_data_is_told_whose_they_are() throws Exception {
+    void unreadable_data_directory_is_reported_with_its_owner() throws Exception {
         assumeTrue(isRoot());
         Path data = Files.createDirectory(home.resolve("of-root"));
         Files.setOwner(data, Files.getOwner(home));
@@ -149,9 +150,9 @@ class ArchiveIT {
         }
     }
 
-    /** As after an update of Java that has removed the old one. */
+    /** This happens after a Java update has removed the old installation. */
     @Test
-    void a_java_that_is_gone_is_named() throws Exception {
+    void missing_java_home_is_reported() throws Exception {
         List<String> command = List.of(program().toString(), "--version");
         try (Program program = Program.start(dir.resolve("gone"), command, Map.of("JAVA_HOME", "/opt/gone"))) {
             assertThat(program.awaitEnd()).isEqualTo(1);
@@ -160,20 +161,20 @@ class ArchiveIT {
     }
 
     @Test
-    void it_runs_dev_whose_data_is_at_home_since_it_may_not_be_here() throws Exception {
+    void dev_uses_the_home_directory_if_the_working_directory_is_read_only() throws Exception {
         try (Program dev = latchkey("dev", "--client-port", Ports.free(), "--http-port", Ports.free())) {
             dev.awaitSaid("Ctrl-C stops the server");
             assertThat(dev.said()).contains(program() + " put app/greeting hello");
             if (!isRoot() && Files.isWritable(Path.of("/"))) {
-                return; // the same user, who may
+                return; // the same user, who can write to the root directory
             }
             assertThat(home.resolve(".latchkey/nodes-1")).isDirectory();
         }
     }
 
-    /** Else nobody could check that a package was made of the sources that it names. */
+    /** Otherwise users could not verify that a package was built from the sources that it names. */
     @Test
-    void nothing_in_it_tells_when_it_was_built() throws Exception {
+    void archive_contains_no_build_timestamps() throws Exception {
         Instant release = Files.getLastModifiedTime(unpacked.resolve("LICENSE")).toInstant();
         assertThat(release).isBefore(Files.getLastModifiedTime(archive()).toInstant());
         try (Stream<Path> files = Files.walk(unpacked)) {
@@ -184,15 +185,15 @@ class ArchiveIT {
                                     .isEqualTo(release));
         }
         try (JarFile jar = new JarFile(unpacked.resolve("lib/latchkey.jar").toFile())) {
-            // libraries keep their own times; those of a jar are local ones
+            // libraries keep their own timestamps, and jar timestamps are in local time
             long latest = release.plus(Duration.ofDays(1)).toEpochMilli();
             assertThat(jar.stream()).allMatch(entry -> entry.getTime() <= latest);
         }
     }
 
     @Test
-    void it_tells_how_to_use_it_and_under_which_licences_all_of_it_is() throws Exception {
-        assertThat(end(latchkey("--help"))).contains("latchkey dev", "Examples:");
+    void archive_contains_help_a_sample_configuration_and_licenses() throws Exception {
+        assertThat(awaitSuccess(latchkey("--help"))).contains("latchkey dev", "Examples:");
         assertThat(unpacked.resolve("README.txt")).content().contains("bin/latchkey dev");
         assertThat(unpacked.resolve("conf/latchkey.yaml")).isNotEmptyFile();
         assertThat(unpacked.resolve("LICENSE")).content().contains("END OF TERMS AND CONDITIONS");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server process that dies again and again while people publish, and a file that collectors of logs move away. */
+/** Kills a server repeatedly while clients publish, and rotates its audit file as a log collector does. */
 @Tag("e2e")
 class AuditFileIT {
     private static final String KEY = "the administrator's own key";
@@ -36,12 +36,12 @@ class AuditFileIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final int port = Ports.free();
-    private final AtomicInteger done = new AtomicInteger();
-    private volatile boolean ending;
+    private final AtomicInteger acknowledged = new AtomicInteger();
+    private volatile boolean stopping;
 
     private Program start(Path file) {
         Program server = Program.latchkey(
-                dir.resolve("server-" + done + ".log"),
+                dir.resolve("server-" + acknowledged + ".log"),
                 List.of(
                         "server",
                         "--data-dir",
@@ -72,13 +72,13 @@ class AuditFileIT {
     }
 
     private void publish(String key) {
-        for (int i = 0; !ending; i++) {
+        for (int i = 0; !stopping; i++) {
             try {
                 if (send("PUT", "namespaces/orders/keys/" + key, "" + i).statusCode() < 300) {
-                    done.incrementAndGet();
+                    acknowledged.incrementAndGet();
                 }
             } catch (IOException e) {
-                LockSupport.parkNanos(10_000_000); // it is down
+                LockSupport.parkNanos(10_000_000); // the server is down
             } catch (InterruptedException e) {
                 return;
             }
@@ -97,7 +97,7 @@ class AuditFileIT {
 
     @Test
     @Tag("access-60")
-    void after_each_kill_it_gets_what_it_lacks_and_nothing_twice() throws Exception {
+    void audit_file_has_every_record_exactly_once_across_kills_and_rotation() throws Exception {
         Path file = Files.createDirectory(dir.resolve("log")).resolve("audit.json");
         List<Path> files = new ArrayList<>();
         List<Thread> writers = new ArrayList<>();
@@ -112,28 +112,28 @@ class AuditFileIT {
             }
             writers.forEach(Thread::start);
             for (int kill = 1; kill <= KILLS; kill++) {
-                int wanted = done.get() + WRITES_BETWEEN;
-                Waiting.until("people publish", server::said, () -> done.get() >= wanted);
+                int target = acknowledged.get() + WRITES_BETWEEN;
+                Waiting.until("people publish", server::said, () -> acknowledged.get() >= target);
                 server.kill();
                 if (kill % 2 == 0) {
                     files.add(Files.move(file, file.resolveSibling("audit.json." + kill)));
                 }
                 server = start(file);
             }
-            ending = true;
+            stopping = true;
             for (Thread writer : writers) {
                 writer.join();
             }
-            List<JsonNode> trail = new ArrayList<>();
+            List<JsonNode> auditLog = new ArrayList<>();
             JSON.readTree(send("GET", "access/audit?limit=10000", "").body())
                     .path("records")
-                    .forEach(record -> trail.add(0, record));
-            assertThat(trail).hasSizeGreaterThan(KILLS * WRITES_BETWEEN);
+                    .forEach(record -> auditLog.add(0, record));
+            assertThat(auditLog).hasSizeGreaterThan(KILLS * WRITES_BETWEEN);
             files.add(file);
-            Waiting.until("the last record is there", () -> lines(files).contains(trail.get(trail.size() - 1)));
-            assertThat(lines(files)).isEqualTo(trail);
+            Waiting.until("the last record is there", () -> lines(files).contains(auditLog.get(auditLog.size() - 1)));
+            assertThat(lines(files)).isEqualTo(auditLog);
         } finally {
-            ending = true;
+            stopping = true;
             writers.forEach(Thread::interrupt);
             server.close();
         }

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever sends nonsense is turned away, and nobody else notices. */
+/** A client that sends malformed data is disconnected, and other clients are unaffected. */
 @Tag("e2e")
 class BadInputIT {
     @TempDir
     static Path dir;
 
     private static Cluster cluster;
-    private ZooKeeper honest;
+    private ZooKeeper otherClient;
     private long session;
 
     @BeforeAll
@@ -47,17 +47,17 @@ class BadInputIT {
 
     @BeforeEach
     void connect() throws Exception {
-        honest = StockClients.connect(cluster.server(1));
-        session = honest.getSessionId();
+        otherClient = StockClients.connect(cluster.server(1));
+        session = otherClient.getSessionId();
     }
 
     @AfterEach
-    void the_honest_client_has_noticed_nothing() throws Exception {
-        String path = honest.create("/honest-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
-        assertThat(honest.exists(path, false)).isNotNull();
-        assertThat(honest.getSessionId()).isEqualTo(session);
-        assertThat(honest.getState()).isEqualTo(ZooKeeper.States.CONNECTED);
-        honest.close();
+    void assertOtherClientUnaffected() throws Exception {
+        String path = otherClient.create("/honest-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        assertThat(otherClient.exists(path, false)).isNotNull();
+        assertThat(otherClient.getSessionId()).isEqualTo(session);
+        assertThat(otherClient.getState()).isEqualTo(ZooKeeper.States.CONNECTED);
+        otherClient.close();
     }
 
     private static Socket open() throws IOException {
@@ -70,67 +70,67 @@ class BadInputIT {
         return ByteBuffer.allocate(Integer.BYTES).putInt(length).array();
     }
 
-    /** Sends bytes and reads until the server closes; a reset is an end as well. */
-    private static void assertTurnedAway(byte[]... parts) throws IOException {
+    /** Sends the bytes and reads until the server closes or resets the connection. */
+    private static void assertDisconnected(byte[]... parts) throws IOException {
         try (Socket socket = open()) {
             for (byte[] part : parts) {
                 socket.getOutputStream().write(part);
             }
             socket.getOutputStream().flush();
             while (socket.getInputStream().read() >= 0) {
-                continue; // an answer before the end is allowed
+                continue; // the server may respond before it closes
             }
         } catch (java.net.SocketTimeoutException e) {
             throw new AssertionError("the server keeps a connection that sent nonsense", e);
         } catch (IOException e) {
-            return; // reset: turned away, too
+            return; // a reset also counts as a disconnect
         }
     }
 
     @Test
-    void lengths_that_cannot_be_are_turned_away() throws IOException {
-        assertTurnedAway(length(-1));
-        assertTurnedAway(length(Integer.MIN_VALUE));
-        assertTurnedAway(length(Integer.MAX_VALUE));
-        assertTurnedAway(length(1_048_576 + 1));
-        assertTurnedAway(length(3), new byte[3]);
+    void invalid_frame_lengths_close_the_connection() throws IOException {
+        assertDisconnected(length(-1));
+        assertDisconnected(length(Integer.MIN_VALUE));
+        assertDisconnected(length(Integer.MAX_VALUE));
+        assertDisconnected(length(1_048_576 + 1));
+        assertDisconnected(length(3), new byte[3]);
     }
 
     @Test
-    void random_bytes_are_turned_away() throws IOException {
+    void random_bytes_close_the_connection() throws IOException {
         Random random = new Random(7);
         for (int i = 0; i < 50; i++) {
             byte[] bytes = new byte[1 + random.nextInt(300)];
             random.nextBytes(bytes);
-            assertTurnedAway(length(bytes.length), bytes);
+            assertDisconnected(length(bytes.length), bytes);
         }
     }
 
     @Test
-    void a_ten_megabyte_value_harms_only_who_sends_it() throws Exception {
+    void oversized_value_fails_only_for_its_sender() throws Exception {
         ZooKeeper offender = StockClients.connect(cluster.server(1));
         assertThatThrownBy(() ->
                         offender.create("/huge", new byte[10_000_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                 .isInstanceOf(KeeperException.class);
         offender.close();
-        assertThat(honest.exists("/huge", false)).isNull();
+        assertThat(otherClient.exists("/huge", false)).isNull();
     }
 
     @Test
-    void three_hundred_half_open_sockets_are_in_nobodys_way() throws Exception {
+    void three_hundred_stalled_handshakes_do_not_block_other_clients() throws Exception {
         List<Socket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < 300; i++) {
                 Socket socket = open();
                 sockets.add(socket);
                 if (i % 3 == 1) {
-                    socket.getOutputStream().write(length(44)); // the beginning of a handshake, and nothing more
+                    socket.getOutputStream().write(length(44)); // only the start of a handshake
                 } else if (i % 3 == 2) {
                     new DataOutputStream(socket.getOutputStream()).writeShort(0);
                 }
             }
             for (int i = 0; i < 200; i++) {
-                honest.create(
+                otherClient.create(
                         "/among-them-" + i,
                         "x".getBytes(StandardCharsets.UTF_8),
                         Ids.OPEN_ACL_UNSAFE,
@@ -148,11 +148,11 @@ class BadInputIT {
     }
 
     @Test
-    void paths_that_lead_elsewhere_are_refused() throws Exception {
+    void invalid_paths_are_rejected() throws Exception {
         for (String path : List.of("/..", "/.", "//b", "b", "/b\u0000")) {
             assertThat(RawClient.create(cluster.clientPort(1), path)).as(path).isEqualTo(-8);
         }
-        // ZooKeeper looks for the parent before it looks at the name
+        // ZooKeeper checks that the parent exists before it validates the name
         assertThat(RawClient.create(cluster.clientPort(1), "/a/../b")).isIn(-8, -101);
         assertThat(RawClient.create(cluster.clientPort(1), "/b/")).isIn(-8, -101);
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Classes as they lie in memory, kept from a first run, as {@code bin/latchkey} keeps them: what starts with them needs
- * about half of the processor time.
+ * Creates class data sharing archives from a first run, as {@code bin/latchkey} does. A JVM that starts with one needs
+ * about half the CPU time.
  */
 final class ClassArchive {
     private static final Path DIR = Path.of("target", "class-archives").toAbsolutePath();
@@ -21,13 +21,13 @@ final class ClassArchive {
     private ClassArchive() {}
 
     /**
-     * The options that let a program start with the archive of that name, which is made if it is not there.
+     * Returns the JVM options that use the named archive, and creates the archive if it is missing or outdated.
      *
-     * @param java     the program and its options, with class path or jar
-     * @param made     when what the archive is made of was made
-     * @param firstRun arguments with which the program loads what it usually needs, and ends
+     * @param java the java command and its options, including the class path or jar
+     * @param source the file whose modification time invalidates the archive
+     * @param firstRun arguments with which the process loads its usual classes and exits
      */
-    static synchronized List<String> options(String name, List<String> java, Path made, List<String> firstRun) {
+    static synchronized List<String> options(String name, List<String> java, Path source, List<String> firstRun) {
         Path archive = DIR.resolve(name + "-" + Runtime.version().feature() + ".jsa");
         try {
             Files.createDirectories(DIR);
@@ -35,7 +35,7 @@ final class ClassArchive {
             try (FileChannel lock = FileChannel.open(
                             DIR.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var held = lock.lock()) {
-                if (!held.isValid() || !Files.exists(archive) || isOlder(archive, made)) {
+                if (!held.isValid() || !Files.exists(archive) || isOlder(archive, source)) {
                     make(archive, java, firstRun);
                 }
             }
@@ -45,8 +45,8 @@ final class ClassArchive {
         return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
     }
 
-    private static boolean isOlder(Path archive, Path made) throws IOException {
-        return Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(made)) < 0;
+    private static boolean isOlder(Path archive, Path source) throws IOException {
+        return Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(source)) < 0;
     }
 
     private static void make(Path archive, List<String> java, List<String> firstRun) throws IOException {

@@ -13,13 +13,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One node or a few as processes of this machine, each configured by a file of its own. Nodes count from 1. */
+/** One or more server processes on this machine, each with its own configuration file. Server IDs start at 1. */
 public final class Cluster implements AutoCloseable {
-    /** Who dies is missed at once; who is silent may be on a busy machine, and is not given up for it. */
+    /**
+     * A crashed peer is detected immediately, but an unresponsive one may only be on a busy machine and must not time
+     * out.
+     */
     private static final String PATIENT_ENGINE = "syncLimitMs: 20000";
 
     private final Path dir;
-    /** Of the ensemble at first; {@link #join} makes more. */
+    /** The initial size of the cluster; {@link #join} adds servers. */
     private final int size;
 
     private final String clientSetting;
@@ -56,7 +59,10 @@ public final class Cluster implements AutoCloseable {
         programs.add(null);
     }
 
-    /** Starts one more that knows of itself and one that follows, and gives its number. It is no member yet. */
+    /**
+     * Starts another server whose configuration lists only itself and one follower, and returns its ID. It is not yet a
+     * member.
+     */
     int join() {
         int follower = nodes().filter(
                         node -> program(node).running() && mode(node).equals("follower"))
@@ -70,22 +76,25 @@ public final class Cluster implements AutoCloseable {
         return node;
     }
 
-    /** Starts them all and waits until they serve. */
+    /** Starts all servers and waits until they serve. */
     public static Cluster started(Path dir, int size) {
         return started(dir, size, "");
     }
 
-    /** @param clientSetting one more line of the section {@code client}, for all nodes */
+    /** @param clientSetting an additional line of the {@code client} section, for all servers */
     static Cluster started(Path dir, int size, String clientSetting) {
         return started(dir, size, clientSetting, PATIENT_ENGINE);
     }
 
-    /** @param engineSettings more of the section {@code engine}, as in {@code tickMs: 10, snapshotTxns: 1000} */
+    /**
+     * @param engineSettings additional settings of the {@code engine} section, such as {@code tickMs: 10, snapshotTxns:
+     * 1000}
+     */
     static Cluster started(Path dir, int size, String clientSetting, String engineSettings) {
         return started(new Cluster(dir, size, clientSetting, engineSettings, ""));
     }
 
-    /** @param httpSetting one more line of the section {@code http}, for all nodes */
+    /** @param httpSetting an additional line of the {@code http} section, for all servers */
     public static Cluster startedWithHttp(Path dir, int size, String httpSetting) {
         return started(new Cluster(dir, size, "", PATIENT_ENGINE, httpSetting));
     }
@@ -154,7 +163,7 @@ public final class Cluster implements AutoCloseable {
                                 clientSetting,
                                 httpPort(node),
                                 httpSetting,
-                                node, // so that all numbers of loops occur
+                                node, // so that each server has a different number of event loops
                                 engineSettings)
                 + peers;
     }
@@ -222,7 +231,7 @@ public final class Cluster implements AutoCloseable {
                         dir.resolve("node-" + node + ".log"), List.of("server", "--config", config.toString())));
     }
 
-    /** Starts all, each with so much heap, and waits until they serve. */
+    /** Starts all servers with this heap size, and waits until they serve. */
     void startAllWithHeap(int mib) {
         nodes().forEach(node -> startWithHeap(node, mib));
         awaitServing();
@@ -232,14 +241,14 @@ public final class Cluster implements AutoCloseable {
         programs.set(node - 1, Program.server(dir.resolve("node-" + node + ".log"), mib, configFile(node)));
     }
 
-    /** @param section of the file, which begins with its name; from the next start on */
+    /** @param section a section of the configuration file, starting with its name; applies from the next start */
     public void configure(int node, String section) throws IOException {
         String name = section.substring(0, section.indexOf('\n') + 1);
         String before = Files.readString(configFile(node));
         write(configFile(node), before.replaceFirst("(?m)^" + name, section));
     }
 
-    /** Kills one and starts it anew, with options that go before its file. */
+    /** Kills a server and restarts it with options that override its configuration file. */
     public void restart(int node, String... options) throws InterruptedException {
         program(node).kill();
         List<String> command =
@@ -254,7 +263,7 @@ public final class Cluster implements AutoCloseable {
         awaitServing();
     }
 
-    /** Starts those that do not run, so that the next test finds all of them. */
+    /** Starts the servers that are not running, so that the next test has a complete cluster. */
     public void startMissing() {
         nodes().filter(node -> !program(node).running()).forEach(this::start);
         awaitServing();
@@ -264,10 +273,10 @@ public final class Cluster implements AutoCloseable {
         return programs.get(node - 1);
     }
 
-    /** SIGKILL to several at once. */
+    /** Sends SIGKILL to these servers. */
     public void kill(IntStream nodes) throws InterruptedException {
-        List<Program> doomed = nodes.mapToObj(this::program).toList();
-        for (Program program : doomed) {
+        List<Program> targets = nodes.mapToObj(this::program).toList();
+        for (Program program : targets) {
             program.kill();
         }
     }
@@ -283,14 +292,14 @@ public final class Cluster implements AutoCloseable {
                 () -> !mode(node).isEmpty() && hasHttp(node));
     }
 
-    /** Opened after the port of the clients. */
+    /** The HTTP port opens after the client port. */
     private boolean hasHttp(int node) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort(node))) {
             return socket.isConnected();
         }
     }
 
-    /** The node that leads, asked for until there is one. */
+    /** Polls until there is a leader, and returns its ID. */
     public int leader() {
         List<Integer> leaders = new ArrayList<>();
         Waiting.until("somebody leads", () -> {
@@ -303,7 +312,9 @@ public final class Cluster implements AutoCloseable {
         return leaders.get(0);
     }
 
-    /** What {@code srvr} says of a node: leader, follower or standalone; empty when it does not serve. */
+    /**
+     * Returns the mode that {@code srvr} reports: leader, follower or standalone; empty if the server is not serving.
+     */
     String mode(int node) {
         try {
             return word(node, "srvr")
@@ -317,7 +328,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** The answer to a word of four letters. */
+    /** Returns the response to a four-letter word. */
     String word(int node, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort(node))) {
             socket.setSoTimeout((int) Waiting.DEADLINE.toMillis());

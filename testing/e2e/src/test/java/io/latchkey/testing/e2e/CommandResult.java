@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** What became of a command, and all that it said. */
+/** The exit code of a command, and its combined standard output and error. */
 record CommandResult(int exitCode, String said) {
-    /** A process of its own, as shells start it. */
+    /** Runs the command in a separate process, as a shell does. */
     static CommandResult alone(Path dir, List<String> arguments) throws InterruptedException {
         try (Program program = Program.latchkey(dir.resolve("command-" + System.nanoTime()), arguments)) {
             int exitCode = program.awaitEnd();
@@ -19,11 +19,16 @@ record CommandResult(int exitCode, String said) {
         }
     }
 
-    /** The same code without a process, where a test has shown the command as a process already. */
+    /** Runs the command in this process, for cases where another test already covers it as a process. */
     static CommandResult here(List<String> arguments) {
         StringWriter said = new StringWriter();
         ProcessContext context = new ProcessContext(
-                Map.of(), "tester", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, end -> {});
+                Map.of(),
+                "tester",
+                Path.of("").toAbsolutePath(),
+                InputStream.nullInputStream(),
+                List::of,
+                action -> {});
         String[] words = arguments.toArray(String[]::new);
         int exitCode = LatchkeyCommand.execute(
                 LatchkeyCommand.commandLine(context, words)

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line as a shell uses it: a process for each command, where the test is not about more of the same. */
+/**
+ * Tests the command line as a shell uses it. Each command runs as a process at least once, and in-process for further
+ * cases.
+ */
 class CommandsIT {
     @TempDir
     static Path dir;
@@ -43,9 +46,9 @@ class CommandsIT {
 
     @Test
     @Tag("access-70")
-    void a_backup_passes_through_other_programs() throws Exception {
+    void backup_can_be_piped_through_other_programs() throws Exception {
         Path restored = dir.resolve("restored");
-        // gzip for a program that encrypts
+        // gzip stands in for an encryption tool
         String script = "\"$@\" | gzip | gzip -d | \"$1\" \"$2\" \"$3\" restore - --data-dir " + restored;
         try (Program saved = shell.within(script, "backup", "-")) {
             assertThat(saved.awaitEnd()).as(saved.said()).isZero();
@@ -54,11 +57,11 @@ class CommandsIT {
     }
 
     @Test
-    void a_value_is_put_got_listed_rolled_back_and_removed() throws Exception {
+    void value_is_written_read_listed_rolled_back_and_removed() throws Exception {
         assertThat(shell.run("put", "it/greeting", "hello", "--author", "李雷", "-m", "first"))
-                .satisfies(ended -> {
-                    assertThat(ended.exitCode()).isZero();
-                    assertThat(ended.said()).isEqualTo("it/greeting version 1\n");
+                .satisfies(result -> {
+                    assertThat(result.exitCode()).isZero();
+                    assertThat(result.said()).isEqualTo("it/greeting version 1\n");
                 });
         assertThat(shell.here("get", "it/greeting")).isEqualTo(new CommandResult(0, "hello\n"));
         assertThat(shell.run("put", "it/greeting", "你好", "--if-version", "7").exitCode())
@@ -84,11 +87,11 @@ class CommandsIT {
     }
 
     @Test
-    void a_namespace_is_removed_when_it_has_no_keys() throws Exception {
+    void namespace_can_be_removed_only_when_it_is_empty() throws Exception {
         assertThat(shell.here("put", "tpyo/greeting", "hello").exitCode()).isZero();
-        assertThat(shell.here("rm", "tpyo")).satisfies(refused -> {
-            assertThat(refused.exitCode()).isEqualTo(4);
-            assertThat(refused.said()).contains("contains key 'greeting'");
+        assertThat(shell.here("rm", "tpyo")).satisfies(rejected -> {
+            assertThat(rejected.exitCode()).isEqualTo(4);
+            assertThat(rejected.said()).contains("contains key 'greeting'");
         });
         assertThat(shell.here("rm", "tpyo/greeting").exitCode()).isZero();
         assertThat(shell.here("rm", "tpyo", "--if-version", "1").exitCode()).isEqualTo(2);
@@ -120,7 +123,7 @@ class CommandsIT {
     }
 
     @Test
-    void watch_shows_changes_as_they_come_and_goes_on_after_a_restart() throws Exception {
+    void watch_prints_changes_and_continues_after_a_server_restart() throws Exception {
         assertThat(shell.here("put", "watched/seed", "0").exitCode()).isZero();
         try (Program watch = shell.begin("watch", "watched")) {
             watch.awaitSaid("watching watched; press Ctrl-C to stop");
@@ -136,7 +139,7 @@ class CommandsIT {
     }
 
     @Test
-    void sync_says_what_it_waits_for() throws Exception {
+    void sync_reports_that_it_is_waiting_for_the_first_key() throws Exception {
         try (Program sync =
                 shell.begin("sync", "followed", dir.resolve("followed").toString())) {
             sync.awaitSaid("followed has no keys yet; watching for changes, press Ctrl-C to stop");
@@ -146,7 +149,7 @@ class CommandsIT {
     }
 
     @Test
-    void results_that_can_not_be_written_are_no_success() throws Exception {
+    void full_or_closed_standard_output_gives_a_nonzero_exit_code() throws Exception {
         assertThat(shell.here("put", "unread/a", "0").exitCode()).isZero();
         try (Program full = shell.within("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
             full.awaitSaid("code=1");
@@ -185,7 +188,7 @@ class CommandsIT {
     }
 
     @Test
-    void locks_shows_holders_and_queues_and_follows_them() throws Exception {
+    void locks_shows_and_watches_holders_and_waiters() throws Exception {
         assertThat(shell.here("locks", "it/nobody"))
                 .isEqualTo(new CommandResult(0, "'it/nobody' is free: it has no holder and no waiters\n"));
         try (Program watch = shell.begin("locks", "it/seen", "--watch")) {
@@ -215,7 +218,7 @@ class CommandsIT {
     }
 
     @Test
-    void locks_tells_of_deadlocks() throws Exception {
+    void locks_and_status_report_deadlocks() throws Exception {
         assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new CommandResult(0, "no deadlocks\n"));
         try (LockClient one = TolerantClients.lockClient(cluster.server(1));
                 LockClient two = TolerantClients.lockClient(cluster.server(1));
@@ -223,11 +226,12 @@ class CommandsIT {
                 LockLease second = two.lock("it/y").acquire()) {
             var unusedOne = one.lock("it/y").acquireAsync(AcquireOptions.waitForever());
             var unusedTwo = two.lock("it/x").acquireAsync(AcquireOptions.waitForever());
-            AtomicReference<String> said = new AtomicReference<>("");
-            Waiting.until("it is told", said::get, () -> {
-                said.set(shell.here("locks", "--deadlocks").said()); // from the older session on, whichever that is
-                return said.get().contains(" holds it/x and waits for it/y")
-                        && said.get().contains(" holds it/y and waits for it/x");
+            AtomicReference<String> output = new AtomicReference<>("");
+            Waiting.until("it is told", output::get, () -> {
+                output.set(shell.here("locks", "--deadlocks")
+                        .said()); // the report starts with the older session, which may be either
+                return output.get().contains(" holds it/x and waits for it/y")
+                        && output.get().contains(" holds it/y and waits for it/x");
             });
             assertThat(shell.here("locks").said()).contains("1 possible deadlock");
             assertThat(shell.here("status").said()).contains("WARNING: server 1: possible deadlock: ");
@@ -237,7 +241,7 @@ class CommandsIT {
     }
 
     @Test
-    void who_holds_a_lock_or_leads_reads_that_kazoo_came() throws Exception {
+    void lock_and_elect_warn_when_a_kazoo_client_joins_the_queue() throws Exception {
         String command = "echo held; " + Shell.UNTIL_ENDED;
         try (Program holder = shell.begin("lock", "it/kazoo", "--", "sh", "-c", command);
                 Program leader = shell.begin("elect", "it-kazoo", "--", "sh", "-c", command);
@@ -255,7 +259,7 @@ class CommandsIT {
 
     @Test
     @Tag("trap-20")
-    void a_lock_is_taken_away_with_a_reason_and_its_holder_hears_of_it() throws Exception {
+    void force_release_requires_a_reason_and_notifies_the_holder() throws Exception {
         try (Program holder = shell.begin("lock", "it/forced", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
             holder.awaitSaid("held");
             assertThat(shell.here("locks", "it/forced", "--force-release", "--yes")
@@ -284,9 +288,9 @@ class CommandsIT {
                     "--author",
                     "Ann",
                     "--yes");
-            assertThat(forced).satisfies(ended -> {
-                assertThat(ended.exitCode()).isZero();
-                assertThat(ended.said()).contains("force-released it/forced");
+            assertThat(forced).satisfies(result -> {
+                assertThat(result.exitCode()).isZero();
+                assertThat(result.said()).contains("force-released it/forced");
             });
             assertThat(holder.awaitEnd()).isEqualTo(7);
             assertThat(holder.said()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
@@ -299,7 +303,7 @@ class CommandsIT {
     }
 
     @Test
-    void status_tells_who_leads() throws Exception {
+    void status_shows_the_leader() throws Exception {
         CommandResult status = shell.run("status");
         assertThat(status.exitCode()).isZero();
         assertThat(status.said()).contains("leader", cluster.api(1), "yes");
@@ -307,7 +311,7 @@ class CommandsIT {
     }
 
     @Test
-    void a_key_that_is_not_there_and_a_node_that_is_not_there_differ() throws Exception {
+    void missing_key_and_unreachable_server_have_different_exit_codes() throws Exception {
         assertThat(shell.here("get", "it/none")).satisfies(none -> {
             assertThat(none.exitCode()).isEqualTo(3);
             assertThat(none.said()).as("a command, no address of the HTTP API").endsWith("; see latchkey ls\n");

@@ -9,13 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An application that follows what a {@link Publisher} does, and remembers whatever was not as it must be. */
+/** An instance that subscribes to the changes of a {@link Publisher}, and records every consistency violation. */
 final class ConfigSubscriberProcess implements AutoCloseable {
     private final ConfigClient client;
     private final ConfigView view;
-    private final List<String> mistakes = Collections.synchronizedList(new ArrayList<>());
-    /** By key the last number that the listener was told; the listener's alone. */
-    private final Map<String, String> told = new HashMap<>();
+    private final List<String> violations = Collections.synchronizedList(new ArrayList<>());
+    /** The last value that the listener received for each key; accessed only by the listener. */
+    private final Map<String, String> received = new HashMap<>();
 
     private int newest;
 
@@ -25,31 +25,31 @@ final class ConfigSubscriberProcess implements AutoCloseable {
                 .owner("follower-" + number)
                 .build());
         view = client.view(namespace);
-        view.onChange(this::hear);
+        view.onChange(this::onChange);
         view.ready(Waiting.DEADLINE);
-        look();
+        checkSnapshot();
     }
 
-    private void hear(ConfigChange change) {
+    private void onChange(ConfigChange change) {
         int now = Integer.parseInt(String.valueOf(change.after()));
-        String before = told.put(change.key(), change.after());
+        String before = received.put(change.key(), change.after());
         if (now < newest || (before != null && !before.equals(change.before()))) {
-            mistakes.add(change + " came after " + newest + ", and the key had " + before);
+            violations.add(change + " came after " + newest + ", and the key had " + before);
         }
         newest = now;
-        look();
+        checkSnapshot();
     }
 
-    private void look() {
+    private void checkSnapshot() {
         Map<String, String> seen = view.snapshot();
         int last = seen.values().stream().mapToInt(Integer::parseInt).max().orElse(0);
         if (!seen.equals(Publisher.after(last))) {
-            mistakes.add(seen + " never was");
+            violations.add(seen + " never was");
         }
     }
 
-    List<String> mistakes() {
-        return List.copyOf(mistakes);
+    List<String> violations() {
+        return List.copyOf(violations);
     }
 
     ConfigView view() {

@@ -17,8 +17,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A stock client on one node that writes a znode of its own over and over, some writes under way at a time. The
- * versions that it is told count the writes: one that is lost, done twice or out of order shows, and is the last.
+ * A ZooKeeper client that repeatedly writes its own znode through one server, with several writes in flight. The
+ * returned versions count the writes, so a lost, duplicated or reordered write is detected and stops the client.
  */
 final class CountingClient implements AutoCloseable {
     private static final int OUTSTANDING = 20;
@@ -84,27 +84,24 @@ final class CountingClient implements AutoCloseable {
         return path;
     }
 
-    /** Of each write, in the order of the answers. */
+    /** Returns the zxid of each write, in response order. */
     List<Long> zxids() {
         synchronized (zxids) {
             return List.copyOf(zxids);
         }
     }
 
-    /** What was not as it should be: answers other than OK, and versions that skip or repeat. */
+    /** Returns the violations: responses other than OK, and versions that skip or repeat. */
     List<String> mistakes() {
         return List.copyOf(mistakes);
     }
 
-    /** The states of its connection so far. */
+    /** Returns the connection states so far. */
     List<KeeperState> states() {
         return List.copyOf(states);
     }
 
-    /**
-     * Sends no more, waits for all answers, and returns how many writes the znode says there were, and how many were
-     * sent.
-     */
+    /** Stops writing, waits for all responses, and returns the znode's version and the number of writes sent. */
     List<Integer> end() throws Exception {
         ending = true;
         writer.join();

@@ -21,11 +21,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three servers see a deadlock, and the leader of the moment ends it: one wait fails, once, whoever leads. */
+/**
+ * All three servers detect a deadlock, and the current leader breaks it. Exactly one wait fails, even if the leader
+ * changes.
+ */
 @ThreeServerTestBase
 @Tag("e2e")
 class DeadlockIT {
-    private static final AcquireOptions AGREED = AcquireOptions.waitForever().withFailOnDeadlock(true);
+    private static final AcquireOptions FAIL_ON_DEADLOCK =
+            AcquireOptions.waitForever().withFailOnDeadlock(true);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private Cluster cluster;
@@ -45,28 +49,28 @@ class DeadlockIT {
         bob.close();
     }
 
-    /** What happens while two wait for each other. */
-    private interface Meanwhile {
-        void happens() throws Exception;
+    /** An action that runs while the two clients wait for each other. */
+    private interface Action {
+        void run() throws Exception;
     }
 
-    /** Gives what the one is told whose wait fails. */
-    private String waitForEachOther(String name, Meanwhile meanwhile) throws Exception {
+    /** Creates a deadlock and returns the message of the wait that fails. */
+    private String waitForEachOther(String name, Action duringDeadlock) throws Exception {
         String first = name + "/1";
         String second = name + "/2";
-        try (LockLease annHas = ann.lock(first).acquire();
-                LockLease bobHas = bob.lock(second).acquire()) {
+        try (LockLease annLease = ann.lock(first).acquire();
+                LockLease bobLease = bob.lock(second).acquire()) {
             CompletableFuture<LockLease> annWaits =
-                    ann.lock(second).acquireAsync(AGREED).toCompletableFuture();
+                    ann.lock(second).acquireAsync(FAIL_ON_DEADLOCK).toCompletableFuture();
             awaitWaiting(second);
             CompletableFuture<LockLease> bobWaits =
-                    bob.lock(first).acquireAsync(AGREED).toCompletableFuture();
-            meanwhile.happens();
+                    bob.lock(first).acquireAsync(FAIL_ON_DEADLOCK).toCompletableFuture();
+            duringDeadlock.run();
             Throwable failure = catchThrowable(() -> Waiting.get(bobWaits));
             assertThat(failure).as("the youngest").hasCauseInstanceOf(LockUnavailableException.class);
-            annHas.ensureValid();
+            annLease.ensureValid();
             assertThat(annWaits).as("one is enough").isNotDone();
-            bobHas.close();
+            bobLease.close();
             Waiting.get(annWaits).close();
             return failure.getCause().getMessage();
         }
@@ -81,11 +85,11 @@ class DeadlockIT {
         return StockClients.children(cluster.servers(), "/latchkey/deadlocks");
     }
 
-    /** How many it has found since it started. */
-    private int foundBy(int node) throws IOException, InterruptedException {
-        HttpRequest ask = HttpRequest.newBuilder(URI.create(cluster.api(node) + "/metrics"))
+    /** Returns the number of deadlocks that a server has detected since it started. */
+    private int deadlocksDetectedBy(int server) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.api(server) + "/metrics"))
                 .build();
-        return http.send(ask, BodyHandlers.ofLines())
+        return http.send(request, BodyHandlers.ofLines())
                 .body()
                 .filter(line -> line.startsWith("latchkey_lock_deadlocks_total "))
                 .mapToInt(line -> Integer.parseInt(line.substring(line.indexOf(' ') + 1)))
@@ -94,7 +98,7 @@ class DeadlockIT {
     }
 
     @Test
-    void one_wait_fails_though_the_leader_is_killed_before_or_while_it_ends_the_deadlock() throws Exception {
+    void deadlock_fails_exactly_one_wait_even_if_the_leader_is_killed() throws Exception {
         Set<String> others = Set.copyOf(reasons());
         assertThat(waitForEachOther("calm", () -> {})).contains("deadlock: ", "holds calm/1 and waits for calm/2");
         waitForEachOther("unseen", () -> {
@@ -103,9 +107,9 @@ class DeadlockIT {
         });
         cluster.startMissing();
         int leader = cluster.leader();
-        int before = foundBy(leader);
+        int before = deadlocksDetectedBy(leader);
         waitForEachOther("seen", () -> {
-            Waiting.until("the leader sees it", () -> foundBy(leader) > before);
+            Waiting.until("the leader sees it", () -> deadlocksDetectedBy(leader) > before);
             cluster.kill(IntStream.of(leader));
         });
         assertThat(reasons())

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package, by dpkg itself, where root can make a copy of a Debian machine for it. */
+/** Tests the Debian package with dpkg in a temporary copy of this machine. Requires root on Debian. */
 @Tag("e2e")
 class DebianPackageIT {
     private static final Path SCRIPT = Path.of("src/test/resources/package/debian.sh");
@@ -32,7 +32,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void it_installs_serves_restores_keeps_what_was_configured_and_leaves_nothing_behind() throws Exception {
+    void package_installs_serves_restores_upgrades_and_purges_cleanly() throws Exception {
         assumeTrue(
                 System.getProperty("user.name").equals("root") && Files.exists(Path.of("/var/lib/dpkg/status")),
                 "needs root on Debian");

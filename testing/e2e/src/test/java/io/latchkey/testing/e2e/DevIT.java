@@ -21,21 +21,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code latchkey dev}: a newcomer's first command. */
+/** Tests {@code latchkey dev}, the first command that a new user runs. */
 @Tag("e2e")
 class DevIT {
-    /** Each node takes one port from the first on. */
-    private static final int NODES_MAX = 3;
+    /** The servers use consecutive ports. */
+    private static final int SERVERS_MAX = 3;
 
     private static final String READY = "Try these in another terminal";
-    /** What is said of a thread that a busy machine lets wait. */
-    private static final String WAITED = "VertxException: Thread blocked";
+    /** Vert.x prints this when a busy machine stalls a thread. */
+    private static final String BLOCKED_THREAD_WARNING = "VertxException: Thread blocked";
 
     @TempDir
     Path dir;
 
-    private final int clientPort = Ports.firstOf(NODES_MAX);
-    private final int httpPort = Ports.firstOf(NODES_MAX);
+    private final int clientPort = Ports.firstOf(SERVERS_MAX);
+    private final int httpPort = Ports.firstOf(SERVERS_MAX);
 
     private Program dev(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
@@ -55,7 +55,7 @@ class DevIT {
     }
 
     @Test
-    void ctrl_c_stops_it_cleanly_and_the_next_start_finds_the_data() throws Exception {
+    void ctrl_c_stops_dev_cleanly_and_the_data_survives_a_restart() throws Exception {
         Path other = Files.createDirectories(dir.resolve("data/nodes-3"));
         String apollo = "http://localhost:" + httpPort + "/apollo";
         try (Program dev = dev("--clients-of", "apollo")) {
@@ -67,20 +67,20 @@ class DevIT {
                 client.create(
                         "/kept", "here".getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            HttpRequest asksForServers = HttpRequest.newBuilder(URI.create(apollo + "/services/config"))
+            HttpRequest serviceRequest = HttpRequest.newBuilder(URI.create(apollo + "/services/config"))
                     .build();
             assertThat(HttpClient.newHttpClient()
-                            .send(asksForServers, BodyHandlers.ofString())
+                            .send(serviceRequest, BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
-            Path key = dir.resolve("data/nodes-1/apollo.key"); // without it, nobody can make secrets for these clients
+            Path key = dir.resolve("data/nodes-1/apollo.key"); // Apollo secrets cannot be created without this key
             assertThat(key).isNotEmptyFile();
             assertThat(dir.resolve("data/nodes-1/node-1/latchkey.yaml"))
                     .content()
                     .contains("apolloKeyFile: \"" + key + "\"");
             dev.interrupt();
             assertThat(dev.awaitEnd()).isIn(0, 130);
-            assertThat(dev.said().replace(WAITED, "")).doesNotContain("Exception");
+            assertThat(dev.said().replace(BLOCKED_THREAD_WARNING, "")).doesNotContain("Exception");
         }
         try (Program dev = dev()) {
             dev.awaitSaid(READY);
@@ -91,8 +91,8 @@ class DevIT {
     }
 
     @Test
-    void three_nodes_start_with_one_command_and_stop_with_one_key() throws Exception {
-        // the ports behind the first ones are taken by the other nodes
+    void three_servers_start_with_one_command_and_stop_on_ctrl_c() throws Exception {
+        // the other servers use the following ports
         try (Program dev = dev("--nodes", "3")) {
             dev.awaitSaid(READY);
             assertThat(dev.said()).contains("leader").contains("127.0.0.1:" + (clientPort + 2));
@@ -112,7 +112,7 @@ class DevIT {
     }
 
     @Test
-    void a_busy_port_is_one_line_with_the_flag_that_changes_it() throws Exception {
+    void port_in_use_prints_one_line_with_the_flag_to_change() throws Exception {
         try (ServerSocket busy = new ServerSocket(clientPort, 1, InetAddress.getLoopbackAddress());
                 Program dev = dev()) {
             assertThat(dev.awaitEnd()).isEqualTo(1);
@@ -126,7 +126,7 @@ class DevIT {
     }
 
     @Test
-    void a_directory_that_cannot_be_made_is_one_line_with_the_flag_that_changes_it() throws Exception {
+    void uncreatable_data_directory_prints_one_line_with_the_flag_to_change() throws Exception {
         Files.writeString(dir.resolve("data"), "a file, where a directory should be");
         try (Program dev = dev()) {
             assertThat(dev.awaitEnd()).isEqualTo(1);

@@ -25,16 +25,19 @@ class DocumentationCommandsIT {
     private static final Path READER =
             Path.of("src", "test", "resources", "pages", "reader.sh").toAbsolutePath();
 
-    /** Keeps what it was called with: a line for each word, and an empty one behind them. */
+    /** A stub that records its arguments, one per line, followed by an empty line. */
     private static final String STUB = """
             #!/bin/sh
             printf '%s\\n' "${0##*/}" "$@" "" >>"$HOME/typed"
             """;
 
-    /** The program that a language reads from its input, which would otherwise be the commands that follow. */
+    /**
+     * Consumes the program that an interpreter reads from standard input, which the shell would otherwise run as
+     * commands.
+     */
     private static final String READS = "cat >>\"$HOME/typed\"\necho >>\"$HOME/typed\"\n";
 
-    /** The same for both shells. */
+    /** A fixed date, so that both shells produce the same arguments. */
     private static final String DATE = "#!/bin/sh\necho 2026-12-24T16:00:00Z\n";
 
     private static final List<String> PROGRAMS = List.of(
@@ -58,8 +61,8 @@ class DocumentationCommandsIT {
                 .toList();
     }
 
-    /** What arrives at the programs when all blocks of a page are pasted into a shell: each with its arguments. */
-    private List<List<String>> typed(Path page, String... shell) throws Exception {
+    /** Pastes all blocks of a page into a shell, and returns the arguments of each program that it runs. */
+    private List<List<String>> recordedCommands(Path page, String... shell) throws Exception {
         Tools.require(shell[0]);
         Path home = Files.createDirectory(dir.resolve(page.getFileName() + "-" + shell[0]));
         Path bin = Files.createDirectory(home.resolve("bin"));
@@ -87,16 +90,16 @@ class DocumentationCommandsIT {
                 .toList();
     }
 
-    /** An interactive zsh, as on Macs, takes comments for arguments. */
+    /** An interactive zsh, the default on macOS, treats comments as arguments. */
     @ParameterizedTest
     @MethodSource("pages")
-    void both_shells_understand_them_alike(Path page) throws Exception {
-        List<List<String>> commands = typed(page, "bash", "--norc", "-i");
+    void bash_and_zsh_parse_the_documented_commands_identically(Path page) throws Exception {
+        List<List<String>> commands = recordedCommands(page, "bash", "--norc", "-i");
         assertThat(commands).isNotEmpty().allSatisfy(words -> assertThat(words).doesNotContain("#"));
-        assertThat(typed(page, "zsh", "-f", "-i")).containsExactlyInAnyOrderElementsOf(commands);
+        assertThat(recordedCommands(page, "zsh", "-f", "-i")).containsExactlyInAnyOrderElementsOf(commands);
         Path english = page.resolveSibling(page.getFileName().toString().replace(".zh", ""));
         if (!english.equals(page)) {
-            assertThat(typed(english, "bash", "--norc", "-i"))
+            assertThat(recordedCommands(english, "bash", "--norc", "-i"))
                     .as("the English page")
                     .containsAll(commands);
         }
@@ -104,15 +107,15 @@ class DocumentationCommandsIT {
 
     @ParameterizedTest
     @MethodSource("manual")
-    void each_command_works_when_its_turn_comes(Path page) throws Exception {
+    void documented_commands_succeed_in_page_order(Path page) throws Exception {
         Stream.of("curl", "git", "jq", "openssl", "python3").forEach(Tools::require);
         Path key = Files.writeString(dir.resolve("apollo.key"), "only this server knows it");
-        String centers = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
+        String adapterSettings = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
                 + "\n  nacosGrpcPort: " + Ports.free();
-        try (Cluster cluster = Cluster.startedWithHttp(dir, 1, centers)) {
-            String commands = here(ManualPages.blocks(page).collect(Collectors.joining()), cluster);
+        try (Cluster cluster = Cluster.startedWithHttp(dir, 1, adapterSettings)) {
+            String commands = localize(ManualPages.blocks(page).collect(Collectors.joining()), cluster);
             String name = page.getFileName().toString().replace(".md", "");
-            Path said = dir.resolve("said");
+            Path output = dir.resolve("said");
             ProcessBuilder reader = new ProcessBuilder(
                             "bash",
                             READER.toString(),
@@ -121,7 +124,7 @@ class DocumentationCommandsIT {
                     .directory(Files.createDirectory(dir.resolve("desk")).toFile())
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
-                    .redirectOutput(said.toFile());
+                    .redirectOutput(output.toFile());
             reader.environment()
                     .putAll(Map.of(
                             "HOME",
@@ -134,12 +137,15 @@ class DocumentationCommandsIT {
                             dir.resolve("login").toString()));
             String bin = Repository.DISTRIBUTION.resolve("bin").toString();
             reader.environment().merge("PATH", bin, (path, first) -> first + File.pathSeparator + path);
-            assertThat(reader.start().waitFor()).as(Files.readString(said)).isZero();
+            assertThat(reader.start().waitFor()).as(Files.readString(output)).isZero();
         }
     }
 
-    /** The addresses of the examples are this server's; Apollo's own config service is not there. */
-    private String here(String commands, Cluster cluster) {
+    /**
+     * Replaces the example addresses with this server's, and removes the option that needs a real Apollo config
+     * service.
+     */
+    private String localize(String commands, Cluster cluster) {
         return commands.replace("bin/latchkey", "latchkey")
                 .replaceAll("(?<= )/(etc|var|tmp)/", dir + "/$1/")
                 .replace(" --released http://apollo-config.example:8080", "")

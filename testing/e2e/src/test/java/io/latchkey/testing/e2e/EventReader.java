@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a stream of server-sent events until it ends, and comes back with the last id as browsers do. */
+/** Reads a stream of server-sent events, and resumes from the last event ID as browsers do. */
 final class EventReader implements AutoCloseable {
     /** One event. */
     record Event(String type, String id, String data) {}
@@ -29,7 +29,7 @@ final class EventReader implements AutoCloseable {
         this.uri = uri;
     }
 
-    /** Begins to read, after the last event of before if there is one. */
+    /** Starts reading, after the last received event if there is one. */
     void open() throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri);
         if (!events.isEmpty()) {
@@ -44,14 +44,14 @@ final class EventReader implements AutoCloseable {
         thread.start();
     }
 
-    private void read(Stream<String> of) {
+    private void read(Stream<String> stream) {
         List<String> event = new ArrayList<>();
         try {
-            of.forEach(line -> {
+            stream.forEach(line -> {
                 if (!line.isEmpty()) {
                     event.add(line);
                 } else {
-                    take(event);
+                    addEvent(event);
                     event.clear();
                 }
             });
@@ -62,7 +62,7 @@ final class EventReader implements AutoCloseable {
         }
     }
 
-    private void take(List<String> lines) {
+    private void addEvent(List<String> lines) {
         String type = field(lines, "event: ");
         if (!type.isEmpty()) {
             events.add(new Event(type, field(lines, "id: "), field(lines, "data: ")));
@@ -81,7 +81,7 @@ final class EventReader implements AutoCloseable {
         return List.copyOf(events);
     }
 
-    /** Breaks off. */
+    /** Closes the stream. */
     @Override
     public void close() throws InterruptedException {
         closing = true;

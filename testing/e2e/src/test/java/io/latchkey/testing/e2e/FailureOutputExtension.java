@@ -11,13 +11,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** When a test fails, the ends of what its programs said go into its output; the files themselves are gone after it. */
+/** When a test fails, prints the last output of its processes, because their log files are deleted afterwards. */
 public final class FailureOutputExtension
         implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
     private static final int ENDED_MAX = 3;
     private static final int LINES_MAX = 12;
 
-    /** Of each test class those that run, and the last ones that ended. */
+    /** The running and the most recently exited processes of each test class. */
     private static final Map<String, Deque<Program>> PROGRAMS = new HashMap<>();
 
     private static Deque<Program> programs() {
@@ -26,13 +26,13 @@ public final class FailureOutputExtension
 
     static synchronized void remember(Program program) {
         Deque<Program> programs = programs();
-        programs.remove(program); // one that several classes share is remembered for each of their tests
+        programs.remove(program); // a process that several classes share is registered again for each of their tests
         programs.addLast(program);
-        long ended = programs.stream().filter(one -> !one.running()).count();
-        for (Iterator<Program> all = programs.iterator(); ended > ENDED_MAX && all.hasNext(); ) {
+        long exited = programs.stream().filter(one -> !one.running()).count();
+        for (Iterator<Program> all = programs.iterator(); exited > ENDED_MAX && all.hasNext(); ) {
             if (!all.next().running()) {
                 all.remove();
-                ended--;
+                exited--;
             }
         }
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service that keeps a text for each lock and does nothing for former holders. Reading wants no token, but one that
- * is shown is fenced.
+ * A service that stores a text for each lock and rejects former lock holders. A read needs no fencing token, but is
+ * fenced if it has one.
  */
 final class FencedService implements AutoCloseable {
     static final String TOKEN = "Fencing-Token";
@@ -40,7 +40,7 @@ final class FencedService implements AutoCloseable {
     FencedService() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -56,26 +56,26 @@ final class FencedService implements AutoCloseable {
         return texts.computeIfAbsent(lock, Text::empty);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             Text text = of(exchange.getRequestURI().getPath().substring(1));
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             @Nullable String token = exchange.getRequestHeaders().getFirst(TOKEN);
             int status = OK;
-            String answer;
+            String response;
             try {
                 if (exchange.getRequestMethod().equals("PUT")) {
-                    answer = text.fenced.use(FencingToken.parse(token), t -> t.getAndSet(body));
+                    response = text.fenced.use(FencingToken.parse(token), t -> t.getAndSet(body));
                 } else if (token != null) {
-                    answer = text.fenced.use(FencingToken.parse(token), AtomicReference::get);
+                    response = text.fenced.use(FencingToken.parse(token), AtomicReference::get);
                 } else {
-                    answer = text.text.get();
+                    response = text.text.get();
                 }
             } catch (StaleTokenException e) {
                 status = CONFLICT;
-                answer = e.getMessage();
+                response = e.getMessage();
             }
-            byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = response.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
         }

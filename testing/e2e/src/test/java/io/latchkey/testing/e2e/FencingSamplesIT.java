@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Samples of what keeps former holders from writing, and of locks without any client of ours. */
+/** Tests the fencing samples, and the sample that holds a lock with only curl. */
 @Tag("e2e")
 class FencingSamplesIT {
     private static final Path LOCK_WITH_CURL = Repository.ROOT.resolve("samples/src/main/shell/lock-with-curl.sh");
-    /** Longer than anybody waits here. */
+    /** Longer than any wait in these tests. */
     private static final String LONG = "600";
 
     @TempDir
@@ -42,7 +42,7 @@ class FencingSamplesIT {
     }
 
     @Test
-    void a_frozen_holder_that_lost_its_lock_is_refused_by_the_database() throws Exception {
+    void database_rejects_a_paused_holder_that_lost_its_lock() throws Exception {
         try (Program sample = sample("fence", "fence", "--session", "8")) {
             sample.awaitSaid("worker-1 has checked that it holds the lock");
             sample.awaitSaid("worker-2 has written");
@@ -53,7 +53,7 @@ class FencingSamplesIT {
     }
 
     @Test
-    void a_write_after_the_end_of_a_hold_is_refused_by_the_servers() throws Exception {
+    void server_rejects_a_guarded_write_after_the_maximum_hold_time() throws Exception {
         try (Program sample = sample("guard", "guard", "--seconds", "6")) {
             sample.awaitSaid("written: step 1");
             sample.awaitSaid("LOST: MAX_HOLD");
@@ -70,7 +70,7 @@ class FencingSamplesIT {
     }
 
     @Test
-    void curl_alone_holds_a_lock() throws Exception {
+    void curl_sample_acquires_and_releases_a_lock() throws Exception {
         try (Program first = shell("curl-1", "it/curl", "3", cluster.api(1))) {
             first.awaitSaid("lock acquired. Fencing token: ");
             try (Program second = shell("curl-2", "it/curl", "0", "http://127.0.0.1:" + Ports.free(), cluster.api(1))) {
@@ -84,7 +84,7 @@ class FencingSamplesIT {
     }
 
     @Test
-    void curl_alone_sees_that_its_lock_was_taken_away() throws Exception {
+    void curl_sample_detects_that_its_lock_entry_was_removed() throws Exception {
         try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
             holder.awaitSaid("lock acquired. Fencing token: ");
             String queue = "/locks/it/taken";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that the system gives fewer file descriptors than there are clients. */
+/** Tests a server whose file descriptor limit is lower than its number of clients. */
 @Tag("e2e")
 class FileDescriptorsIT {
     private static final int LIMIT = 300;
@@ -50,20 +50,20 @@ class FileDescriptorsIT {
                 .body();
     }
 
-    /** More than fit. */
-    private void crowd(List<Socket> crowd) throws IOException {
+    /** Opens more connections than the limit allows. */
+    private void openConnections(List<Socket> sockets) throws IOException {
         for (int i = 0; i < LIMIT; i++) {
-            crowd.add(new Socket(InetAddress.getLoopbackAddress(), clientPort));
+            sockets.add(new Socket(InetAddress.getLoopbackAddress(), clientPort));
         }
     }
 
     @Test
-    void it_refuses_clients_goes_on_to_write_and_says_so() throws Exception {
-        List<Socket> crowd = new ArrayList<>();
+    void server_near_the_descriptor_limit_rejects_connections_and_keeps_writing() throws Exception {
+        List<Socket> sockets = new ArrayList<>();
         try (Program server = start()) {
             server.awaitSaid("is accepting clients");
             try (ZooKeeper client = StockClients.connect("127.0.0.1:" + clientPort)) {
-                crowd(crowd);
+                openConnections(sockets);
                 Waiting.until("whoever asks is told", server::said, () -> {
                     assertThat(server.running()).isTrue();
                     client.create("/one", new byte[100_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
@@ -71,13 +71,13 @@ class FileDescriptorsIT {
                 });
                 assertThat(server.said()).contains("new connections are rejected");
             }
-            for (Socket socket : crowd) {
+            for (Socket socket : sockets) {
                 socket.close();
             }
             StockClients.connect("127.0.0.1:" + clientPort).close();
             assertThat(server.running()).isTrue();
         } finally {
-            for (Socket socket : crowd) {
+            for (Socket socket : sockets) {
                 socket.close();
             }
         }

@@ -38,10 +38,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Epochs are full again and again, at counters that no int can hold, and nobody notices. */
+/**
+ * Exhausts the zxid counter repeatedly, at values that overflow an int. The epoch changes must be invisible to clients.
+ */
 @Tag("e2e")
 class FullEpochsIT {
-    /** Before the first counter of a short epoch. */
+    /** The value before the first counter of a short epoch. */
     private static final long COUNTER_START = 0xffff_ff00L;
 
     private static final long COUNTER_MAX = 0xffff_ffffL;
@@ -74,7 +76,7 @@ class FullEpochsIT {
                 dir,
                 3,
                 "minSessionTimeoutMs: 6000",
-                // a container that is empty stays, since whole trees are compared
+                // empty containers are not deleted, because the tests compare whole trees
                 "syncLimitMs: 20000, shortEpochs: true, snapshotTxns: 400, snapshotsKept: 2, containerCheckMs: 3600000");
     }
 
@@ -104,12 +106,12 @@ class FullEpochsIT {
     }
 
     private void countOnAll(String name) throws Exception {
-        for (int node : cluster.nodes().toArray()) {
-            counting.add(opened(new CountingClient(cluster.server(node), "/" + name + "-" + node)));
+        for (int server : cluster.nodes().toArray()) {
+            counting.add(opened(new CountingClient(cluster.server(server), "/" + name + "-" + server)));
         }
     }
 
-    /** How many epochs the writes of each client have seen; fails if one of them saw a mistake. */
+    /** Returns the fewest epoch changes that any client's writes have spanned, and fails on any violation. */
     private long epochsSeen() {
         assertThat(counting).allSatisfy(client -> assertThat(client.mistakes()).isEmpty());
         return counting.stream()
@@ -134,17 +136,17 @@ class FullEpochsIT {
         assertThat(counting.stream().flatMap(client -> client.zxids().stream())).doesNotHaveDuplicates();
     }
 
-    private CuratorFramework curator(int node) {
+    private CuratorFramework curator(int server) {
         CuratorFramework curator = opened(CuratorFrameworkFactory.newClient(
-                cluster.server(node), CURATORS_SESSION_MS, CURATORS_SESSION_MS, new RetryOneTime(Integer.MAX_VALUE)));
+                cluster.server(server), CURATORS_SESSION_MS, CURATORS_SESSION_MS, new RetryOneTime(Integer.MAX_VALUE)));
         curator.getConnectionStateListenable().addListener((client, state) -> curatorStates.add(state));
         curator.start();
         return curator;
     }
 
-    /** Under a mutex of Curator's, another entry of a log. */
-    private RepeatingTask.Turn mutex(int node, AtomicInteger inside) {
-        CuratorFramework curator = curator(node);
+    /** Appends an entry to a log under a Curator mutex. */
+    private RepeatingTask.Turn mutex(int server, AtomicInteger inside) {
+        CuratorFramework curator = curator(server);
         InterProcessMutex mutex = new InterProcessMutex(curator, "/curator/mutex");
         return number -> {
             mutex.acquire();
@@ -158,9 +160,9 @@ class FullEpochsIT {
         };
     }
 
-    /** Under a lock of ours, its token, which is greater than the one before it and the same over HTTP. */
-    private RepeatingTask.Turn lock(int node, List<FencingToken> tokens, AtomicInteger lost) {
-        LockClient client = opened(TolerantClients.lockClient(cluster.server(node)));
+    /** Acquires a Latchkey lock, and checks that its fencing token increases and matches the one in the HTTP API. */
+    private RepeatingTask.Turn lock(int server, List<FencingToken> tokens, AtomicInteger lost) {
+        LockClient client = opened(TolerantClients.lockClient(cluster.server(server)));
         return number -> {
             try (LockLease lease = client.lock("it/full").acquire()) {
                 lease.lost().thenRun(lost::incrementAndGet);
@@ -178,7 +180,7 @@ class FullEpochsIT {
         };
     }
 
-    /** A new version of a configuration key through one server, read through another. */
+    /** Publishes a new version of a key through one server, and reads it through another. */
     private RepeatingTask.Turn publish(List<Long> zxids) {
         return number -> {
             URI uri = URI.create(cluster.api(1 + number % 3) + KEY);
@@ -195,23 +197,23 @@ class FullEpochsIT {
         };
     }
 
-    private JsonNode get(int node, String path) throws IOException, InterruptedException {
+    private JsonNode get(int server, String path) throws IOException, InterruptedException {
         HttpRequest request =
-                HttpRequest.newBuilder(URI.create(cluster.api(node) + path)).build();
+                HttpRequest.newBuilder(URI.create(cluster.api(server) + path)).build();
         return json(http.send(request, BodyHandlers.ofString()));
     }
 
-    private static JsonNode json(HttpResponse<String> answer) throws IOException {
-        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
-        return JSON.readTree(answer.body());
+    private static JsonNode json(HttpResponse<String> response) throws IOException {
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
+        return JSON.readTree(response.body());
     }
 
     @Test
-    void clients_of_all_kinds_notice_nothing() throws Exception {
+    void zxid_rollover_is_invisible_to_every_kind_of_client() throws Exception {
         int leader = cluster.leader();
-        List<ObservingClient> spectators = new ArrayList<>();
-        for (int node : cluster.nodes().toArray()) {
-            spectators.add(opened(new ObservingClient(cluster.server(node), "/held-" + node)));
+        List<ObservingClient> observers = new ArrayList<>();
+        for (int server : cluster.nodes().toArray()) {
+            observers.add(opened(new ObservingClient(cluster.server(server), "/held-" + server)));
         }
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger lost = new AtomicInteger();
@@ -241,8 +243,8 @@ class FullEpochsIT {
         assertLogIsComplete(repeating.get(0).turns() + repeating.get(1).turns());
         assertThat(tokens).hasSize(repeating.get(2).turns() + repeating.get(3).turns());
         assertThat(published).isSorted().doesNotHaveDuplicates();
-        assertToldInOrder(reader, published);
-        assertSeenByAll(spectators);
+        assertEventsInOrder(reader, published);
+        assertSeenByAll(observers);
         assertThat(cluster.leader()).isEqualTo(leader);
         assertSameTreeOverHttp();
         System.out.printf(
@@ -260,7 +262,7 @@ class FullEpochsIT {
                 () -> epochsSeen() >= epochs && repeating.stream().allMatch(one -> one.turns() >= turns));
     }
 
-    /** Sequence numbers without a gap, made in their order. */
+    /** Checks that the sequence numbers have no gaps and were created in order. */
     private void assertLogIsComplete(int entries) throws Exception {
         try (ZooKeeper client = StockClients.connect(cluster.server(3))) {
             List<String> names =
@@ -277,8 +279,8 @@ class FullEpochsIT {
         }
     }
 
-    /** A stream that broke off and went on tells of no version twice, of the last one, and never starts over. */
-    private static void assertToldInOrder(EventReader reader, List<Long> published) throws IOException {
+    /** Checks that the resumed stream has no duplicate version, includes the last one, and never restarts. */
+    private static void assertEventsInOrder(EventReader reader, List<Long> published) throws IOException {
         long last = published.get(published.size() - 1);
         Waiting.until(
                 "the last version is told",
@@ -294,29 +296,32 @@ class FullEpochsIT {
         assertThat(versions).isSorted().doesNotHaveDuplicates();
     }
 
-    /** Each watch fired once for each write, with its zxid; each session kept its connection and what it holds. */
-    private void assertSeenByAll(List<ObservingClient> spectators) throws Exception {
-        for (ObservingClient spectator : spectators) {
+    /**
+     * Checks that each watch fired once per write with its zxid, and that each session kept its connection and its
+     * ephemeral znode.
+     */
+    private void assertSeenByAll(List<ObservingClient> observers) throws Exception {
+        for (ObservingClient observer : observers) {
             for (CountingClient client : counting) {
                 Waiting.until(
                         "all of " + client.path() + " is seen",
-                        () -> spectator.changes(client.path()).size()
+                        () -> observer.changes(client.path()).size()
                                 >= client.zxids().size());
-                assertThat(spectator.changes(client.path())).isEqualTo(client.zxids());
+                assertThat(observer.changes(client.path())).isEqualTo(client.zxids());
             }
-            assertThat(spectator.events().stream().map(WatchedEvent::getZxid)).isSorted();
-            assertThat(spectator.states()).containsExactly(KeeperState.SyncConnected);
-            assertThat(spectator.holds()).isTrue();
+            assertThat(observer.events().stream().map(WatchedEvent::getZxid)).isSorted();
+            assertThat(observer.states()).containsExactly(KeeperState.SyncConnected);
+            assertThat(observer.holds()).isTrue();
         }
     }
 
     private void assertSameTreeOverHttp() throws Exception {
-        for (int node : cluster.nodes().toArray()) {
-            try (ZooKeeper client = StockClients.connect(cluster.server(node))) {
+        for (int server : cluster.nodes().toArray()) {
+            try (ZooKeeper client = StockClients.connect(cluster.server(server))) {
                 for (CountingClient counted : counting) {
                     Stat stat = client.exists(counted.path(), false);
                     JsonNode shown =
-                            get(node, "/api/v1/tree?path=" + counted.path()).path("stat");
+                            get(server, "/api/v1/tree?path=" + counted.path()).path("stat");
                     assertThat(shown.path("mzxid").asText()).isEqualTo(Long.toString(stat.getMzxid()));
                     assertThat(shown.path("czxid").asText()).isEqualTo(Long.toString(stat.getCzxid()));
                     assertThat(stat.getMzxid()).isEqualTo(counted.zxids().get(counted.acknowledged() - 1));
@@ -326,7 +331,7 @@ class FullEpochsIT {
     }
 
     @Test
-    void commands_and_disks_tell_the_same_and_a_restart_goes_on_from_there() throws Exception {
+    void status_and_inspect_show_rolled_over_zxids_and_a_restart_continues_them() throws Exception {
         countOnAll("restarted");
         Waiting.until("some epochs are full", () -> epochsSeen() >= 4);
         assertEveryWriteDoneOnce();
@@ -336,44 +341,46 @@ class FullEpochsIT {
         SortedMap<String, String> before = StockClients.tree(cluster.server(1));
         long first = epoch(counting.get(0).zxids().get(0));
         assertThat(latchkey("status", "--api", cluster.apis()))
-                // the last session may have filled its epoch: then the next one has no transaction yet
+                // the last session may have exhausted its epoch, in which case the next epoch has no transaction yet
                 .containsPattern("leader +yes +((\\d+) +\\2:4294967[012]\\d\\d|\\d+ +\\d+:4294967295) ");
-        for (int node : cluster.nodes().toArray()) {
-            assertThat(cluster.word(node, "srvr")).containsPattern("Zxid: 0x[0-9a-f]{1,2}ffffff[0-9a-f]{2}\n");
+        for (int server : cluster.nodes().toArray()) {
+            assertThat(cluster.word(server, "srvr")).containsPattern("Zxid: 0x[0-9a-f]{1,2}ffffff[0-9a-f]{2}\n");
         }
-        for (int node : cluster.nodes().toArray()) {
-            cluster.program(node).terminate();
-            cluster.program(node).awaitEnd();
-            String data = cluster.dataDir(node).toString();
+        for (int server : cluster.nodes().toArray()) {
+            cluster.program(server).terminate();
+            cluster.program(server).awaitEnd();
+            String data = cluster.dataDir(server).toString();
             assertThat(CommandResult.alone(dir, List.of("inspect", "verify", data))
                             .said())
                     .startsWith("OK: ");
             assertThat(latchkey("inspect", "list", data))
                     .containsPattern("snapshot-000000[0-9a-f]{2}ffffff[0-9a-f]{2} +\\d+:4294967[012]\\d\\d ");
-            long full = first + node; // one after another
+            long full = first + server; // a different epoch for each server
             String hex = "0x" + Long.toHexString(full);
             assertThat(latchkey("inspect", "show", full + ":4294967295", data))
                     .contains(full + ":4294967295 (" + hex + "ffffffff)", "in the history");
             assertThat(latchkey("inspect", "show", hex + "ffffff01", data)).contains(full + ":4294967041");
         }
         cluster.startAll();
-        for (int node : cluster.nodes().toArray()) {
-            assertThat(StockClients.tree(cluster.server(node))).isEqualTo(before);
+        for (int server : cluster.nodes().toArray()) {
+            assertThat(StockClients.tree(cluster.server(server))).isEqualTo(before);
         }
-        try (CountingClient again = new CountingClient(cluster.server(1), "/again")) {
+        try (CountingClient afterRestart = new CountingClient(cluster.server(1), "/again")) {
             Waiting.until(
-                    "more epochs are full", () -> again.mistakes().toString(), () -> again.acknowledged() > 1_000);
-            again.end();
-            assertThat(again.mistakes()).isEmpty();
-            assertThat(again.zxids()).isSorted().allMatch(zxid -> counter(zxid) > COUNTER_START);
+                    "more epochs are full",
+                    () -> afterRestart.mistakes().toString(),
+                    () -> afterRestart.acknowledged() > 1_000);
+            afterRestart.end();
+            assertThat(afterRestart.mistakes()).isEmpty();
+            assertThat(afterRestart.zxids()).isSorted().allMatch(zxid -> counter(zxid) > COUNTER_START);
             long last = counting.get(0).zxids().get(counting.get(0).acknowledged() - 1);
-            assertThat(again.zxids().get(0)).isGreaterThan(last);
+            assertThat(afterRestart.zxids().get(0)).isGreaterThan(last);
         }
     }
 
     private static String latchkey(String... words) {
-        CommandResult ended = CommandResult.here(List.of(words));
-        assertThat(ended.exitCode()).as(ended.said()).isZero();
-        return ended.said();
+        CommandResult result = CommandResult.here(List.of(words));
+        assertThat(result.exitCode()).as(result.said()).isZero();
+        return result.said();
     }
 }

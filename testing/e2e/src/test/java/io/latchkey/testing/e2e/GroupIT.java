@@ -16,31 +16,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of a group are processes; one of them is killed. */
+/** Runs group members as processes, and kills one of them. */
 @ThreeServerTestBase
 @Tag("e2e")
 class GroupIT {
     private static final String GROUP = "it/crew";
-    /** Of the one that is killed; long enough that a busy machine does not end it before. */
+    /** The session timeout of the member that is killed; long enough not to expire earlier on a busy machine. */
     private static final Duration SESSION = Duration.ofSeconds(12);
 
-    /** The group as one server shows it, and all that it has told. */
-    private record Watching(LockClient client, GroupView view, News news) {}
+    /** The group as one server reports it, and all events received from that server. */
+    private record Watcher(LockClient client, GroupView view, EventLog log) {}
 
-    private record News(List<String> told) implements GroupListener {
+    private record EventLog(List<String> events) implements GroupListener {
         @Override
         public void onAdded(String id, byte[] data) {
-            told.add("+" + id);
+            events.add("+" + id);
         }
 
         @Override
         public void onUpdated(String id, byte[] data) {
-            told.add("*" + id);
+            events.add("*" + id);
         }
 
         @Override
         public void onRemoved(String id) {
-            told.add("-" + id);
+            events.add("-" + id);
         }
     }
 
@@ -49,25 +49,25 @@ class GroupIT {
 
     private Cluster cluster;
     private final List<Program> members = new ArrayList<>();
-    private final List<Watching> watching = new ArrayList<>();
+    private final List<Watcher> watchers = new ArrayList<>();
 
     @BeforeEach
     void start(Cluster shared) {
         cluster = shared;
-        for (int node = 1; node <= cluster.size(); node++) {
-            LockClient client = TolerantClients.lockClient(cluster.server(node));
-            News status = new News(new CopyOnWriteArrayList<>());
-            watching.add(new Watching(client, client.group(GROUP).members(status, Runnable::run), status));
+        for (int server = 1; server <= cluster.size(); server++) {
+            LockClient client = TolerantClients.lockClient(cluster.server(server));
+            EventLog status = new EventLog(new CopyOnWriteArrayList<>());
+            watchers.add(new Watcher(client, client.group(GROUP).members(status, Runnable::run), status));
         }
     }
 
     @AfterEach
     void stop() {
         members.forEach(Program::close);
-        watching.forEach(one -> one.client().close());
+        watchers.forEach(one -> one.client().close());
     }
 
-    private Program member(String card, Duration session) {
+    private Program member(String name, Duration session) {
         Program member = Program.sample(
                 dir.resolve("member-" + members.size()),
                 cluster.servers(),
@@ -75,7 +75,7 @@ class GroupIT {
                 "--name",
                 GROUP,
                 "--as",
-                card,
+                name,
                 "--session",
                 String.valueOf(session.toSeconds()));
         members.add(member);
@@ -92,31 +92,31 @@ class GroupIT {
                 .orElseThrow();
     }
 
-    private void awaitTold(String what) {
+    private void awaitEvent(String event) {
         Waiting.until(
-                "all tell " + what,
-                () -> watching.toString(),
-                () -> watching.stream().allMatch(one -> one.news().told().contains(what)));
+                "all tell " + event,
+                () -> watchers.toString(),
+                () -> watchers.stream().allMatch(one -> one.log().events().contains(event)));
     }
 
     @Test
-    void a_killed_member_goes_once_with_its_session_and_its_successor_is_another() throws Exception {
-        Program stays = member("anna", TolerantClients.SESSION);
+    void killed_member_is_removed_once_on_session_expiry_and_rejoins_with_a_new_id() throws Exception {
+        Program survivor = member("anna", TolerantClients.SESSION);
         Program killed = member("ben", SESSION);
-        awaitTold("+" + id(killed));
+        awaitEvent("+" + id(killed));
         long from = System.nanoTime();
         killed.kill();
         Program successor = member("ben", TolerantClients.SESSION);
-        awaitTold("-" + id(killed));
+        awaitEvent("-" + id(killed));
         assertThat(Duration.ofNanos(System.nanoTime() - from))
                 .as("its last sign of life was up to a third of its time ago")
                 .isGreaterThan(SESSION.dividedBy(2));
-        awaitTold("+" + id(successor));
-        for (Watching one : watching) {
-            assertThat(one.news().told())
+        awaitEvent("+" + id(successor));
+        for (Watcher one : watchers) {
+            assertThat(one.log().events())
                     .containsExactlyInAnyOrder(
-                            "+" + id(stays), "+" + id(killed), "-" + id(killed), "+" + id(successor));
-            assertThat(one.view().snapshot()).containsOnlyKeys(id(stays), id(successor));
+                            "+" + id(survivor), "+" + id(killed), "-" + id(killed), "+" + id(successor));
+            assertThat(one.view().snapshot()).containsOnlyKeys(id(survivor), id(successor));
         }
     }
 }

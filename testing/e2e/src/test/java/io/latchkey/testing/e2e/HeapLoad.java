@@ -24,12 +24,12 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Fills the heaps of servers in ways that differ, and knows what was acknowledged. One thread. */
+/** Fills the servers' heaps with different workloads, and records the acknowledged writes. Not thread-safe. */
 final class HeapLoad implements AutoCloseable {
-    private static final int UNDER_WAY_MAX = 32;
+    private static final int IN_FLIGHT_MAX = 32;
     private static final int WRITES_MAX = 20_000;
-    /** A server that refuses has shown what it was asked for; a few more show that it goes on. */
-    private static final int REFUSALS_MAX = 50;
+    /** The first rejection shows that the limit works; a few more show that the server keeps running. */
+    private static final int REJECTIONS_MAX = 50;
 
     private enum Kind {
         MANY_SMALL,
@@ -47,7 +47,7 @@ final class HeapLoad implements AutoCloseable {
     private final List<Socket> sessions = new ArrayList<>();
     private final List<CompletableFuture<HttpResponse<InputStream>>> backups = new ArrayList<>();
     private Kind kind = Kind.MANY_SMALL;
-    private int made;
+    private int batch;
 
     HeapLoad(Cluster cluster, Random random) {
         this.cluster = cluster;
@@ -59,15 +59,15 @@ final class HeapLoad implements AutoCloseable {
         return kind.toString();
     }
 
-    /** Data of the znodes, by path; as much of it as tells one from another. */
+    /** Returns a digest of each acknowledged znode's data, by path. */
     Map<String, String> acknowledged() {
         return acknowledged;
     }
 
-    /** One kind of load, until it is refused or there is enough of it. */
+    /** Runs one random workload until it is rejected or complete. */
     void run() throws Exception {
         kind = Kind.values()[random.nextInt(Kind.values().length)];
-        if (random.nextInt(3) == 0) { // which is read slowly, and keeps the tree of this moment
+        if (random.nextInt(3) == 0) { // a backup that is read slowly retains the current tree
             backups.add(http.sendAsync(
                     HttpRequest.newBuilder(URI.create(cluster.api(1) + "/api/v1/cluster/backup"))
                             .build(),
@@ -79,21 +79,21 @@ final class HeapLoad implements AutoCloseable {
             case THE_SAME_AGAIN -> write(cluster.server(1), 50_000 + random.nextInt(200_000), 1_000, 20);
             case HISTORY -> publish(50_000 + random.nextInt(50_000));
             case SESSIONS -> open(2_000);
-            case AWAY -> leaveOneBehind();
+            case AWAY -> writeWithLaggingFollower();
         }
     }
 
-    /** @param names how many znodes there may be of them */
+    /** @param names the maximum number of distinct znodes */
     private void write(String server, int bytes, int writes, int names) throws Exception {
-        Semaphore underWay = new Semaphore(UNDER_WAY_MAX);
-        int[] refused = {0};
+        Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
+        int[] rejected = {0};
         try (ZooKeeper client = StockClients.connect(server)) {
-            Map<String, String> done = new HashMap<>(); // by the client's one thread
-            for (int i = 0; i < writes && refused[0] < REFUSALS_MAX; i++) {
+            Map<String, String> done = new HashMap<>(); // accessed only by the client's event thread
+            for (int i = 0; i < writes && rejected[0] < REJECTIONS_MAX; i++) {
                 byte[] data = new byte[bytes];
                 random.nextBytes(data);
-                String path = "/" + kind + "-" + made + "-" + i % names;
-                underWay.acquire();
+                String path = "/" + kind + "-" + batch + "-" + i % names;
+                inFlight.acquire();
                 if (i < names) {
                     client.create(
                             path,
@@ -101,8 +101,8 @@ final class HeapLoad implements AutoCloseable {
                             Ids.OPEN_ACL_UNSAFE,
                             CreateMode.PERSISTENT,
                             (code, p, c, name) -> {
-                                answered(code, path, data, done, refused);
-                                underWay.release();
+                                onResponse(code, path, data, done, rejected);
+                                inFlight.release();
                             },
                             null);
                 } else {
@@ -111,23 +111,23 @@ final class HeapLoad implements AutoCloseable {
                             data,
                             -1,
                             (code, p, c, stat) -> {
-                                answered(code, path, data, done, refused);
-                                underWay.release();
+                                onResponse(code, path, data, done, rejected);
+                                inFlight.release();
                             },
                             null);
                 }
             }
-            underWay.acquire(UNDER_WAY_MAX);
+            inFlight.acquire(IN_FLIGHT_MAX);
             acknowledged.putAll(done);
         }
-        made++;
+        batch++;
     }
 
-    private static void answered(int code, String path, byte[] data, Map<String, String> done, int[] refused) {
+    private static void onResponse(int code, String path, byte[] data, Map<String, String> done, int[] rejected) {
         if (code == Code.OK.intValue()) {
             done.put(path, digest(data));
         } else if (code == Code.QUOTAEXCEEDED.intValue()) {
-            refused[0]++;
+            rejected[0]++;
         }
     }
 
@@ -135,13 +135,13 @@ final class HeapLoad implements AutoCloseable {
         return data.length + ":" + Arrays.hashCode(data);
     }
 
-    /** Keys with all their versions. */
+    /** Publishes many versions of a few keys. */
     private void publish(int bytes) throws IOException, InterruptedException {
-        String name = "n" + made++;
+        String name = "n" + batch++;
         String namespace = cluster.api(1) + "/api/v1/namespaces/" + name;
         http.send(put(namespace, new byte[0]), BodyHandlers.discarding());
-        int refused = 0;
-        for (int i = 0; i < WRITES_MAX / 20 && refused < REFUSALS_MAX; i++) {
+        int rejected = 0;
+        for (int i = 0; i < WRITES_MAX / 20 && rejected < REJECTIONS_MAX; i++) {
             byte[] value = new byte[bytes];
             random.nextBytes(value);
             int status = http.send(put(namespace + "/keys/k" + i % 10, value), BodyHandlers.discarding())
@@ -149,7 +149,7 @@ final class HeapLoad implements AutoCloseable {
             if (status == 200 || status == 201) {
                 acknowledged.put("/config/" + name + "/k" + i % 10, digest(value));
             } else {
-                refused++;
+                rejected++;
             }
         }
     }
@@ -161,7 +161,7 @@ final class HeapLoad implements AutoCloseable {
                 .build();
     }
 
-    /** Idle ones, as long as they are let in. */
+    /** Opens idle sessions. */
     private void open(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), cluster.clientPort(1));
@@ -170,27 +170,27 @@ final class HeapLoad implements AutoCloseable {
         }
     }
 
-    /** It comes back when the others have written more than they keep for it. */
-    private void leaveOneBehind() throws Exception {
+    /** Pauses a follower until the others have written more than they retain for it. */
+    private void writeWithLaggingFollower() throws Exception {
         if (cluster.size() == 1) {
             write(cluster.server(1), 20_000, 2_000, 200);
             return;
         }
-        int away = cluster.leader() == 3 ? 2 : 3;
-        cluster.program(away).freeze();
+        int paused = cluster.leader() == 3 ? 2 : 3;
+        cluster.program(paused).freeze();
         write(cluster.server(1), 20_000, 2_000, 200);
-        cluster.program(away).thaw();
-        cluster.awaitServing(away);
+        cluster.program(paused).thaw();
+        cluster.awaitServing(paused);
     }
 
-    /** What a server has of these paths. */
+    /** Returns the digests of these paths on one server. */
     static Map<String, String> read(String server, Collection<String> paths) throws Exception {
         Map<String, String> found = new HashMap<>();
         try (ZooKeeper client = StockClients.connect(server)) {
             StockClients.sync(client);
-            Semaphore underWay = new Semaphore(UNDER_WAY_MAX);
+            Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
             for (String path : paths) {
-                underWay.acquire();
+                inFlight.acquire();
                 client.getData(
                         path,
                         false,
@@ -200,11 +200,11 @@ final class HeapLoad implements AutoCloseable {
                                     code == Code.OK.intValue()
                                             ? digest(data)
                                             : Code.get(code).toString());
-                            underWay.release();
+                            inFlight.release();
                         },
                         null);
             }
-            underWay.acquire(UNDER_WAY_MAX);
+            inFlight.acquire(IN_FLIGHT_MAX);
         }
         return found;
     }

@@ -3,7 +3,7 @@ package io.latchkey.testing.e2e;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** What other classes show with as much load as it takes, under more of it. */
+/** Runs the tests of other classes with larger workloads. */
 @Tag("long")
 class HeavyLoadIT {
     @Nested
@@ -15,7 +15,7 @@ class HeavyLoadIT {
     }
 
     @Nested
-    class ChangesOfLeader extends LeaderChangeIT {
+    class LeaderChanges extends LeaderChangeIT {
         @Override
         int some() {
             return 1_000;
@@ -23,7 +23,7 @@ class HeavyLoadIT {
     }
 
     @Nested
-    class ChangesOfMembers extends MembershipIT {
+    class MembershipChanges extends MembershipIT {
         @Override
         int some() {
             return 500;

@@ -29,7 +29,10 @@ final class HttpRequests {
     private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "patch");
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    /** These would change the members, end the harness's own authentication, or make the server open connections. They are sent without a valid body. */
+    /**
+     * These would change the members, revoke the harness's own credentials, or make the server open connections. They
+     * are sent without a valid body.
+     */
     static final Set<String> DEFUSED =
             Set.of("changeMembers", "replaceMembers", "putMember", "signOut", "changePassword", "addWebhook");
 

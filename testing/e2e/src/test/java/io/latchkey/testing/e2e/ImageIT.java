@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The image for containers, made and run without Docker, where root can make a copy of this machine for it. */
+/** Builds and runs the container image without Docker, in a temporary copy of this machine. Requires root. */
 @Tag("e2e")
 class ImageIT {
     private static final Path SCRIPT = Path.of("src/test/resources/package/image.sh");
     private static final int NO_COPY = 77;
-    /** What Java ends with at SIGTERM. */
+    /** The JVM's exit code after SIGTERM. */
     private static final int TERMINATED = 143;
 
     @TempDir
     Path dir;
 
     @Test
-    void a_server_of_the_image_needs_no_more_than_its_volume() throws Exception {
+    void image_serves_with_a_read_only_root_and_a_data_volume() throws Exception {
         assumeTrue(
                 System.getProperty("user.name").equals("root") && Files.isExecutable(Path.of("/usr/bin/unshare")),
                 "needs root on Linux");
@@ -62,12 +62,12 @@ class ImageIT {
             }
             server.terminate();
             assertThat(server.awaitEnd()).as(server.said()).isEqualTo(TERMINATED);
-            assertThat(server.said().lines().filter(ImageIT::isComplaint)).isEmpty();
+            assertThat(server.said().lines().filter(ImageIT::isWarningOrError)).isEmpty();
         }
     }
 
-    /** On a busy machine a thread may stand still for long, which says nothing of the image. */
-    private static boolean isComplaint(String line) {
+    /** Ignores blocked-thread warnings, which a busy machine causes regardless of the image. */
+    private static boolean isWarningOrError(String line) {
         return (line.contains(" WARN ") || line.contains(" ERROR ")) && !line.contains(" BlockedThreadChecker ");
     }
 

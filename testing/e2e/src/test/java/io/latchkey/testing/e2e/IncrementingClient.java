@@ -18,25 +18,24 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client process of the {@link LostUpdatesIT}. For each of some places, a thread of it adds words to a text there: it
- * takes the lock, reads the text, and writes it back with one word more. What becomes of each word it says on its
- * standard output: {@code adding PLACE WORD}, then {@code added}, {@code refused} or {@code unsure}; or {@code missed}
- * if it did not come to writing.
+ * A client process of {@link LostUpdatesIT}. For each place, one thread appends words to a shared text: it acquires the
+ * lock, reads the text, and writes it back with one more word. It prints the outcome of each word: {@code adding PLACE
+ * WORD}, followed by {@code added}, {@code refused} or {@code unsure}; or {@code missed} if it failed before the write.
  */
 final class IncrementingClient implements Runnable {
-    /** Where a text is, and what keeps those from it who have lost its lock. */
+    /** Where a text is stored, and how it is fenced against former lock holders. */
     enum Place {
         /** A znode, written under the guard of the lease. */
         ZNODE,
         /** A key of the configuration center, written under the guard of the lease. */
         CONFIG,
-        /** A row of a database with the token of the last holder. */
+        /** A database row that stores the fencing token of the last holder. */
         ROW,
-        /** A service that knows the token of the last holder. */
+        /** A service that stores the fencing token of the last holder. */
         SERVICE,
-        /** The same service, if those who read show no token. */
+        /** The same service, with reads that carry no fencing token. */
         LOOSE,
-        /** A znode, and nothing else but the lock. */
+        /** A znode that only the lock protects. */
         BARE;
 
         String in(String test) {
@@ -56,13 +55,13 @@ final class IncrementingClient implements Runnable {
         }
     }
 
-    /** @param test a part of the names of all that is shared */
+    /** @param test the prefix of all shared names */
     record Where(String servers, String database, String service, String test) {}
 
-    /** Done again and again, or once and when told to go on between reading and writing. */
+    /** Whether the client writes continuously, or writes once and waits for a signal between its read and its write. */
     enum Pace {
-        RESTLESS,
-        WHEN_TOLD
+        CONTINUOUS,
+        ON_SIGNAL
     }
 
     private static final long WORK_NANOS = 40_000_000;
@@ -72,7 +71,7 @@ final class IncrementingClient implements Runnable {
     private final Where where;
     private final Place place;
     private final Pace pace;
-    private final CountDownLatch told = new CountDownLatch(1);
+    private final CountDownLatch signal = new CountDownLatch(1);
 
     private IncrementingClient(String name, LockClient locks, Where where, Place place, Pace pace) {
         this.name = name;
@@ -82,7 +81,7 @@ final class IncrementingClient implements Runnable {
         this.pace = pace;
     }
 
-    /** What the command line of such a process is. */
+    /** Starts a client process. */
     static Program start(Path output, String name, Duration session, Pace pace, Where where) {
         return Program.java(
                 output,
@@ -97,7 +96,7 @@ final class IncrementingClient implements Runnable {
                         where.test()));
     }
 
-    /** See {@link #start}. Ends when its standard input does. */
+    /** See {@link #start}. Exits when standard input is closed. */
     public static void main(String[] arguments) throws Exception {
         Where where = new Where(arguments[3], arguments[4], arguments[5], arguments[6]);
         LockClient locks = LockClient.connect(ClientOptions.builder(where.servers())
@@ -111,7 +110,7 @@ final class IncrementingClient implements Runnable {
         adders.values().forEach(adder -> new Thread(adder, adder.place.name()).start());
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
-            adders.get(Place.valueOf(line)).told.countDown();
+            adders.get(Place.valueOf(line)).signal.countDown();
         }
         Runtime.getRuntime().halt(0);
     }
@@ -120,70 +119,70 @@ final class IncrementingClient implements Runnable {
     public void run() {
         try {
             SharedText text = place.open(where);
-            if (pace == Pace.WHEN_TOLD) {
-                addWhenTold(text);
+            if (pace == Pace.ON_SIGNAL) {
+                addOnSignal(text);
             } else {
                 for (int i = 0; ; i++) {
                     add(text, name + i);
                 }
             }
         } catch (Exception e) {
-            say("failed", e.toString());
+            report("failed", e.toString());
         }
     }
 
-    private void say(String what, String word) {
-        System.out.println(what + " " + place + " " + word);
+    private void report(String outcome, String word) {
+        System.out.println(outcome + " " + place + " " + word);
     }
 
     private void add(SharedText text, String word) throws InterruptedException {
         try (LockLease lease = locks.lock(place.in(where.test())).acquire()) {
             String read = text.read(lease);
-            LockSupport.parkNanos(WORK_NANOS); // what one holds the lock for
+            LockSupport.parkNanos(WORK_NANOS); // simulates the work under the lock
             write(text, lease, read, word);
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            say("missed", word + ": " + e);
+            report("missed", word + ": " + e);
         }
     }
 
     private void write(SharedText text, LockLease lease, String read, String word) throws InterruptedException {
-        say("adding", word);
+        report("adding", word);
         try {
             text.write(lease, read + word + " ");
-            say("added", word);
-        } catch (SharedText.RefusedException e) {
-            say("refused", word + " " + e.getMessage());
+            report("added", word);
+        } catch (SharedText.RejectedException e) {
+            report("refused", word + " " + e.getMessage());
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            say("unsure", word + " " + e);
+            report("unsure", word + " " + e);
         }
     }
 
-    /** Looks whether it holds the lock, is told to go on, and writes. */
-    private void addWhenTold(SharedText text) throws Exception {
+    /** Checks that it holds the lock, waits for the signal, and then writes. */
+    private void addOnSignal(SharedText text) throws Exception {
         for (boolean checked = false; !checked; ) {
             try (LockLease lease = locks.lock(place.in(where.test())).acquire()) {
                 String read = text.read(lease);
                 checked = lease.isValid();
                 if (checked) {
-                    say("checked", name);
-                    told.await();
+                    report("checked", name);
+                    signal.await();
                     write(text, lease, read, name);
                 }
             } catch (LatchkeyException e) {
-                say("missed", name + ": " + e);
+                report("missed", name + ": " + e);
             }
         }
     }
 
-    /** What such processes have said of a word in a place. */
-    static List<String> words(String said, String what, Place place) {
-        return Arrays.stream(said.split("\n"))
+    /** Returns the words for which the output reports this outcome in a place. */
+    static List<String> words(String output, String outcome, Place place) {
+        return Arrays.stream(output.split("\n"))
                 .map(line -> line.split(" "))
-                .filter(parts -> parts.length > 2 && parts[0].equals(what) && parts[1].equals(place.name()))
+                .filter(parts -> parts.length > 2 && parts[0].equals(outcome) && parts[1].equals(place.name()))
                 .map(parts -> parts[2])
                 .toList();
     }

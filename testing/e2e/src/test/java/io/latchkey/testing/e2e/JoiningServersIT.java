@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers that join three others, which stay as they are. */
+/** Adds servers to a cluster of three. */
 @Tag("e2e")
 class JoiningServersIT {
     private static final int WRITES = 50;
@@ -36,7 +36,7 @@ class JoiningServersIT {
     }
 
     @Test
-    void an_observer_serves_reads_and_counts_in_no_quorum() throws Exception {
+    void observer_serves_reads_and_does_not_count_toward_the_quorum() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "load")) {
             int observer = members.add("--observer");
             load.awaitMore(WRITES);
@@ -56,7 +56,7 @@ class JoiningServersIT {
     }
 
     @Test
-    void a_stock_client_reconfigures() throws Exception {
+    void zookeeper_admin_client_adds_and_removes_a_server_with_reconfig() throws Exception {
         int joining = members.join();
         try (ZooKeeperAdmin admin = StockClients.admin(cluster.server(1))) {
             Stat stat = new Stat();
@@ -64,12 +64,12 @@ class JoiningServersIT {
             long version =
                     Long.parseLong(before.replaceFirst("(?s).*version=", "").strip(), 16);
             String address = "server." + joining + "=127.0.0.1:" + cluster.peerPort(joining);
-            String wanted = address + ":1;" + cluster.clientPort(joining);
-            assertThatThrownBy(() -> admin.reconfigure(wanted, null, null, version + 99, stat))
+            String joiningSpec = address + ":1;" + cluster.clientPort(joining);
+            assertThatThrownBy(() -> admin.reconfigure(joiningSpec, null, null, version + 99, stat))
                     .isInstanceOf(KeeperException.BadVersionException.class);
             assertThatThrownBy(() -> admin.reconfigure("server.99=127.0.0.1:1:2;3", null, null, -1, stat))
                     .isInstanceOf(KeeperException.NewConfigNoQuorum.class);
-            byte[] grown = admin.reconfigure(wanted, null, null, version, stat);
+            byte[] grown = admin.reconfigure(joiningSpec, null, null, version, stat);
             assertThat(new String(grown, StandardCharsets.UTF_8).lines())
                     .hasSize((int) before.lines().count() + 1)
                     .contains(address + ":1:participant");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A leader goes, and clients of the other servers don't notice. */
+/** A leader change is invisible to the clients of the other servers. */
 @ThreeServerTestBase
 class LeaderChangeIT {
     private static final int CLIENTS_PER_NODE = 2;
@@ -29,7 +29,7 @@ class LeaderChangeIT {
     }
 
     @BeforeEach
-    void start_what_a_test_has_killed(Cluster shared) {
+    void useSharedCluster(Cluster shared) {
         cluster = shared;
         members = new Members(shared);
     }
@@ -41,26 +41,26 @@ class LeaderChangeIT {
         }
     }
 
-    private void connectTo(IntStream nodes) throws Exception {
-        for (int node : nodes.toArray()) {
+    private void connectTo(IntStream servers) throws Exception {
+        for (int server : servers.toArray()) {
             for (int i = 0; i < CLIENTS_PER_NODE; i++) {
-                clients.add(new CountingClient(cluster.server(node), "/counted-" + node + "-" + i));
+                clients.add(new CountingClient(cluster.server(server), "/counted-" + server + "-" + i));
             }
         }
     }
 
     private void awaitMore() {
-        int[] wanted = clients.stream()
+        int[] targets = clients.stream()
                 .mapToInt(client -> client.acknowledged() + some())
                 .toArray();
         Waiting.until(
                 "more writes of each client",
-                this::mistakes,
-                () -> IntStream.range(0, wanted.length)
-                        .allMatch(i -> clients.get(i).acknowledged() >= wanted[i]));
+                this::violations,
+                () -> IntStream.range(0, targets.length)
+                        .allMatch(i -> clients.get(i).acknowledged() >= targets[i]));
     }
 
-    private String mistakes() {
+    private String violations() {
         return clients.stream().map(CountingClient::mistakes).toList().toString();
     }
 
@@ -74,31 +74,31 @@ class LeaderChangeIT {
     }
 
     @Test
-    void clients_of_the_others_keep_their_connections_and_have_every_answer_once() throws Exception {
+    void leader_crash_keeps_follower_connections_and_applies_each_write_once() throws Exception {
         int leader = cluster.leader();
-        connectTo(cluster.nodes().filter(node -> node != leader));
+        connectTo(cluster.nodes().filter(server -> server != leader));
         awaitMore();
         cluster.kill(IntStream.of(leader));
         awaitMore();
         assertUndisturbed();
     }
 
-    private static int epoch(String told) {
-        return Integer.parseInt(told.strip().replaceFirst(".* epoch ", ""));
+    private static int epoch(String output) {
+        return Integer.parseInt(output.strip().replaceFirst(".* epoch ", ""));
     }
 
     @Test
-    void leadership_is_handed_over_under_load_and_no_request_fails() throws Exception {
+    void leadership_transfer_under_load_fails_no_request() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "load")) {
             load.awaitMore(some());
             int epoch = epoch(members.latchkey(1, "leader"));
             for (int round = 0; round < 3; round++) {
                 int before = cluster.leader();
                 int next = 1 + before % 3;
-                String told = members.latchkey(before, "leader", "transfer", "--to", Integer.toString(next));
-                assertThat(told).startsWith("server " + next + " is the leader, epoch ");
-                assertThat(epoch(told)).isGreaterThan(epoch);
-                epoch = epoch(told);
+                String output = members.latchkey(before, "leader", "transfer", "--to", Integer.toString(next));
+                assertThat(output).startsWith("server " + next + " is the leader, epoch ");
+                assertThat(epoch(output)).isGreaterThan(epoch);
+                epoch = epoch(output);
                 assertThat(cluster.leader()).isEqualTo(next);
                 load.awaitMore(some());
             }
@@ -112,20 +112,20 @@ class LeaderChangeIT {
     }
 
     @Test
-    void a_stranger_at_the_peer_port_changes_nothing() throws Exception {
+    void garbage_on_the_peer_port_does_not_change_the_leader() throws Exception {
         String before = members.latchkey(1, "leader");
         byte[] frame = new byte[64];
         Arrays.fill(frame, (byte) 1);
-        for (int node = 1; node <= 3; node++) {
+        for (int server = 1; server <= 3; server++) {
             for (byte[] bytes : List.of(
                     "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII),
                     frame,
                     new byte[] {0, 0, 0, 20, 'L', 'K', 'P', 'R', 1, 0, 2, 0, 2, 0, 0, 0, 9, 0, 0, 0, 1, 0, 0, 0},
                     new byte[] {127, -1, -1, -1})) {
-                try (Socket stranger = new Socket("127.0.0.1", cluster.peerPort(node))) {
-                    stranger.getOutputStream().write(bytes);
-                    stranger.shutdownOutput();
-                    assertThat(stranger.getInputStream().readAllBytes()).hasSizeLessThan(100);
+                try (Socket socket = new Socket("127.0.0.1", cluster.peerPort(server))) {
+                    socket.getOutputStream().write(bytes);
+                    socket.shutdownOutput();
+                    assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThan(100);
                 }
             }
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The libraries for other languages go on at another server when theirs freezes or dies. All of them run at once. */
+/** The Python and Node.js libraries fail over when their server pauses or crashes. Both run concurrently. */
 @ThreeServerTestBase
 @Tag("e2e")
 class LibrariesIT {
@@ -32,8 +32,11 @@ class LibrariesIT {
 
     private final Map<Language, Program> drivers = new EnumMap<>(Language.class);
     private Cluster cluster;
-    /** Whom they ask at first; a follower, since the others would wait long for a leader that is only silent. */
-    private int asked;
+    /**
+     * The server that the libraries use first. It is a follower, because the cluster takes long to replace a paused
+     * leader.
+     */
+    private int firstServer;
 
     private int leader;
 
@@ -41,8 +44,8 @@ class LibrariesIT {
     void start(Cluster shared) throws IOException {
         cluster = shared;
         leader = cluster.leader();
-        asked = leader % 3 + 1;
-        String servers = cluster.api(asked) + "," + cluster.api(asked % 3 + 1) + "," + cluster.api(leader);
+        firstServer = leader % 3 + 1;
+        String servers = cluster.api(firstServer) + "," + cluster.api(firstServer % 3 + 1) + "," + cluster.api(leader);
         for (Language language : Language.values()) {
             drivers.put(language, language.driver(dir, servers, SESSION_SECONDS));
         }
@@ -53,10 +56,10 @@ class LibrariesIT {
         drivers.values().forEach(Program::close);
     }
 
-    /** Tells each to do something with a name of its own, and waits until it says so. */
-    private void all(String command, String answer) throws IOException {
-        tell(command);
-        drivers.forEach((language, driver) -> driver.awaitSaid(answer + " " + language));
+    /** Sends a command to each driver with its language as the name, and waits for the expected reply. */
+    private void runOnAll(String command, String reply) throws IOException {
+        sendToAll(command);
+        drivers.forEach((language, driver) -> driver.awaitSaid(reply + " " + language));
     }
 
     @Test
@@ -116,33 +119,33 @@ class LibrariesIT {
         }
     }
 
-    private void tell(String command) throws IOException {
+    private void sendToAll(String command) throws IOException {
         for (Map.Entry<Language, Program> each : drivers.entrySet()) {
             each.getValue().tell(command + " " + each.getKey());
         }
     }
 
     @Test
-    void a_lock_is_kept_by_another_server_when_theirs_freezes() throws Exception {
-        all("lock", "has");
-        cluster.program(asked).freeze();
+    void lock_is_renewed_through_another_server_when_the_first_is_paused() throws Exception {
+        runOnAll("lock", "has");
+        cluster.program(firstServer).freeze();
         try (LockClient java = TolerantClients.lockClient(cluster.server(leader))) {
-            all("renewed", "renewed");
+            runOnAll("renewed", "renewed");
             for (Language language : Language.values()) {
                 assertThat(java.lock(language.name()).tryAcquire()).isEmpty();
             }
-            all("release", "released");
+            runOnAll("release", "released");
             for (Language language : Language.values()) {
                 assertThat(java.lock(language.name()).tryAcquire()).isPresent();
             }
         } finally {
-            cluster.program(asked).thaw();
+            cluster.program(firstServer).thaw();
         }
     }
 
     @Test
-    void places_in_queues_and_views_outlive_their_server() throws Exception {
-        tell("view");
+    void queue_positions_and_views_survive_a_server_crash() throws Exception {
+        sendToAll("view");
         drivers.values().forEach(driver -> driver.awaitSaid("{}"));
         try (LockClient java = TolerantClients.lockClient(cluster.server(leader));
                 ConfigClient config = ConfigClient.sharing(java)) {
@@ -150,17 +153,17 @@ class LibrariesIT {
             for (Language language : Language.values()) {
                 held.put(language, java.lock(language.name()).acquire());
             }
-            tell("lock");
+            sendToAll("lock");
             for (Language language : Language.values()) {
                 Waiting.until(
                         "it waits", () -> java.lock(language.name()).inspect().size() == 2);
             }
-            cluster.program(asked).kill();
+            cluster.program(firstServer).kill();
             for (Language language : Language.values()) {
-                var behind = java.lock(language.name()).acquireAsync(AcquireOptions.waitForever());
+                var laterWaiter = java.lock(language.name()).acquireAsync(AcquireOptions.waitForever());
                 held.get(language).close();
                 drivers.get(language).awaitSaid("has " + language);
-                assertThat(behind.toCompletableFuture()).isNotDone();
+                assertThat(laterWaiter.toCompletableFuture()).isNotDone();
                 config.publish(language + "/pool.max", "30")
                         .toCompletableFuture()
                         .join();
@@ -170,9 +173,9 @@ class LibrariesIT {
     }
 
     @Test
-    void one_leads_after_the_other() throws Exception {
+    void library_wins_an_election_and_hands_over_to_a_java_client() throws Exception {
         try (LockClient java = TolerantClients.lockClient(cluster.server(leader))) {
-            all("lead", "leads");
+            runOnAll("lead", "leads");
             for (Language language : Language.values()) {
                 assertThat(java.election(language.name())
                                 .leader()
@@ -180,7 +183,7 @@ class LibrariesIT {
                                 .join())
                         .isPresent();
             }
-            all("release", "released");
+            runOnAll("release", "released");
             for (Language language : Language.values()) {
                 Waiting.get(java.election(language.name()).campaign()).close();
             }

@@ -42,7 +42,7 @@ class LibraryPackagesIT {
     }
 
     @Test
-    void the_test_suites_pass() throws Exception {
+    void python_and_node_test_suites_pass() throws Exception {
         try (Cluster cluster = Cluster.started(dir, 1);
                 Program python = start("python", "cd \"$PYTHON\"; python3 -m unittest discover tests", cluster.api(1));
                 Program node = start("node", "node \"$NODE/test/latchkey.test.mjs\"", cluster.api(1))) {

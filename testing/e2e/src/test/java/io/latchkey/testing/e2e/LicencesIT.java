@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The executable jar tells under which licence all stands that is in it, and has the texts. */
+/** The executable jar lists the license of every bundled artifact, and contains the license texts. */
 @Tag("e2e")
 class LicencesIT {
     private static final String LIST = "META-INF/licenses/README.txt";
@@ -28,10 +28,10 @@ class LicencesIT {
 
     private static JarFile program;
 
-    /** @param folder below the local repository, of one artifact or a group of them */
-    private record Entry(String folder, List<String> licences) {
+    /** @param directory the path of an artifact or a group in the local repository */
+    private record Entry(String directory, List<String> licences) {
         boolean isOf(String jar) {
-            return jar.contains("/" + folder + "/");
+            return jar.contains("/" + directory + "/");
         }
     }
 
@@ -65,13 +65,13 @@ class LicencesIT {
         return entries;
     }
 
-    /** Jars from elsewhere of which classes are in the program. */
+    /** Returns the third-party jars whose classes are in the executable jar. */
     private static List<String> bundled() throws IOException {
         List<String> bundled = new ArrayList<>();
         for (String element : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            boolean ours =
+            boolean own =
                     element.contains("/io/latchkey/") || Path.of(element).startsWith(Repository.ROOT.toRealPath());
-            if (element.endsWith(".jar") && !ours && isBundled(element)) {
+            if (element.endsWith(".jar") && !own && isBundled(element)) {
                 bundled.add(element);
             }
         }
@@ -90,20 +90,20 @@ class LicencesIT {
     }
 
     @Test
-    void each_artifact_in_the_program_is_listed_and_no_other() throws IOException {
+    void license_list_matches_the_bundled_artifacts_exactly() throws IOException {
         List<Entry> entries = entries();
         TreeSet<String> used = new TreeSet<>();
         List<String> bundled = bundled();
         assertThat(bundled).hasSizeGreaterThan(20);
         for (String jar : bundled) {
             assertThat(entries).as(jar + " in " + LIST).anyMatch(entry -> entry.isOf(jar));
-            entries.stream().filter(entry -> entry.isOf(jar)).forEach(entry -> used.add(entry.folder()));
+            entries.stream().filter(entry -> entry.isOf(jar)).forEach(entry -> used.add(entry.directory()));
         }
-        assertThat(entries).extracting(Entry::folder).allMatch(used::contains);
+        assertThat(entries).extracting(Entry::directory).allMatch(used::contains);
     }
 
     @Test
-    void each_licence_has_its_text() throws IOException {
+    void every_listed_license_has_its_text() throws IOException {
         assertThat(text("META-INF/LICENSE")).contains("Apache License", "END OF TERMS AND CONDITIONS");
         for (Entry entry : entries()) {
             for (String licence : entry.licences()) {
@@ -114,14 +114,14 @@ class LicencesIT {
         }
     }
 
-    /** Apache-2.0 wants what the artifacts themselves say in such a file to be passed on. */
+    /** Apache-2.0 requires the NOTICE files of bundled artifacts to be redistributed. */
     @Test
-    void notices_are_passed_on() throws IOException {
-        String ours = text("META-INF/NOTICE");
+    void copyright_notices_of_bundled_artifacts_are_included() throws IOException {
+        String own = text("META-INF/NOTICE");
         for (String jar : bundled()) {
             for (String line : notice(jar).lines().toList()) {
                 if (line.startsWith("Copyright")) {
-                    assertThat(ours).as("the notice of " + jar).contains(line);
+                    assertThat(own).as("the notice of " + jar).contains(line);
                 }
             }
         }

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code lock} and {@code elect} as a shell uses them: what they run has a lock or leads, and ends with that. */
+/**
+ * Tests {@code lock} and {@code elect} from a shell. Their command runs only while the lock or the leadership is held.
+ */
 @Tag("e2e")
 class LockCommandsIT {
     @TempDir
@@ -33,7 +35,7 @@ class LockCommandsIT {
     }
 
     @BeforeEach
-    void start_what_a_test_has_killed() {
+    void restartKilledServers() {
         cluster.startMissing();
     }
 
@@ -43,7 +45,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void lock_runs_a_command_with_a_token_and_excludes_others() throws Exception {
+    void lock_runs_a_command_with_a_fencing_token_and_excludes_other_clients() throws Exception {
         try (Program holder = shell.begin(
                 "lock", "it/door", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN; " + Shell.UNTIL_ENDED)) {
             holder.awaitSaid("token=");
@@ -64,7 +66,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void lock_ends_the_command_when_the_lock_is_lost() throws Exception {
+    void lock_terminates_the_command_when_the_lock_is_lost() throws Exception {
         try (Program holder = shell.begin(
                 "lock", "it/lost", "--session", "3s", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
             holder.awaitSaid("held");
@@ -74,9 +76,9 @@ class LockCommandsIT {
         }
     }
 
-    /** Otherwise the work would go on beside that of the next owner. */
+    /** Otherwise the work would continue concurrently with that of the next holder. */
     @Test
-    void all_that_the_command_has_started_ends_when_the_lock_is_lost_or_lock_is_told_to_end() throws Exception {
+    void lock_loss_or_sigterm_terminates_the_whole_process_tree() throws Exception {
         for (boolean lost : new boolean[] {true, false}) {
             String name = "it/tree-" + lost;
             try (Program holder = shell.begin(
@@ -98,24 +100,24 @@ class LockCommandsIT {
         }
     }
 
-    /** As by the kernel when memory is short: nothing of ours is left that could end the command. */
+    /** As with the OOM killer, the {@code lock} process has no chance to terminate the command itself. */
     @Test
-    void the_command_ends_also_when_lock_itself_is_killed() throws Exception {
+    void command_is_terminated_even_if_lock_is_killed_with_sigkill() throws Exception {
         String work = "sh -c 'trap \"\" TERM; echo deaf=$$; " + Shell.UNTIL_ENDED + "; true'; true";
         try (Program holder = shell.begin("lock", "it/killed", "--kill-after", "1s", "--", "sh", "-c", work)) {
             holder.awaitSaid("deaf=");
-            ProcessHandle deaf = ProcessHandle.of(
+            ProcessHandle ignoresSigterm = ProcessHandle.of(
                             Long.parseLong(holder.said().strip().replaceAll("(?s).*deaf=", "")))
                     .orElseThrow();
-            List<ProcessHandle> all =
-                    Stream.concat(Stream.of(deaf), deaf.descendants()).toList();
+            List<ProcessHandle> all = Stream.concat(Stream.of(ignoresSigterm), ignoresSigterm.descendants())
+                    .toList();
             holder.kill();
             Waiting.until("all it has started ends", () -> all.stream().noneMatch(ProcessHandle::isAlive));
         }
     }
 
     @Test
-    void lock_waits_for_a_server_as_long_as_it_may() throws Exception {
+    void lock_waits_for_a_server_within_its_timeout() throws Exception {
         cluster.kill(IntStream.of(1));
         try (Program early = shell.begin(
                 "lock", "it/early", "--timeout", "5m", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN")) {
@@ -127,7 +129,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void who_is_taken_out_of_the_queue_is_told_so() throws Exception {
+    void waiter_whose_queue_entry_is_removed_exits_with_an_error() throws Exception {
         try (Program holder = shell.begin("lock", "it/out", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
             holder.awaitSaid("held");
             try (Program waiter = shell.begin("lock", "it/out", "--", "true")) {
@@ -136,7 +138,7 @@ class LockCommandsIT {
                         waiter::said,
                         () -> children("/locks/it/out").size() == 2);
                 StockClients.remove(cluster.server(1), "/locks/it/out/" + last(children("/locks/it/out")));
-                holder.terminate(); // with servers that tell nothing, it would hear of it now
+                holder.terminate(); // a server without notifications would reveal the removal only now
                 assertThat(waiter.awaitEnd()).isEqualTo(6);
                 assertThat(waiter.said())
                         .contains("the queue entry has been removed")
@@ -146,7 +148,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void readers_share_a_lock_and_several_locks_are_taken_together() throws Exception {
+    void shared_locks_coexist_and_multiple_locks_are_acquired_together() throws Exception {
         try (Program reader =
                 shell.begin("lock", "it/shared", "--shared", "--", "sh", "-c", "echo reads; " + Shell.UNTIL_ENDED)) {
             reader.awaitSaid("reads");
@@ -154,9 +156,9 @@ class LockCommandsIT {
                             .exitCode())
                     .isZero();
             assertThat(shell.here("lock", "it/other", "--and", "it/shared", "--try", "--", "true"))
-                    .satisfies(ended -> {
-                        assertThat(ended.exitCode()).isEqualTo(6);
-                        assertThat(ended.said()).contains("another client holds one of the locks it/other, it/shared");
+                    .satisfies(result -> {
+                        assertThat(result.exitCode()).isEqualTo(6);
+                        assertThat(result.said()).contains("another client holds one of the locks it/other, it/shared");
                     });
         }
         String script = "echo $LATCHKEY_LOCK = $LATCHKEY_FENCING_TOKEN";
@@ -166,7 +168,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void elect_runs_a_command_with_an_epoch_while_it_leads_and_the_next_follows_at_once() throws Exception {
+    void elect_runs_a_command_with_an_epoch_and_hands_over_immediately_on_exit() throws Exception {
         try (Program observer = shell.begin("elect", "it/boss", "--observe")) {
             observer.awaitSaid("it/boss has no leader");
             long firstEpoch;
@@ -192,7 +194,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void a_candidate_that_is_ended_while_it_waits_leaves_the_queue_at_once() throws Exception {
+    void terminated_candidate_leaves_the_queue_immediately() throws Exception {
         try (Program leader =
                 shell.begin("elect", "it/queue", "--", "sh", "-c", "echo leading; " + Shell.UNTIL_ENDED)) {
             leader.awaitSaid("leading");
@@ -207,7 +209,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void elect_ends_the_command_when_the_leadership_is_lost_and_rejoins_if_asked() throws Exception {
+    void lost_leadership_terminates_the_command_and_rejoin_campaigns_again() throws Exception {
         try (Program once = shell.begin("elect", "it/once", "--", "sh", "-c", Shell.UNTIL_ENDED);
                 Program again = shell.begin(
                         "elect", "it/again", "--rejoin", "--", "sh", "-c", "echo term; " + Shell.UNTIL_ENDED)) {
@@ -222,7 +224,7 @@ class LockCommandsIT {
     }
 
     @Test
-    void elect_tells_who_leads_and_each_change() throws Exception {
+    void elect_observe_prints_every_leader_change() throws Exception {
         try (Program observer = shell.begin("elect", "it/seen", "--observe");
                 LockClient client = TolerantClients.lockClient(cluster.server(1))) {
             observer.awaitSaid("it/seen has no leader");
@@ -256,12 +258,12 @@ class LockCommandsIT {
         return StockClients.children(cluster.server(1), path);
     }
 
-    /** Of a queue that has only one. */
+    /** Returns the only entry of a queue. */
     private static String entry(String queue) throws Exception {
         return queue + "/" + children(queue).get(0);
     }
 
-    /** Of names that end with the number in the queue. */
+    /** Returns the entry with the highest sequence number. */
     private static String last(List<String> entries) {
         return entries.stream()
                 .max(Comparator.comparing(entry -> entry.substring(entry.length() - 10)))

@@ -33,16 +33,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reading, changing and writing back under a lock whose holders stand still for longer than their sessions live. Where
- * the servers or the resource refuse what comes too late, nothing that was acknowledged is lost; where nobody does, it
- * is.
+ * Runs read-modify-write cycles under a lock whose holders pause for longer than their session timeout. With fencing,
+ * no acknowledged update is lost; without it, updates are lost.
  */
 @Tag("e2e")
 class LostUpdatesIT {
     private static final Duration SHORT = Duration.ofSeconds(3);
     private static final Set<Place> SAFE = EnumSet.of(Place.ZNODE, Place.CONFIG, Place.ROW, Place.SERVICE);
     private static final int ADDERS = 4;
-    private static final int SOME = 3;
+    private static final int WORDS_PER_STEP = 3;
 
     @TempDir
     static Path dir;
@@ -75,7 +74,7 @@ class LostUpdatesIT {
     }
 
     @AfterEach
-    void end() {
+    void stopAdders() {
         adders.forEach(Program::close);
     }
 
@@ -86,7 +85,7 @@ class LostUpdatesIT {
         return adder;
     }
 
-    private static void makeTexts(String test) throws Exception {
+    private static void createTexts(String test) throws Exception {
         try (ConfigClient client = TolerantClients.configClient(cluster.servers());
                 Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
@@ -97,7 +96,7 @@ class LostUpdatesIT {
         }
     }
 
-    /** The words of a text in the end. */
+    /** Returns the final words of a text. */
     private static List<String> text(String test, Place place) throws Exception {
         String text = switch (place) {
             case ZNODE, CONFIG, BARE -> znode("/config/" + place.in(test));
@@ -124,18 +123,18 @@ class LostUpdatesIT {
     }
 
     /**
-     * Anna has read and has seen that she holds the lock. She stands still, Ben gets the lock. Then both write.
+     * Anna reads and confirms that the lock is held. That process pauses, and Ben acquires the lock. Then both write.
      */
     @Test
     @Tag("trap-19")
-    void who_writes_after_a_pause_undoes_what_the_next_holder_did_unless_somebody_refuses() throws Exception {
-        makeTexts("staged");
-        Program anna = adder("staged", "anna", SHORT, Pace.WHEN_TOLD);
+    void paused_holder_causes_a_lost_update_only_without_fencing() throws Exception {
+        createTexts("staged");
+        Program anna = adder("staged", "anna", SHORT, Pace.ON_SIGNAL);
         for (Place place : Place.values()) {
             anna.awaitSaid("checked " + place);
         }
         anna.freeze();
-        Program ben = adder("staged", "ben", TolerantClients.SESSION, Pace.WHEN_TOLD);
+        Program ben = adder("staged", "ben", TolerantClients.SESSION, Pace.ON_SIGNAL);
         for (Place place : Place.values()) {
             ben.awaitSaid("checked " + place);
         }
@@ -178,23 +177,23 @@ class LostUpdatesIT {
 
     @Test
     @Tag("trap-17")
-    void nothing_acknowledged_is_lost_while_holders_stand_still_and_leaders_die() throws Exception {
+    void fenced_updates_survive_holder_pauses_and_leader_crashes() throws Exception {
         addUnderFaults("random", 3);
     }
 
     @Test
     @Tag("long")
-    void nor_is_it_in_many_more_rounds() throws Exception {
+    void fenced_updates_survive_many_rounds_of_pauses_and_leader_crashes() throws Exception {
         addUnderFaults("rounds", 20);
     }
 
-    /** Every second round begins with the death of the leader. */
+    /** Every second round kills the leader. */
     private void addUnderFaults(String test, int rounds) throws Exception {
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        makeTexts(test);
+        createTexts(test);
         for (int i = 0; i < ADDERS; i++) {
-            adder(test, "abcd".charAt(i) + "", SHORT, Pace.RESTLESS);
+            adder(test, "abcd".charAt(i) + "", SHORT, Pace.CONTINUOUS);
         }
         for (Program adder : adders) {
             awaitMore(adder, 1);
@@ -208,14 +207,14 @@ class LostUpdatesIT {
             }
             int killed = round % 2 == 1 ? cluster.leader() : 0;
             cluster.kill(IntStream.of(killed).filter(node -> node > 0));
-            awaitMore(shuffled.get(0), SOME); // not before the sessions of those that hold a lock are over
+            awaitMore(shuffled.get(0), WORDS_PER_STEP); // requires the sessions of the paused holders to expire
             if (killed > 0) {
                 cluster.start(killed);
             }
             for (Program adder : frozen) {
                 adder.thaw();
             }
-            awaitMore(shuffled.get(1), SOME);
+            awaitMore(shuffled.get(1), WORDS_PER_STEP);
         }
         for (Program adder : adders) {
             adder.kill();
@@ -230,38 +229,43 @@ class LostUpdatesIT {
         }
     }
 
-    /** Waits until it has added more in every place; but the row may be locked by one that stands still. */
+    /**
+     * Waits until the client has added more words in every place except the row, which a paused client may have locked.
+     */
     private static void awaitMore(Program adder, int more) {
         String before = adder.said();
         Waiting.until("it adds more", adder::said, () -> {
-            String said = adder.said();
+            String output = adder.said();
             return Arrays.stream(Place.values())
                     .filter(place -> place != Place.ROW)
-                    .allMatch(place -> added(said, place) >= added(before, place) + more);
+                    .allMatch(place -> added(output, place) >= added(before, place) + more);
         });
     }
 
-    private static int added(String said, Place place) {
-        return IncrementingClient.words(said, "added", place).size();
+    private static int added(String output, Place place) {
+        return IncrementingClient.words(output, "added", place).size();
     }
 
     private void check(String test, Place place) throws Exception {
-        String said = String.join("\n", adders.stream().map(Program::said).toList());
+        String output = String.join("\n", adders.stream().map(Program::said).toList());
         List<String> text = text(test, place);
-        List<String> begun = IncrementingClient.words(said, "adding", place);
-        List<String> added = IncrementingClient.words(said, "added", place);
-        List<String> refused = new ArrayList<>(IncrementingClient.words(said, "refused", place));
+        List<String> started = IncrementingClient.words(output, "adding", place);
+        List<String> added = IncrementingClient.words(output, "added", place);
+        List<String> rejected = new ArrayList<>(IncrementingClient.words(output, "refused", place));
         List<String> lost = new ArrayList<>(added);
         lost.removeAll(text);
-        System.out.println(place + ": begun " + begun.size() + ", added " + added.size() + ", refused " + refused.size()
-                + ", unsure " + IncrementingClient.words(said, "unsure", place).size()
-                + ", missed " + IncrementingClient.words(said, "missed", place).size() + ", LOST " + lost.size());
-        assertThat(IncrementingClient.words(said, "failed", place)).isEmpty();
-        assertThat(text).as("words of %s", place).doesNotHaveDuplicates().isSubsetOf(begun);
+        System.out.println(
+                place + ": begun " + started.size() + ", added " + added.size() + ", refused " + rejected.size()
+                        + ", unsure "
+                        + IncrementingClient.words(output, "unsure", place).size()
+                        + ", missed "
+                        + IncrementingClient.words(output, "missed", place).size() + ", LOST " + lost.size());
+        assertThat(IncrementingClient.words(output, "failed", place)).isEmpty();
+        assertThat(text).as("words of %s", place).doesNotHaveDuplicates().isSubsetOf(started);
         if (SAFE.contains(place)) {
             assertThat(lost).as("acknowledged and lost, %s", place).isEmpty();
-            refused.retainAll(text);
-            assertThat(refused).as("refused and written, %s", place).isEmpty();
+            rejected.retainAll(text);
+            assertThat(rejected).as("refused and written, %s", place).isEmpty();
         }
     }
 }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** README and manual, with the commands in them. */
+/** Finds the README and manual pages, and the shell commands in them. */
 final class ManualPages {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```");
 
     private ManualPages() {}
 
-    /** Those with commands. */
+    /** Returns the pages that contain commands. */
     static List<Path> all() throws IOException {
         try (Stream<Path> files =
                 Stream.concat(Files.list(Repository.ROOT), Files.walk(Repository.ROOT.resolve("docs")))) {
@@ -26,7 +26,7 @@ final class ManualPages {
         }
     }
 
-    /** What a page says to type into a shell, in its order. */
+    /** Returns the shell blocks of a page in order. */
     static Stream<String> blocks(Path page) {
         try {
             return BLOCK.matcher(Files.readString(page)).results().map(block -> block.group(1));

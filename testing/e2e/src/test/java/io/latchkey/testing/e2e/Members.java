@@ -10,46 +10,47 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The members of a cluster, and how people change them. */
+/** Changes the members of a cluster with the CLI. */
 record Members(Cluster cluster) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    /** Runs a command that asks one of the servers, and returns what it says. */
-    String latchkey(int askedNode, String... words) {
+    /** Runs a command against one server, and returns its output. */
+    String latchkey(int server, String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
-        arguments.addAll(List.of("--api", cluster.api(askedNode)));
-        CommandResult ended = CommandResult.here(arguments);
-        assertThat(ended.exitCode())
-                .as(String.join(" ", words) + "\n" + ended.said())
+        arguments.addAll(List.of("--api", cluster.api(server)));
+        CommandResult result = CommandResult.here(arguments);
+        assertThat(result.exitCode())
+                .as(String.join(" ", words) + "\n" + result.said())
                 .isZero();
-        return ended.said();
+        return result.said();
     }
 
-    /** Whether the leader says so. */
-    private boolean isUp(int node) throws Exception {
+    /** Returns whether the leader reports the server as up. */
+    private boolean isUp(int server) throws Exception {
         URI members = URI.create(cluster.api(cluster.leader()) + "/api/v1/cluster/members");
-        String answer = HTTP.send(HttpRequest.newBuilder(members).build(), BodyHandlers.ofString())
+        String response = HTTP.send(HttpRequest.newBuilder(members).build(), BodyHandlers.ofString())
                 .body();
-        return new JsonObject(answer)
+        return new JsonObject(response)
                 .getJsonArray("members").stream()
                         .map(JsonObject.class::cast)
                         .anyMatch(member ->
-                                member.getInteger("serverId") == node && "up".equals(member.getString("state")));
+                                member.getInteger("serverId") == server && "up".equals(member.getString("state")));
     }
 
-    /** Starts one more server, which is no member yet, and waits until the leader has brought it up to date. */
+    /** Starts another server that is not yet a member, and waits until it has caught up with the leader. */
     int join() {
-        int node = cluster.join();
-        Waiting.until("server " + node + " is up to date", () -> isUp(node));
-        return node;
+        int server = cluster.join();
+        Waiting.until("server " + server + " is up to date", () -> isUp(server));
+        return server;
     }
 
-    /** Starts one more server and makes it a member. */
+    /** Starts another server and adds it as a member. */
     int add(String... options) {
-        int node = join();
-        List<String> words = new ArrayList<>(List.of("members", "add", node + "=127.0.0.1:" + cluster.peerPort(node)));
+        int server = join();
+        List<String> words =
+                new ArrayList<>(List.of("members", "add", server + "=127.0.0.1:" + cluster.peerPort(server)));
         words.addAll(List.of(options));
         latchkey(cluster.leader(), words.toArray(String[]::new));
-        return node;
+        return server;
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ensembles that change while they serve, until nobody is left of those that were there at first. */
+/** Reconfigures a cluster under load until none of its original servers is left. */
 @Tag("e2e")
 class MembershipIT {
     @TempDir
@@ -24,7 +24,7 @@ class MembershipIT {
     }
 
     @Test
-    void it_grows_to_five_and_shrinks_to_three_under_load_without_its_old_leader() throws Exception {
+    void cluster_grows_to_five_and_shrinks_to_three_under_load_without_data_loss() throws Exception {
         try (Cluster cluster = Cluster.started(dir, 3);
                 WriteLoad load = new WriteLoad(cluster, "load")) {
             load.awaitMore(some());
@@ -52,7 +52,7 @@ class MembershipIT {
             WriteLoad.assertAllThere(acknowledged, first);
             assertThat(StockClients.tree(cluster.server(four))).isEqualTo(first);
             assertThat(StockClients.tree(cluster.server(five))).isEqualTo(first);
-            // two of the three that are left are a quorum, without any of those that were
+            // two of the three remaining members form a quorum, without any original server
             cluster.kill(IntStream.of(third));
             try (ZooKeeper client = StockClients.connect(cluster.server(five))) {
                 assertThat(client.exists("/load", false)).isNotNull();

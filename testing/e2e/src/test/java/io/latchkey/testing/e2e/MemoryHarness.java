@@ -94,8 +94,8 @@ final class MemoryHarness implements AutoCloseable {
                 new JsonObject().put("password", "harness-password-1").put("roles", new JsonArray().add("admin"));
         send("PUT", "/api/v1/access/users/admin", "Bearer " + key, admin).json();
         String basic = Base64.getEncoder().encodeToString("admin:harness-password-1".getBytes(StandardCharsets.UTF_8));
-        JsonObject wanted = new JsonObject().put("name", "harness").put("roles", new JsonArray().add("admin"));
-        token = send("POST", "/api/v1/access/tokens", "Basic " + basic, wanted)
+        JsonObject tokenRequest = new JsonObject().put("name", "harness").put("roles", new JsonArray().add("admin"));
+        token = send("POST", "/api/v1/access/tokens", "Basic " + basic, tokenRequest)
                 .json()
                 .getString("token");
         lease = call("POST", "/api/v1/leases", new JsonObject().put("ttlMs", LEASE_MS))
@@ -185,7 +185,7 @@ final class MemoryHarness implements AutoCloseable {
         untilServed("PUT", "/api/v1/leases/" + lease + "/keep-alive", "").json();
     }
 
-    /** Takes and releases a new lock over HTTP and with ZooKeeper's lock recipe. */
+    /** Acquires and releases a new lock over HTTP and with ZooKeeper's lock recipe. */
     void assertLocksWork() throws Exception {
         String name = "check-" + locks++;
         JsonObject holder = new JsonObject().put("lease", lease);
@@ -207,7 +207,9 @@ final class MemoryHarness implements AutoCloseable {
         }
     }
 
-    /** Ends the sessions and leases that hold locks for floods, as their timeout would. They may use the lock reserve. */
+    /**
+     * Closes the sessions and leases that hold locks for floods, as their timeout would. They may use the lock reserve.
+     */
     void endLockHolders() throws IOException {
         for (boolean found = true; found; ) {
             found = false;

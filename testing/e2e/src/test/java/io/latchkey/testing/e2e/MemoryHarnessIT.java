@@ -58,7 +58,7 @@ class MemoryHarnessIT {
 
     /** A flood of malformed requests would prove nothing. */
     @Test
-    void the_server_understands_every_generated_request() throws Exception {
+    void every_generated_request_is_well_formed() throws Exception {
         try (MemoryHarness harness = new MemoryHarness(dir, 1, 128)) {
             harness.start();
             List<String> malformed = new ArrayList<>();
@@ -100,7 +100,8 @@ class MemoryHarnessIT {
         "adminUi, STALLED, 0, 10",
         "SET_WATCHES2, VOLUME, 3500, 10"
     })
-    void a_known_flood_is_survived(String name, Flood.Style style, int nameLength, int valueLength) throws Exception {
+    void server_survives_floods_that_previously_exhausted_it(
+            String name, Flood.Style style, int nameLength, int valueLength) throws Exception {
         RequestType type = types().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()

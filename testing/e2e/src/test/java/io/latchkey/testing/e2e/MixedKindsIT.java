@@ -30,28 +30,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Locks for readers and writers, several locks at once, and permits: each taken by three kinds of clients, ours with
- * and without our own requests, and Curator, on all of three servers, of which some are killed.
+ * Tests read-write locks, multi-locks and semaphores with three kinds of clients: Latchkey's with and without its
+ * protocol extensions, and Curator. They use all three servers, some of which are killed.
  */
 @ThreeServerTestBase
 @Tag("e2e")
 class MixedKindsIT {
     private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
-    /** After this the client that holds one lock and waits for the other is let through. */
+    /**
+     * After this wait a multi-lock attempt gives up, so that a client that holds one lock and waits for the other can
+     * proceed.
+     */
     private static final Duration MULTI_WAIT = Duration.ofMillis(250);
 
     private static final int READERS_MAX = 1000;
     private static final int PERMITS = 3;
 
     private Cluster cluster;
-    private final List<LockClient> ours = new ArrayList<>();
+    private final List<LockClient> latchkeyClients = new ArrayList<>();
     private final List<CuratorFramework> curators = new ArrayList<>();
     private final List<Runner> runners = new ArrayList<>();
     private final HoldHistory pages = new HoldHistory(READERS_MAX);
     private final HoldHistory both = new HoldHistory(1);
     private final HoldHistory permits = new HoldHistory(PERMITS);
 
-    /** Times that each holds what it asks for, between one fault and the next. */
+    /** The number of successful holds per runner between two faults. */
     int some() {
         return 3;
     }
@@ -65,17 +68,17 @@ class MixedKindsIT {
     void stop() {
         runners.forEach(runner -> runner.repeating.close());
         curators.forEach(CuratorFramework::close);
-        ours.forEach(LockClient::close);
+        latchkeyClients.forEach(LockClient::close);
     }
 
-    /** One kind of lock, again and again. What fails, for want of a leader say, is tried again. */
+    /** Acquires one kind of lock repeatedly, and retries after failures such as a missing leader. */
     private static final class Runner {
         private final String name;
         private final AtomicInteger failures = new AtomicInteger();
         private final AtomicInteger held = new AtomicInteger();
         private final RepeatingTask repeating;
 
-        /** @param turn says whether what it held was held to its end for sure */
+        /** @param turn returns whether the lock was certainly held until the end of the turn */
         Runner(String name, Turn turn) {
             this.name = name;
             repeating = new RepeatingTask(name, number -> {
@@ -106,14 +109,14 @@ class MixedKindsIT {
         runners.add(new Runner(name, turn));
     }
 
-    // ---- ours
+    // ---- Latchkey clients
 
-    private void addOurs(int node, boolean stockProtocol) {
-        LockClient client = LockClient.connect(TolerantClients.options(serversFrom(node))
+    private void addLatchkeyClient(int server, boolean stockProtocol) {
+        LockClient client = LockClient.connect(TolerantClients.options(serversFrom(server))
                 .stockProtocol(stockProtocol)
                 .build());
-        ours.add(client);
-        String kind = (stockProtocol ? "ours in ZooKeeper's way " : "ours ") + node;
+        latchkeyClients.add(client);
+        String kind = (stockProtocol ? "ours in ZooKeeper's way " : "ours ") + server;
         DReadWriteLock lock = client.readWriteLock("pages");
         run(kind + " reads", number -> held(pages, 1, lock.readLock().acquire()));
         run(
@@ -121,16 +124,16 @@ class MixedKindsIT {
                 number -> number % 2 == 0
                         ? held(pages, READERS_MAX, lock.writeLock().acquire())
                         : downgrade(lock));
-        MultiLock multi = node == 1 ? client.all("ink", "paper") : client.all("paper", "ink");
-        run(kind + " takes both", number -> takeBoth(multi));
+        MultiLock multi = server == 1 ? client.all("ink", "paper") : client.all("paper", "ink");
+        run(kind + " takes both", number -> acquireBoth(multi));
         DSemaphore semaphore = client.semaphore("pool", PERMITS);
         run(kind + " takes permits", number -> {
-            int wanted = 1 + number % PERMITS;
-            return held(permits, wanted, semaphore.acquire(wanted));
+            int target = 1 + number % PERMITS;
+            return held(permits, target, semaphore.acquire(target));
         });
     }
 
-    /** A lease that says at its end that it is valid was so all the time. */
+    /** A lease that is valid at the end was valid throughout. */
     private static boolean held(HoldHistory holds, int units, LockLease lease) {
         try (lease) {
             long from = System.nanoTime();
@@ -161,13 +164,13 @@ class MixedKindsIT {
         }
     }
 
-    /** One hold from its beginning as a writer to its end as a reader, in between too. */
+    /** Records one continuous hold from the write lock to the end of the read lock. */
     private void addDowngraded(long from, long to, long end, long token) {
         pages.add(from, to, READERS_MAX - 1, token);
         pages.add(from, end, 1, HoldHistory.NO_TOKEN);
     }
 
-    private boolean takeBoth(MultiLock multi) throws Exception {
+    private boolean acquireBoth(MultiLock multi) throws Exception {
         AcquireOptions options = AcquireOptions.within(MULTI_WAIT).withFailOnDeadlock(true);
         try (MultiLease lease =
                 multi.acquireAsync(options).toCompletableFuture().get()) {
@@ -180,19 +183,19 @@ class MixedKindsIT {
             }
             return valid;
         } catch (ExecutionException e) {
-            return false; // Curator holds one and waits for the other
+            return false; // Curator holds one lock and waits for the other
         }
     }
 
-    // ---- Curator's
+    // ---- Curator clients
 
-    private void addCurator(int node) throws Exception {
+    private void addCurator(int server) throws Exception {
         CuratorFramework curator = CuratorFrameworkFactory.newClient(
-                serversFrom(node), CURATORS_SESSION_MS, CURATORS_SESSION_MS, new RetryForever(100));
+                serversFrom(server), CURATORS_SESSION_MS, CURATORS_SESSION_MS, new RetryForever(100));
         curators.add(curator);
         curator.start();
-        String mark = curator.create().forPath("/mark-" + node);
-        String kind = "Curator " + node;
+        String mark = curator.create().forPath("/mark-" + server);
+        String kind = "Curator " + server;
         run(
                 kind + " reads",
                 number -> inOneSession(curator, mark, () -> {
@@ -206,7 +209,9 @@ class MixedKindsIT {
                     InterProcessReadWriteLock lock = new InterProcessReadWriteLock(curator, "/locks/pages");
                     return number % 2 == 0 ? writing(lock.writeLock()) : downgrading(lock);
                 }));
-        if (node == 1) { // one that takes locks one by one: of two, ours would never come to hold both
+        if (server
+                == 1) { // only one client acquires the locks one at a time; with two, the Latchkey clients would never
+            // get both
             run(
                     kind + " takes both",
                     number -> inOneSession(curator, mark, () -> {
@@ -249,11 +254,11 @@ class MixedKindsIT {
         void run() throws Exception;
     }
 
-    /** @param record what is held, from and to when */
+    /** @param record records the start and end of the hold */
     private record Held(Release release, Times record) {}
 
     private interface Times {
-        void are(long from, long to);
+        void add(long from, long to);
     }
 
     private interface Acquisition {
@@ -261,8 +266,8 @@ class MixedKindsIT {
     }
 
     /**
-     * Curator's locks don't say whether they are held. They are for sure if a write succeeds in the session in which
-     * they were asked for, since their znodes live as long as that.
+     * Curator's locks do not report whether they are held. They certainly are if a write succeeds in the session that
+     * acquired them, because their znodes last as long as that session.
      */
     private static boolean inOneSession(CuratorFramework curator, String mark, Acquisition acquisition)
             throws Exception {
@@ -273,11 +278,11 @@ class MixedKindsIT {
             Thread.yield();
             long to = System.nanoTime();
             curator.setData().forPath(mark);
-            boolean sure = session(curator) == session;
-            if (sure) {
-                held.record.are(from, to);
+            boolean certain = session(curator) == session;
+            if (certain) {
+                held.record.add(from, to);
             }
-            return sure;
+            return certain;
         } finally {
             held.release.run();
         }
@@ -287,33 +292,33 @@ class MixedKindsIT {
         return curator.getZookeeperClient().getZooKeeper().getSessionId();
     }
 
-    // ---- all together
+    // ---- the combined test
 
-    private String serversFrom(int node) {
+    private String serversFrom(int server) {
         return IntStream.range(0, cluster.size())
-                .map(i -> 1 + (node - 1 + i) % cluster.size())
+                .map(i -> 1 + (server - 1 + i) % cluster.size())
                 .mapToObj(cluster::server)
                 .collect(Collectors.joining(","));
     }
 
     private void awaitMore() {
-        int[] wanted = runners.stream().mapToInt(r -> r.held.get() + some()).toArray();
+        int[] target = runners.stream().mapToInt(r -> r.held.get() + some()).toArray();
         Waiting.until(
                 "each has held more",
-                this::told,
-                () -> IntStream.range(0, wanted.length)
-                        .allMatch(i -> runners.get(i).held.get() >= wanted[i]));
+                this::summary,
+                () -> IntStream.range(0, target.length)
+                        .allMatch(i -> runners.get(i).held.get() >= target[i]));
     }
 
-    private String told() {
+    private String summary() {
         return runners.stream().map(Runner::toString).collect(Collectors.joining("\n"));
     }
 
     @Test
-    void readers_writers_and_permits_exclude_each_other_while_a_leader_and_a_follower_are_killed() throws Exception {
-        for (int node = 1; node <= cluster.size(); node++) {
-            addOurs(node, node == 2);
-            addCurator(node);
+    void read_write_locks_multi_locks_and_semaphores_stay_safe_across_server_kills() throws Exception {
+        for (int server = 1; server <= cluster.size(); server++) {
+            addLatchkeyClient(server, server == 2);
+            addCurator(server);
         }
         awaitMore();
         int leader = cluster.leader();
@@ -328,7 +333,7 @@ class MixedKindsIT {
         for (Runner runner : runners) {
             runner.repeating.end();
         }
-        System.out.println("a leader and a follower killed:\n" + told());
+        System.out.println("a leader and a follower killed:\n" + summary());
         assertThat(pages.overlapping())
                 .as("readers beside a writer, or two writers")
                 .isEmpty();
@@ -340,7 +345,7 @@ class MixedKindsIT {
         assertNothingIsLeft();
     }
 
-    /** First with ours still connected, which have given all back. */
+    /** Checks the queues while the Latchkey clients, which have released everything, are still connected. */
     private void assertNothingIsLeft() throws Exception {
         curators.forEach(CuratorFramework::close);
         for (String queue : List.of("pages", "ink", "paper", "pool/locks", "pool/leases")) {
@@ -349,7 +354,7 @@ class MixedKindsIT {
                     () -> StockClients.children(cluster.servers(), "/locks/" + queue)
                             .isEmpty());
         }
-        for (LockClient client : ours) {
+        for (LockClient client : latchkeyClients) {
             DSemaphore semaphore = client.semaphore("pool", PERMITS);
             try (LockLease all = semaphore.acquire(PERMITS)) {
                 assertThat(semaphore.tryAcquire()).isEmpty();

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One lock, three kinds of clients: ours with and without our own requests, and Curator, on all of three servers. */
+/**
+ * Tests one lock with three kinds of clients on three servers: Latchkey's with and without its protocol extensions, and
+ * Curator.
+ */
 @ThreeServerTestBase
 @Tag("e2e")
 class MixedLocksIT {
@@ -33,15 +36,15 @@ class MixedLocksIT {
     private final AtomicInteger inside = new AtomicInteger();
     private final AtomicInteger overlaps = new AtomicInteger();
     private final AtomicLong lastToken = new AtomicLong();
-    private final AtomicInteger tokensBack = new AtomicInteger();
+    private final AtomicInteger tokenRegressions = new AtomicInteger();
 
-    /** Turns of each client between one blow and the next. */
+    /** The number of turns per client between two faults. */
     int some() {
         return 25;
     }
 
     @BeforeEach
-    void start_what_a_test_has_killed(Cluster shared) {
+    void useSharedCluster(Cluster shared) {
         cluster = shared;
     }
 
@@ -52,11 +55,11 @@ class MixedLocksIT {
         }
     }
 
-    /** Takes the lock and gives it back, again and again. */
+    /** Acquires and releases the lock repeatedly. */
     private abstract class Runner extends Thread {
         final AtomicInteger turns = new AtomicInteger();
         final AtomicInteger failures = new AtomicInteger();
-        volatile boolean ending;
+        volatile boolean stopping;
 
         abstract void turn() throws Exception;
 
@@ -64,14 +67,14 @@ class MixedLocksIT {
 
         @Override
         public void run() {
-            while (!ending) {
+            while (!stopping) {
                 try {
                     turn();
                     turns.incrementAndGet();
                 } catch (InterruptedException e) {
                     return;
                 } catch (Exception e) {
-                    failures.incrementAndGet(); // no leader for too long, say: then it is tried again
+                    failures.incrementAndGet(); // for example, no leader for too long; the turn is retried
                 }
             }
         }
@@ -85,18 +88,18 @@ class MixedLocksIT {
         }
 
         void end() throws InterruptedException {
-            ending = true;
+            stopping = true;
             interrupt();
             join();
             close();
         }
     }
 
-    private final class Ours extends Runner {
+    private final class LatchkeyRunner extends Runner {
         private final LockClient client;
         private final DLock lock;
 
-        Ours(String servers, boolean stockProtocol) {
+        LatchkeyRunner(String servers, boolean stockProtocol) {
             client = LockClient.connect(TolerantClients.options(servers)
                     .stockProtocol(stockProtocol)
                     .build());
@@ -107,7 +110,7 @@ class MixedLocksIT {
         void turn() throws Exception {
             try (LockLease lease = lock.acquire()) {
                 if (lastToken.getAndSet(lease.token().zxid()) >= lease.token().zxid()) {
-                    tokensBack.incrementAndGet();
+                    tokenRegressions.incrementAndGet();
                 }
                 hold();
             }
@@ -119,11 +122,11 @@ class MixedLocksIT {
         }
     }
 
-    private final class Curator extends Runner {
+    private final class CuratorRunner extends Runner {
         private final CuratorFramework curator;
         private final InterProcessMutex mutex;
 
-        Curator(String servers) {
+        CuratorRunner(String servers) {
             curator = CuratorFrameworkFactory.newClient(
                     servers, CURATORS_SESSION_MS, CURATORS_SESSION_MS, new RetryForever(100));
             curator.start();
@@ -147,28 +150,28 @@ class MixedLocksIT {
     }
 
     private void awaitMore() {
-        int[] wanted = runners.stream().mapToInt(r -> r.turns.get() + some()).toArray();
+        int[] targets = runners.stream().mapToInt(r -> r.turns.get() + some()).toArray();
         Waiting.until(
                 "more turns of each client",
-                this::told,
-                () -> IntStream.range(0, wanted.length)
-                        .allMatch(i -> runners.get(i).turns.get() >= wanted[i]));
+                this::summary,
+                () -> IntStream.range(0, targets.length)
+                        .allMatch(i -> runners.get(i).turns.get() >= targets[i]));
     }
 
-    private String told() {
+    private String summary() {
         return runners.stream()
                 .map(r -> r.getClass().getSimpleName() + " " + r.turns + " turns, " + r.failures + " failures")
                 .collect(Collectors.joining("\n"));
     }
 
     @Test
-    void they_exclude_each_other_and_none_starves_while_the_leader_is_killed_and_comes_back() throws Exception {
-        for (int node = 1; node <= 3; node++) {
-            String servers = cluster.server(node) + "," + cluster.server(1 + node % 3) + ","
-                    + cluster.server(1 + (node + 1) % 3);
-            runners.add(new Ours(servers, false));
-            runners.add(new Ours(servers, true));
-            runners.add(new Curator(servers));
+    void mixed_clients_keep_mutual_exclusion_and_progress_across_a_leader_restart() throws Exception {
+        for (int server = 1; server <= 3; server++) {
+            String servers = cluster.server(server) + "," + cluster.server(1 + server % 3) + ","
+                    + cluster.server(1 + (server + 1) % 3);
+            runners.add(new LatchkeyRunner(servers, false));
+            runners.add(new LatchkeyRunner(servers, true));
+            runners.add(new CuratorRunner(servers));
         }
         runners.forEach(Thread::start);
         awaitMore();
@@ -178,17 +181,19 @@ class MixedLocksIT {
         cluster.start(leader);
         cluster.awaitServing(leader);
         awaitMore();
-        assertThat(overlaps).as(told()).hasValue(0);
-        assertThat(tokensBack).as("tokens that are not above the one before").hasValue(0);
-        System.out.println("one lock, leader killed and restarted:\n" + told());
+        assertThat(overlaps).as(summary()).hasValue(0);
+        assertThat(tokenRegressions)
+                .as("tokens that are not above the one before")
+                .hasValue(0);
+        System.out.println("one lock, leader killed and restarted:\n" + summary());
     }
 
     @Test
-    void a_mixed_queue_is_served_in_order_when_the_leader_is_killed_while_it_waits() throws Exception {
+    void mixed_queue_keeps_fifo_order_across_a_leader_crash() throws Exception {
         List<String> order = new ArrayList<>(); // guarded by the lock under test
-        Ours first = new Ours(all(), false);
-        Ours second = new Ours(all(), true);
-        Curator third = new Curator(all());
+        LatchkeyRunner first = new LatchkeyRunner(all(), false);
+        LatchkeyRunner second = new LatchkeyRunner(all(), true);
+        CuratorRunner third = new CuratorRunner(all());
         runners.addAll(List.of(first, second, third));
         LockLease holder = first.lock.acquire();
         List<Thread> threads = new ArrayList<>();
@@ -210,25 +215,25 @@ class MixedLocksIT {
     }
 
     @Test
-    void ours_are_at_the_leader_and_on_the_others_when_it_dies() throws Exception {
+    void latchkey_clients_prefer_the_leader_and_fail_over_when_it_crashes() throws Exception {
         int leader = cluster.leader();
         for (int i = 0; i < 5; i++) {
-            runners.add(new Ours(all(), false));
+            runners.add(new LatchkeyRunner(all(), false));
         }
-        for (int node : cluster.nodes().toArray()) {
-            int expected = node == leader ? runners.size() : 0;
-            // those of the test before may take a moment to go
-            Waiting.until(expected + " sessions on node " + node, () -> sessions(node) == expected);
+        for (int server : cluster.nodes().toArray()) {
+            int expected = server == leader ? runners.size() : 0;
+            // the previous test's sessions may take a moment to close
+            Waiting.until(expected + " sessions on node " + server, () -> sessions(server) == expected);
         }
         runners.forEach(Thread::start);
         awaitMore();
         cluster.kill(IntStream.of(leader));
         awaitMore();
-        assertThat(overlaps).as(told()).hasValue(0);
+        assertThat(overlaps).as(summary()).hasValue(0);
     }
 
-    private long sessions(int node) throws IOException {
-        return cluster.word(node, "cons")
+    private long sessions(int server) throws IOException {
+        return cluster.word(server, "cons")
                 .lines()
                 .filter(line -> line.contains("sid=0x"))
                 .count();
@@ -238,17 +243,17 @@ class MixedLocksIT {
         return cluster.nodes().mapToObj(cluster::server).collect(Collectors.joining(","));
     }
 
-    private static void enter(int turn, Runner who, List<String> order) {
+    private static void enter(int turn, Runner runner, List<String> order) {
         try {
-            if (who instanceof Ours ours) {
-                try (LockLease lease = ours.lock
+            if (runner instanceof LatchkeyRunner latchkey) {
+                try (LockLease lease = latchkey.lock
                         .acquireAsync(AcquireOptions.waitForever())
                         .toCompletableFuture()
                         .get()) {
                     order.add(Integer.toString(turn));
                 }
-            } else if (who instanceof Curator theirs) {
-                InterProcessMutex mutex = new InterProcessMutex(theirs.curator, "/locks/shared");
+            } else if (runner instanceof CuratorRunner curatorRunner) {
+                InterProcessMutex mutex = new InterProcessMutex(curatorRunner.curator, "/locks/shared");
                 mutex.acquire();
                 order.add(Integer.toString(turn));
                 mutex.release();

@@ -12,7 +12,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** A stock client on one node that holds an ephemeral znode and watches the whole tree. */
+/** A ZooKeeper client on one server that owns an ephemeral znode and watches the whole tree. */
 final class ObservingClient implements AutoCloseable {
     private static final int SESSION_MILLIS = 120_000;
 
@@ -39,7 +39,7 @@ final class ObservingClient implements AutoCloseable {
         }
     }
 
-    /** What it was told so far, but for its connection. */
+    /** Returns the watch events so far, excluding connection events. */
     List<WatchedEvent> events() {
         lock.lock();
         try {
@@ -51,7 +51,7 @@ final class ObservingClient implements AutoCloseable {
         }
     }
 
-    /** Zxids of what it was told of one path. */
+    /** Returns the zxids of the data changes received for one path. */
     List<Long> changes(String path) {
         return events().stream()
                 .filter(event -> event.getPath().equals(path) && event.getType() == EventType.NodeDataChanged)
@@ -59,12 +59,12 @@ final class ObservingClient implements AutoCloseable {
                 .toList();
     }
 
-    /** The states of its connection so far. */
+    /** Returns the connection states so far. */
     List<KeeperState> states() {
         return List.copyOf(states);
     }
 
-    /** Whether its ephemeral znode is there, and its session's. */
+    /** Returns whether the ephemeral znode exists and belongs to this session. */
     boolean holds() throws Exception {
         return client.exists(held, false).getEphemeralOwner() == client.getSessionId();
     }

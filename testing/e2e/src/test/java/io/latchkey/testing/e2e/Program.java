@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A process of ours, with what it says in a file. Ended by {@link #close} whatever happens. */
+/** A child process whose output goes to a file. {@link #close} always kills it. */
 final class Program implements AutoCloseable {
     static final Path JAR = Repository.DISTRIBUTION.resolve("target/latchkey.jar");
 
-    /** Most programs here end soon, so what takes longer to compile does not pay. */
+    /** Most processes here are short-lived, so expensive JIT compilation does not pay off. */
     static final List<String> SHORT_LIVED = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -29,7 +29,7 @@ final class Program implements AutoCloseable {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages");
 
-    /** A server that ends as soon as it has served, since there is no process of that number. */
+    /** Runs a server that exits as soon as it has served, because no process has that PID. */
     private static final List<String> REHEARSAL = List.of(
             "server",
             "--data-dir",
@@ -44,7 +44,7 @@ final class Program implements AutoCloseable {
 
     private final Process process;
     private final Path output;
-    /** What it had said when it was closed. */
+    /** The output at the time of {@link #close}. */
     private volatile @Nullable String lastSaid;
 
     private Program(Process process, Path output) {
@@ -52,7 +52,7 @@ final class Program implements AutoCloseable {
         this.output = output;
     }
 
-    /** Starts the jar that is shipped. */
+    /** Starts the shipped jar. */
     static Program latchkey(Path output, List<String> arguments) {
         List<String> java = new ArrayList<>(List.of(java(), "-Xmx256m"));
         java.addAll(SHORT_LIVED);
@@ -63,7 +63,9 @@ final class Program implements AutoCloseable {
         return start(output, command, Map.of());
     }
 
-    /** A server with so much heap, and otherwise the options that it is shipped with: it ends when that is not enough. */
+    /**
+     * Starts a server with this heap size and the shipped JVM options, with which it exits when it runs out of memory.
+     */
     static Program server(Path output, int heapMib, Path config) {
         List<String> command = new ArrayList<>(List.of(java()));
         try (Stream<String> shipped = Files.lines(Repository.DISTRIBUTION.resolve("conf/jvm.options"))) {
@@ -77,21 +79,21 @@ final class Program implements AutoCloseable {
         return start(output, command, Map.of());
     }
 
-    /** One with what servers have, and a smaller one for all other commands. */
+    /** Returns the options for a class archive: one for servers, and a smaller one for all other commands. */
     private static List<String> archive(List<String> java, String command) {
         return List.of("server", "dev").contains(command)
                 ? ClassArchive.options("server", java, JAR, REHEARSAL)
                 : ClassArchive.options("command", java, JAR, List.of("status", "--api", "http://127.0.0.1:1"));
     }
 
-    /** Starts a class of the test's own class path. */
+    /** Starts a class from the test class path. */
     static Program java(Path output, String mainClass, List<String> arguments) {
         List<String> command = TestClassPath.java(mainClass);
         command.addAll(arguments);
         return start(output, command, Map.of());
     }
 
-    /** Starts one of the samples, with its name and its options. */
+    /** Starts a sample, given its name and options. */
     static Program sample(Path output, String server, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--server", server));
@@ -131,7 +133,7 @@ final class Program implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Everything it has said so far. */
+    /** Returns all output so far. */
     String said() {
         try {
             return Files.readString(output, StandardCharsets.UTF_8);
@@ -141,8 +143,8 @@ final class Program implements AutoCloseable {
     }
 
     /**
-     * The same, also when its file is gone; nothing if it was never closed, as a server that was killed and started
-     * again.
+     * Returns the output even if its file has been deleted; empty if the process was never closed, as for a server that
+     * was killed and restarted.
      */
     String lastSaid() {
         String last = lastSaid;
@@ -154,34 +156,34 @@ final class Program implements AutoCloseable {
         return output.getFileName() + ", process " + process.pid();
     }
 
-    /** Waits until it has said something. */
-    void awaitSaid(String words) {
-        Waiting.until("it says '" + words + "'", this::said, () -> said().contains(words) || !running());
-        if (!said().contains(words)) {
+    /** Waits until the output contains the text. */
+    void awaitSaid(String text) {
+        Waiting.until("it says '" + text + "'", this::said, () -> said().contains(text) || !running());
+        if (!said().contains(text)) {
             throw new AssertionError(
-                    "ended with " + process.exitValue() + " before it said '" + words + "':\n" + said());
+                    "ended with " + process.exitValue() + " before it said '" + text + "':\n" + said());
         }
     }
 
-    /** Waits for its end and returns its exit code. */
+    /** Waits for the process to exit, and returns its exit code. */
     int awaitEnd() throws InterruptedException {
         return awaitEnd(Waiting.DEADLINE);
     }
 
-    /** For what takes longer than others, as building does. */
-    int awaitEnd(Duration patience) throws InterruptedException {
-        if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
+    /** Waits with a longer timeout, for example for a build. */
+    int awaitEnd(Duration timeout) throws InterruptedException {
+        if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("still running; it said:\n" + said());
         }
         return process.exitValue();
     }
 
-    /** Ctrl-C. */
+    /** Sends SIGINT, as Ctrl-C does. */
     void interrupt() throws IOException, InterruptedException {
         signal("INT");
     }
 
-    /** What init systems send. */
+    /** Sends SIGTERM, as init systems do. */
     void terminate() throws IOException, InterruptedException {
         signal("TERM");
     }
@@ -193,9 +195,7 @@ final class Program implements AutoCloseable {
                 .waitFor();
     }
 
-    /**
-     * As a long pause of the garbage collector does it, or a machine that sleeps: it stands still until {@link #thaw}.
-     */
+    /** Pauses the process until {@link #thaw}, as a long GC pause or system sleep does. */
     void freeze() throws IOException, InterruptedException {
         signal("STOP");
     }
@@ -204,13 +204,13 @@ final class Program implements AutoCloseable {
         signal("CONT");
     }
 
-    /** A line for its standard input. */
+    /** Writes a line to standard input. */
     void tell(String line) throws IOException {
         process.outputWriter().write(line + "\n");
         process.outputWriter().flush();
     }
 
-    /** The end without warning: SIGKILL. */
+    /** Sends SIGKILL. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }

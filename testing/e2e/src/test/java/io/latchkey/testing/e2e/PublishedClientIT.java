@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The Java client as others get it: deployed from a clone by the command that the README gives, and then a dependency
- * of applications that know nothing of this project.
+ * Deploys the Java client from a clone with the documented command, and uses it as a dependency of independent
+ * applications.
  */
 @Tag("e2e")
 class PublishedClientIT {
@@ -32,11 +32,11 @@ class PublishedClientIT {
 
     private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final long BYTES_MAX = 3_000_000;
-    /** Where Java lives beside the one that runs the tests, on Linux. */
+    /** The directory of the installed JDKs on Linux. */
     private static final Path JVMS = Path.of("/usr/lib/jvm");
 
-    /** As one clones the project; where the build has no repository, as one unpacks an archive of its sources. */
-    private static final String TAKE_SOURCES = "git clone --quiet --depth 1 \"file://$0\" \"$1\""
+    /** Clones the project, or copies the sources if the build has no Git repository. */
+    private static final String COPY_SOURCES = "git clone --quiet --depth 1 \"file://$0\" \"$1\""
             + " || { mkdir -p \"$1\" && tar -C \"$0\" --exclude=target --exclude=.git -cf - . | tar -C \"$1\" -xf -; }";
 
     @TempDir
@@ -58,18 +58,18 @@ class PublishedClientIT {
                 </settings>
                 """.formatted(
                         dir.resolve("local"),
-                        "<repository>" + repository("fetched", fetched()) + "</repository>",
+                        "<repository>" + repository("fetched", localRepository()) + "</repository>",
                         "<repository>" + repository("deployed", dir.resolve("deployed")) + "</repository>",
-                        repository("fetched", fetched())));
+                        repository("fetched", localRepository())));
         Path clone = dir.resolve("clone");
-        run(dir, "sh", "-c", TAKE_SOURCES, root().toString(), clone.toString());
+        run(dir, "sh", "-c", COPY_SOURCES, root().toString(), clone.toString());
         List<String> command = new ArrayList<>(fromPage());
-        command.addAll(List.of("-pl", "integrations/latchkey-bom")); // beside those that the page names
+        command.addAll(List.of("-pl", "integrations/latchkey-bom")); // in addition to the modules that the page lists
         maven(clone, command.toArray(String[]::new));
-        makeApplications("", "3.5.0", "4.1.2");
+        createApplications("", "3.5.0", "4.1.2");
     }
 
-    /** The arguments that the manual gives, in its form for a repository that several share, which installs too. */
+    /** Returns the manual's arguments for deploying to a shared repository, which also installs. */
     private static List<String> fromPage() throws IOException {
         String page = Files.readString(root().resolve("docs/use/java-applications.md"));
         Matcher install = Pattern.compile("(?m)^mvn (.* )install$").matcher(page);
@@ -87,9 +87,9 @@ class PublishedClientIT {
         cluster.close();
     }
 
-    /** What this machine has fetched for the build is not fetched again. */
-    private static Path fetched() {
-        String repository = System.getProperty("localRepository"); // as Maven tells its tests
+    /** Returns the local Maven repository, so that dependencies are not downloaded again. */
+    private static Path localRepository() {
+        String repository = System.getProperty("localRepository"); // set by Surefire
         return repository != null ? Path.of(repository) : Path.of(System.getProperty("user.home"), ".m2", "repository");
     }
 
@@ -120,10 +120,10 @@ class PublishedClientIT {
     }
 
     /**
-     * Makes projects that depend on the client and on what a version of Spring Boot manages, or on no other if it is
-     * empty, and lets Maven write their class paths, in one run for all.
+     * Creates projects that depend on the client and on the dependencies that a Spring Boot version manages, or only on
+     * the client if the version is empty. One Maven run writes all their class paths.
      */
-    private static void makeApplications(String... boots) throws Exception {
+    private static void createApplications(String... boots) throws Exception {
         StringBuilder modules = new StringBuilder();
         for (String boot : boots) {
             modules.append("<module>").append(application(boot).getFileName()).append("</module>");
@@ -162,7 +162,7 @@ class PublishedClientIT {
                 + "</project>";
     }
 
-    /** What a list of versions says. */
+    /** Returns the import of a BOM. */
     private static String managed(String name) {
         return dependency(name).replace("</dependency>", "<type>pom</type><scope>import</scope></dependency>");
     }
@@ -174,7 +174,7 @@ class PublishedClientIT {
                 + "</dependency>";
     }
 
-    /** The one that runs the tests, or, if there is one beside it, Java 25. */
+    /** Returns the JVM that runs the tests, or Java 25 if it is requested and installed. */
     private static Path java(boolean newest) throws IOException {
         Path own = Path.of(System.getProperty("java.home"), "bin", "java");
         if (!newest || !Files.isDirectory(JVMS)) {
@@ -190,17 +190,17 @@ class PublishedClientIT {
     }
 
     @Test
-    void an_application_on_spring_boot_3_takes_locks() throws Exception {
-        assertTakesLocks("3.5.0", "4.1.", false);
+    void spring_boot_3_application_acquires_locks() throws Exception {
+        assertAcquiresLocks("3.5.0", "4.1.", false);
     }
 
     @Test
-    void an_application_on_spring_boot_4_and_the_newest_java_takes_locks() throws Exception {
-        assertTakesLocks("4.1.2", "4.2.", true);
+    void spring_boot_4_application_on_the_newest_java_acquires_locks() throws Exception {
+        assertAcquiresLocks("4.1.2", "4.2.", true);
     }
 
-    /** Beside the version of Netty that the application has, and beside Curator. */
-    private static void assertTakesLocks(String boot, String netty, boolean newestJava) throws Exception {
+    /** Runs the client with the application's own Netty version and with Curator. */
+    private static void assertAcquiresLocks(String boot, String netty, boolean newestJava) throws Exception {
         Path project = application(boot);
         String classPath = classPath(boot);
         Path source = project.resolve("Application.java");
@@ -209,7 +209,7 @@ class PublishedClientIT {
         }
         String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
         run(project, javac, "-proc:none", "-d", project.toString(), "-cp", classPath, source.toString());
-        String said = run(
+        String output = run(
                 project,
                 java(newestJava).toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -217,14 +217,14 @@ class PublishedClientIT {
                 project + ":" + classPath,
                 "com.example.Application",
                 cluster.server(1));
-        assertThat(said)
+        assertThat(output)
                 .contains("Boot " + boot, "Netty " + netty, "held 0x")
                 .contains("free while Curator holds it: false")
                 .doesNotContain("NoClassDefFoundError");
     }
 
     @Test
-    void it_is_small_and_names_itself_and_its_licence() throws Exception {
+    void client_is_small_and_has_a_module_name_version_and_license() throws Exception {
         List<Path> jars =
                 Stream.of(classPath("").strip().split(":")).map(Path::of).toList();
         long bytes = 0;
@@ -232,11 +232,11 @@ class PublishedClientIT {
             bytes += Files.size(jar);
         }
         assertThat(bytes).as("%s", jars).isLessThan(BYTES_MAX);
-        Path ours = jars.stream()
+        Path clientJar = jars.stream()
                 .filter(jar -> jar.toString().contains("lock-client"))
                 .findFirst()
                 .orElseThrow();
-        try (JarFile jar = new JarFile(ours.toFile())) {
+        try (JarFile jar = new JarFile(clientJar.toFile())) {
             Attributes manifest = jar.getManifest().getMainAttributes();
             assertThat(manifest.getValue("Automatic-Module-Name")).isEqualTo("io.latchkey.client");
             assertThat(manifest.getValue("Implementation-Version")).isEqualTo(VERSION);
@@ -245,7 +245,7 @@ class PublishedClientIT {
     }
 
     @Test
-    void its_sources_and_documentation_come_along() throws Exception {
+    void sources_and_javadoc_jars_are_deployed() throws Exception {
         try (Stream<Path> deployed = Files.walk(dir.resolve("deployed/io/latchkey/lock-client"))) {
             assertThat(deployed.map(Path::toString))
                     .anyMatch(file -> file.endsWith("-sources.jar"))

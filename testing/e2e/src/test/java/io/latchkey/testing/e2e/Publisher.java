@@ -12,12 +12,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Publishes 0, 1, 2 and so on, each to one key or to three as a release. So the greatest number that a follower has tells
- * what all its other values must be.
+ * Publishes 0, 1, 2 and so on, each to one key or to three keys as a release. The highest number that a subscriber has
+ * therefore determines all its other values.
  */
 final class Publisher implements AutoCloseable {
     private static final int KEYS = 8;
-    /** Enough that each moment of a restart has a change; more would take the processors from the servers. */
+    /**
+     * Short enough that every phase of a restart sees a change; a shorter pause would take CPU time from the servers.
+     */
     private static final long PAUSE_NANOS = 15_000_000;
 
     private final ConfigClient client;
@@ -25,7 +27,7 @@ final class Publisher implements AutoCloseable {
     private final Thread thread = new Thread(this::publish, "publisher");
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private volatile int published = -1;
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
     Publisher(String servers, String namespace) throws Exception {
         this.client = TolerantClients.configClient(servers);
@@ -42,12 +44,12 @@ final class Publisher implements AutoCloseable {
         return number % 2 == 0 ? List.of(key) : List.of(key, (key + 1) % KEYS, (key + 3) % KEYS);
     }
 
-    /** One that a number was published to. */
+    /** Returns one of the keys to which a number was published. */
     static String key(int number) {
         return "key-" + number % KEYS;
     }
 
-    /** All keys with their values as they are right after a number was published. */
+    /** Returns all keys and values as they are immediately after a number was published. */
     static Map<String, String> after(int number) {
         Map<String, String> values = new TreeMap<>();
         for (int last = number; values.size() < KEYS; last--) {
@@ -60,7 +62,7 @@ final class Publisher implements AutoCloseable {
 
     private void publish() {
         try {
-            while (!ending) {
+            while (!stopping) {
                 publish(published + 1);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -69,7 +71,7 @@ final class Publisher implements AutoCloseable {
         }
     }
 
-    /** If nobody knows whether it was done, it is done again: the same values make no new version. */
+    /** Retries a write whose outcome is unknown; identical values create no new version. */
     private void publish(int number) throws Exception {
         while (!isPublished(number)) {
             LockSupport.parkNanos(PAUSE_NANOS);
@@ -100,11 +102,11 @@ final class Publisher implements AutoCloseable {
     }
 
     void awaitMore(int numbers) {
-        int wanted = published + numbers;
+        int target = published + numbers;
         Waiting.until(
                 numbers + " more are published",
                 () -> String.valueOf(failure.get()),
-                () -> published >= wanted || failure.get() != null);
+                () -> published >= target || failure.get() != null);
         check();
     }
 
@@ -114,9 +116,9 @@ final class Publisher implements AutoCloseable {
         }
     }
 
-    /** Ends it, and returns the last number. */
+    /** Stops publishing, and returns the last number. */
     int end() throws InterruptedException {
-        ending = true;
+        stopping = true;
         thread.join();
         check();
         return published;
@@ -124,7 +126,7 @@ final class Publisher implements AutoCloseable {
 
     @Override
     public void close() {
-        ending = true;
+        stopping = true;
         thread.interrupt();
         client.close();
     }

@@ -26,8 +26,8 @@ class QuickStartIT {
         Tools.require("node");
         Tools.require("python3");
         Files.createSymbolicLink(dir.resolve("bin"), Repository.DISTRIBUTION.resolve("bin"));
-        for (String folder : List.of("distribution", "integrations")) {
-            Files.createSymbolicLink(dir.resolve(folder), Repository.ROOT.resolve(folder));
+        for (String directory : List.of("distribution", "integrations")) {
+            Files.createSymbolicLink(dir.resolve(directory), Repository.ROOT.resolve(directory));
         }
         try (Cluster cluster = Cluster.started(dir, 1)) {
             Shell shell = new Shell(dir, cluster);
@@ -41,8 +41,8 @@ class QuickStartIT {
                 String command = "cd " + dir + "\n"
                         + program.replace("/tmp/", dir + "/").replace("localhost:2181", cluster.server(1));
                 Map<String, String> server = Map.of("LATCHKEY_SERVER", cluster.server(1));
-                Path said = dir.resolve("program-" + workers);
-                try (Program running = Program.start(said, List.of("bash", "-c", command), server)) {
+                Path output = dir.resolve("program-" + workers);
+                try (Program running = Program.start(output, List.of("bash", "-c", command), server)) {
                     running.awaitSaid("workers: " + workers++);
                     assertThat(shell.here("locks", "report").said()).contains("holds");
                     shell.here("put", "orders/workers", String.valueOf(workers));

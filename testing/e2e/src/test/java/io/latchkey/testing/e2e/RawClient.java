@@ -11,11 +11,11 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 
-/** Sends what the stock client would not let through. */
+/** Sends requests that the ZooKeeper client would reject locally. */
 final class RawClient {
     private RawClient() {}
 
-    /** Tries to create a node and returns the error code of the answer. */
+    /** Tries to create a znode, and returns the response's error code. */
     static int create(int port, String path) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) Waiting.DEADLINE.toMillis());
@@ -34,7 +34,7 @@ final class RawClient {
         }
     }
 
-    /** Asks for a session, and does not wait for the answer. */
+    /** Requests a session without waiting for the response. */
     static void askForSession(Socket socket) throws IOException {
         send(
                 new DataOutputStream(socket.getOutputStream()),

@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Something that one thread does over and over until it is told to end, or fails. */
+/** Repeats an action on one thread until it is stopped or fails. */
 final class RepeatingTask implements AutoCloseable {
-    /** Done once more. */
+    /** One iteration. */
     @FunctionalInterface
     interface Turn {
         void take(int number) throws Exception;
@@ -39,12 +39,12 @@ final class RepeatingTask implements AutoCloseable {
         return turns.get();
     }
 
-    /** What ended it, if it was not told to end. */
+    /** Describes the failure that stopped the task, if any. */
     String trouble() {
         return thread.getName() + ": " + failure.get();
     }
 
-    /** Lets it take its turn to the end, and gives how many it took. */
+    /** Waits for the current iteration to finish, and returns the number of iterations. */
     int end() throws InterruptedException {
         ending = true;
         thread.join();

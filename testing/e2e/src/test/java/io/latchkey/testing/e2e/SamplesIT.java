@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The samples do against a running node what they promise. */
+/** The samples behave as documented against a running server. */
 @Tag("e2e")
 class SamplesIT {
-    /** Longer than anybody waits here. */
+    /** Longer than any wait in these tests. */
     private static final String LONG = "600";
 
     @TempDir
     static Path dir;
 
     private static Cluster cluster;
-    /** The others, who meet the samples under the names that samples use by themselves. */
+    /** The competing client, which uses the samples' default names. */
     private static LockClient client;
 
     @BeforeAll
@@ -53,7 +53,7 @@ class SamplesIT {
     }
 
     @Test
-    void a_lock_is_taken_by_one_and_then_by_the_other() throws Exception {
+    void lock_sample_waits_for_the_holder_and_then_acquires() throws Exception {
         DLock door = client.lock("samples/door");
         LockLease first = door.acquire();
         try (Program sample = sample("lock", "lock", "--seconds", "1")) {
@@ -69,20 +69,22 @@ class SamplesIT {
     }
 
     @Test
-    void readers_read_together_and_a_writer_steps_down_before_the_next_one_writes() throws Exception {
+    void rwlock_sample_shares_reads_and_downgrades_ahead_of_the_next_writer() throws Exception {
         LockLease first = client.readWriteLock("samples/catalog").readLock().acquire();
         try (Program second = sample("read", "rwlock", "read", "--seconds", LONG)) {
             second.awaitSaid("READING");
-            try (Program steps = sample("downgrade", "rwlock", "downgrade", "--seconds", "1")) {
+            try (Program downgrading = sample("downgrade", "rwlock", "downgrade", "--seconds", "1")) {
                 awaitQueued("samples/catalog", 3);
                 try (Program writer = sample("write", "rwlock", "write", "--seconds", LONG)) {
                     awaitQueued("samples/catalog", 4);
-                    assertThat(steps.said()).doesNotContain("WRITING");
+                    assertThat(downgrading.said()).doesNotContain("WRITING");
                     first.close();
                     second.interrupt();
-                    steps.awaitSaid("WRITING with an exclusive lock. Fencing token: 0x");
-                    steps.awaitSaid("READING after the downgrade"); // not behind the writer, who would write for long
-                    assertThat(steps.awaitEnd()).isZero();
+                    downgrading.awaitSaid("WRITING with an exclusive lock. Fencing token: 0x");
+                    downgrading.awaitSaid(
+                            "READING after the downgrade"); // not queued after the writer, which would hold the lock
+                    // for a long time
+                    assertThat(downgrading.awaitEnd()).isZero();
                     writer.awaitSaid("WRITING");
                 }
             }
@@ -96,7 +98,7 @@ class SamplesIT {
     }
 
     @Test
-    void several_locks_are_taken_together_in_whatever_order_and_given_back_on_ctrl_c() throws Exception {
+    void multilock_sample_acquires_in_any_order_and_releases_on_ctrl_c() throws Exception {
         MultiLock both = client.all("it/7", "it/9");
         MultiLease first = both.acquire();
         try (Program sample = sample("multi", "multilock", "it/9", "it/7", "--seconds", LONG)) {
@@ -117,7 +119,7 @@ class SamplesIT {
     }
 
     @Test
-    void a_third_waits_for_one_of_two_permits() throws Exception {
+    void semaphore_sample_waits_for_a_free_permit() throws Exception {
         DSemaphore pool = client.semaphore("samples/pool", 2);
         try (LockLease first = pool.acquire();
                 LockLease second = pool.acquire();
@@ -133,7 +135,7 @@ class SamplesIT {
     }
 
     @Test
-    void each_number_of_a_counter_is_drawn_once() throws Exception {
+    void counter_sample_returns_each_number_once() throws Exception {
         DCounter tickets = client.counter("samples/ticket");
         List<String> numbers = new ArrayList<>();
         try (Program sample = sample("counter", "counter", "--seconds", "2")) {
@@ -147,15 +149,15 @@ class SamplesIT {
         }
     }
 
-    private static List<String> numbers(String said) {
-        return said.lines()
+    private static List<String> numbers(String output) {
+        return output.lines()
                 .filter(line -> line.startsWith("my number: "))
                 .map(line -> line.substring("my number: ".length()))
                 .toList();
     }
 
     @Test
-    void a_latch_opens_when_all_are_done() throws Exception {
+    void latch_sample_opens_when_the_count_reaches_zero() throws Exception {
         try (Program waiter = sample("latch", "latch", "wait", "--count", "2", "--seconds", LONG)) {
             waiter.awaitSaid("waiting for 2 (count set by this process)");
             try (Program done = sample("done", "latch", "done")) {
@@ -170,10 +172,10 @@ class SamplesIT {
     }
 
     @Test
-    void work_pauses_while_a_barrier_is_closed() throws Exception {
+    void barrier_sample_pauses_work_while_the_barrier_is_closed() throws Exception {
         try (Program closing = sample("close", "barrier", "close")) {
             closing.awaitSaid("CLOSED.");
-            assertThat(closing.awaitEnd()).isZero(); // and the barrier stays
+            assertThat(closing.awaitEnd()).isZero(); // the barrier stays closed after the process exits
         }
         try (Program worker = sample("work", "barrier", "work", "--seconds", "1")) {
             worker.awaitSaid("closed; waiting");
@@ -187,7 +189,7 @@ class SamplesIT {
     }
 
     @Test
-    void members_of_a_double_barrier_begin_and_end_together() throws Exception {
+    void double_barrier_sample_enters_and_leaves_with_the_other_member() throws Exception {
         try (Program first = sample("shift", "double-barrier", "--seconds", "0", "--wait", LONG)) {
             first.awaitSaid("waiting for 2 members");
             assertThat(first.said()).doesNotContain("ENTERED:");
@@ -203,7 +205,7 @@ class SamplesIT {
     }
 
     @Test
-    void members_of_a_group_see_each_other_come_and_go() throws Exception {
+    void group_sample_reports_members_that_join_and_leave() throws Exception {
         Membership ben = client.group("samples/workers").join("Ben".getBytes(StandardCharsets.UTF_8));
         try (Program anna = sample("anna", "group", "--as", "Anna")) {
             anna.awaitSaid("joined as ");
@@ -215,7 +217,7 @@ class SamplesIT {
     }
 
     @Test
-    void a_change_of_configuration_arrives() throws Exception {
+    void config_sample_prints_a_published_change() throws Exception {
         try (Program sample = sample("config", "config");
                 ConfigClient config = ConfigClient.sharing(client)) {
             sample.awaitSaid("watching samples");
@@ -226,7 +228,7 @@ class SamplesIT {
     }
 
     @Test
-    void the_leader_latch_runs_its_job_once_it_leads() throws Exception {
+    void leader_latch_sample_runs_its_job_once_elected() throws Exception {
         try (LeaderElection first = client.election("samples/scheduler")) {
             Waiting.get(first.campaign());
             try (Program second = sample("leader-latch", "leader-latch")) {
@@ -238,7 +240,7 @@ class SamplesIT {
     }
 
     @Test
-    void the_next_candidate_leads_when_the_leader_goes() throws Exception {
+    void leader_sample_is_elected_after_the_leader_resigns() throws Exception {
         try (LeaderElection first = client.election("samples/captain")) {
             Waiting.get(first.campaign());
             try (Program second = sample("leader", "leader");

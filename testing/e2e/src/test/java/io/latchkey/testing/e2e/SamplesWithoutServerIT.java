@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the samples do when no server runs, or none any more. */
+/** Tests the samples when no server is running or the server crashes. */
 @Tag("e2e")
 class SamplesWithoutServerIT {
     private static final String LONG = "600";
@@ -34,16 +34,16 @@ class SamplesWithoutServerIT {
     }
 
     @Test
-    void what_is_held_is_lost_when_the_server_dies_and_what_waits_goes_on_when_it_is_back() throws Exception {
+    void server_crash_makes_holders_lose_their_locks_and_others_resume_on_restart() throws Exception {
         cluster.startAll();
-        // one after another: each has some seconds to find the server, also on a busy machine
-        Program writer = brief("WRITING", "rwlock", "write", "--seconds", LONG);
-        Program multi = brief("all locks acquired", "multilock", "--seconds", LONG);
-        Program shift = brief("ENTERED:", "double-barrier", "--members", "1", "--seconds", LONG);
-        Program counter = brief("my number: 2", "counter", "--seconds", LONG);
-        Program latch = brief("waiting for 1", "latch", "wait", "--count", "1", "--seconds", LONG);
-        Program worker = brief("step 1", "barrier", "work", "--seconds", LONG);
-        Program member = brief("  Anna", "group", "--as", "Anna");
+        // one at a time, because each has only a few seconds to connect, even on a busy machine
+        Program writer = startSample("WRITING", "rwlock", "write", "--seconds", LONG);
+        Program multi = startSample("all locks acquired", "multilock", "--seconds", LONG);
+        Program shift = startSample("ENTERED:", "double-barrier", "--members", "1", "--seconds", LONG);
+        Program counter = startSample("my number: 2", "counter", "--seconds", LONG);
+        Program latch = startSample("waiting for 1", "latch", "wait", "--count", "1", "--seconds", LONG);
+        Program worker = startSample("step 1", "barrier", "work", "--seconds", LONG);
+        Program member = startSample("  Anna", "group", "--as", "Anna");
 
         cluster.program(1).kill();
         writer.awaitSaid("LOST: SESSION_EXPIRED");
@@ -54,39 +54,41 @@ class SamplesWithoutServerIT {
         assertThat(writer.awaitEnd()).isEqualTo(1);
         assertThat(multi.awaitEnd()).isEqualTo(1);
         assertThat(shift.awaitEnd()).isEqualTo(1);
-        int drawn = said(counter, "my number: ").size();
-        int worked = said(worker, "step ").size();
+        int drawn = linesStartingWith(counter, "my number: ").size();
+        int worked = linesStartingWith(worker, "step ").size();
 
         cluster.start(1);
         member.awaitSaid("state: JOINED");
         Waiting.until(
                 "it draws again",
                 counter::said,
-                () -> said(counter, "my number: ").size() > drawn);
+                () -> linesStartingWith(counter, "my number: ").size() > drawn);
         Waiting.until(
-                "it works again", worker::said, () -> said(worker, "step ").size() > worked);
-        assertThat(said(counter, "my number: ")).doesNotHaveDuplicates();
-        brief("the latch is OPEN", "latch", "done");
+                "it works again",
+                worker::said,
+                () -> linesStartingWith(worker, "step ").size() > worked);
+        assertThat(linesStartingWith(counter, "my number: ")).doesNotHaveDuplicates();
+        startSample("the latch is OPEN", "latch", "done");
         latch.awaitSaid("OPEN: the count has reached zero.");
     }
 
-    private static List<String> said(Program program, String words) {
-        return program.said().lines().filter(line -> line.startsWith(words)).toList();
+    private static List<String> linesStartingWith(Program program, String text) {
+        return program.said().lines().filter(line -> line.startsWith(text)).toList();
     }
 
-    /** Starts one that loses its session soon enough to wait for it, and waits until it says something. */
-    private Program brief(String words, String... arguments) {
+    /** Starts a sample with a session short enough to wait for its expiry, and waits for the given output. */
+    private Program startSample(String text, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--session", "20"));
         Program sample =
                 Program.sample(dir.resolve("sample-" + samples.size()), cluster.server(1), all.toArray(String[]::new));
         samples.add(sample);
-        sample.awaitSaid(words);
+        sample.awaitSaid(text);
         return sample;
     }
 
     @Test
-    void without_a_server_a_sample_says_what_to_do() throws Exception {
+    void sample_without_a_server_suggests_starting_one() throws Exception {
         try (Program sample = Program.sample(dir.resolve("alone"), cluster.server(1), "lock", "--session", "5")) {
             assertThat(sample.awaitEnd()).isEqualTo(1);
             assertThat(sample.said()).contains("bin/latchkey dev");

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code latchkey server} with files of both kinds. */
+/** Tests {@code latchkey server} with YAML and zoo.cfg configuration files. */
 @Tag("e2e")
 class ServerIT {
     @TempDir
     Path dir;
 
     @Test
-    void one_node_from_yaml_stops_cleanly_and_finds_its_data_again() throws Exception {
+    void server_stops_cleanly_on_sigterm_and_recovers_its_data() throws Exception {
         try (Cluster cluster = Cluster.started(dir, 1)) {
             create(cluster.server(1), "/kept", "value");
             SortedMap<String, String> before = StockClients.tree(cluster.server(1));
@@ -35,7 +35,7 @@ class ServerIT {
 
     /** The class archive must cover a failover and a restart, after which the epoch is at least 3. */
     @Test
-    void a_rehearsal_lets_three_nodes_write_and_start_again_before_the_server_runs() throws Exception {
+    void rehearsal_runs_and_restarts_a_three_server_cluster_before_serving() throws Exception {
         Path data = dir.resolve("data");
         List<String> arguments = List.of(
                 "server",
@@ -61,7 +61,7 @@ class ServerIT {
     }
 
     @Test
-    void an_unknown_key_is_an_error_with_a_suggestion() throws Exception {
+    void unknown_setting_fails_with_a_suggestion() throws Exception {
         Path config = dir.resolve("wrong.yaml");
         Cluster.write(config, "client:\n  prot: 2181\n");
         try (Program server =
@@ -75,7 +75,7 @@ class ServerIT {
     }
 
     @Test
-    void three_nodes_from_zoo_cfg_and_myid_as_they_are() throws Exception {
+    void cluster_starts_from_unmodified_zoo_cfg_and_myid_files() throws Exception {
         try (Cluster cluster = new Cluster(dir, 3)) {
             int[] electionPorts = {Ports.free(), Ports.free(), Ports.free()};
             for (int node = 1; node <= 3; node++) {
@@ -119,7 +119,7 @@ class ServerIT {
         return text.toString();
     }
 
-    /** Of one of several servers on one machine, each with its address for clients. */
+    /** Returns the zoo.cfg line of one of several servers on one host, including its client address. */
     private static String line(Cluster cluster, int node, int... electionPorts) {
         return "server.%d=127.0.0.1:%d:%d:participant;127.0.0.1:%d"
                 .formatted(node, cluster.peerPort(node), electionPorts[node - 1], cluster.clientPort(node));

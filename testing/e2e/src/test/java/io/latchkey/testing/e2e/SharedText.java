@@ -26,29 +26,29 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 
-/** A text that several clients share, to be read and replaced as a whole by who holds its lock. For one thread. */
+/** A text that several clients share, and that the lock holder reads and replaces as a whole. Not thread-safe. */
 interface SharedText {
-    /** Nothing was written, and nothing will be. */
-    final class RefusedException extends Exception {
+    /** The write was not applied and never will be. */
+    final class RejectedException extends Exception {
         @Serial
         private static final long serialVersionUID = 1L;
 
-        RefusedException(Exception cause) {
+        RejectedException(Exception cause) {
             super(cause);
         }
     }
 
-    /** The text with all that former holders have written. */
+    /** Returns the text, including all writes of former holders. */
     String read(LockLease lease) throws Exception;
 
     /**
      * Replaces the text.
      *
-     * @throws RefusedException when it was not written; after any other exception it may have been or not
+     * @throws RejectedException if the text was not written; after any other exception the outcome is unknown
      */
     void write(LockLease lease, String text) throws Exception;
 
-    /** A znode, by Apache's client on a connection of its own, so with a session that outlives that of the lock. */
+    /** A znode, accessed with a separate ZooKeeper client whose session outlives that of the lock. */
     final class Znode implements SharedText {
         private final String servers;
         private final String path;
@@ -84,7 +84,7 @@ interface SharedText {
             if (guarded) {
                 writeGuarded(lease, data);
             } else {
-                writeSurely(data);
+                writeWithRetries(data);
             }
         }
 
@@ -93,15 +93,15 @@ interface SharedText {
                 client.multi(
                         List.of(Op.check(lease.guard().path(), lease.guard().version()), Op.setData(path, data, -1)));
             } catch (KeeperException.NoNodeException e) {
-                throw new RefusedException(e); // of the check: the text is always there
+                throw new RejectedException(e); // from the check, because the text's znode always exists
             } catch (KeeperException.SessionExpiredException e) {
                 reconnect();
                 throw e;
             }
         }
 
-        /** As one does who trusts the lock: until it is acknowledged. */
-        private void writeSurely(byte[] data) throws Exception {
+        /** Retries until the write is acknowledged, as a client that trusts its lock does. */
+        private void writeWithRetries(byte[] data) throws Exception {
             for (boolean written = false; !written; ) {
                 try {
                     client.setData(path, data, -1);
@@ -109,7 +109,7 @@ interface SharedText {
                 } catch (KeeperException.SessionExpiredException e) {
                     reconnect();
                 } catch (KeeperException.ConnectionLossException e) {
-                    continue; // it waits for the next connection
+                    continue; // the client waits for the next connection
                 }
             }
         }
@@ -138,9 +138,9 @@ interface SharedText {
                 client.publish(key, text, lease.guard()).toCompletableFuture().get();
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof LeaseLostException lost) {
-                    throw new RefusedException(lost);
+                    throw new RejectedException(lost);
                 } else if (e.getCause() instanceof ServiceUnavailableException unsent) {
-                    throw new RefusedException(unsent);
+                    throw new RejectedException(unsent);
                 }
                 throw e;
             }
@@ -180,14 +180,14 @@ interface SharedText {
         }
 
         @Override
-        public void write(LockLease lease, String text) throws SQLException, RefusedException {
+        public void write(LockLease lease, String text) throws SQLException, RejectedException {
             try (Connection connection = DriverManager.getConnection(database)) {
                 connection.setAutoCommit(false);
                 try {
                     fence.admit(connection, lease.token());
                     update(connection, text);
                 } catch (StaleTokenException | SQLException e) {
-                    throw new RefusedException(e); // without a commit it is rolled back
+                    throw new RejectedException(e); // the transaction is rolled back without a commit
                 }
                 connection.commit();
             }
@@ -202,26 +202,26 @@ interface SharedText {
         }
     }
 
-    /** Behind the {@link FencedService}. */
+    /** A text that the {@link FencedService} stores. */
     final class Remote implements SharedText {
         private final HttpClient client = HttpClient.newHttpClient();
         private final URI uri;
         private final boolean fencedReads;
 
-        /** @param fencedReads whether to show the token for reading, too */
+        /** @param fencedReads whether reads also carry the fencing token */
         Remote(String service, String lock, boolean fencedReads) {
             this.uri = URI.create(service + "/" + lock);
             this.fencedReads = fencedReads;
         }
 
-        private String send(HttpRequest.Builder request) throws IOException, InterruptedException, RefusedException {
-            HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
-            if (answer.statusCode() == FencedService.CONFLICT) {
-                throw new RefusedException(new IOException(answer.body()));
-            } else if (answer.statusCode() != FencedService.OK) {
-                throw new IOException(answer.statusCode() + " " + answer.body());
+        private String send(HttpRequest.Builder request) throws IOException, InterruptedException, RejectedException {
+            HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+            if (response.statusCode() == FencedService.CONFLICT) {
+                throw new RejectedException(new IOException(response.body()));
+            } else if (response.statusCode() != FencedService.OK) {
+                throw new IOException(response.statusCode() + " " + response.body());
             }
-            return answer.body();
+            return response.body();
         }
 
         @Override

@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Commands of ours for the first server of a cluster. */
+/** Runs Latchkey commands against the first server of a cluster. */
 record Shell(Path dir, Cluster cluster) {
-    /** For a shell: longer than any test, which ends it. */
+    /** A shell command that runs until the test terminates it. */
     static final String UNTIL_ENDED = "sleep 3600";
 
-    /** Starts one as a process. */
+    /** Starts a command as a process. */
     Program begin(String... command) {
         return Program.latchkey(dir.resolve(command[0] + "-" + System.nanoTime()), arguments(command));
     }
 
-    /** Starts one within a script, which runs it by {@code "$@"}. */
+    /** Starts a command inside a script, which runs it as {@code "$@"}. */
     Program within(String script, String... command) {
         List<String> all = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         all.addAll(List.of(Program.java(), "-jar", Program.JAR.toString()));
@@ -23,17 +23,19 @@ record Shell(Path dir, Cluster cluster) {
         return Program.start(dir.resolve(command[0] + "-" + System.nanoTime()), all, Map.of());
     }
 
-    /** A process of its own. */
+    /** Runs a command in a separate process. */
     CommandResult run(String... command) throws InterruptedException {
         return CommandResult.alone(dir, arguments(command));
     }
 
-    /** The same without a process. */
+    /** Runs a command in this process. */
     CommandResult here(String... command) {
         return CommandResult.here(arguments(command));
     }
 
-    /** With the server, and for those that hold something with a session that outlives a busy machine's pauses. */
+    /**
+     * Adds the server and, for {@code lock} and {@code elect}, a session timeout that survives a busy machine's pauses.
+     */
     private List<String> arguments(String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         int options = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();

@@ -7,19 +7,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A shell lets what it starts in the background ignore Ctrl-C, {@code nohup} lets it ignore the end of the terminal,
- * and every process hands that on to those that it starts. Programs under test are to hear all signals, however the
- * tests were started.
+ * A shell makes background processes ignore SIGINT, {@code nohup} makes them ignore SIGHUP, and child processes inherit
+ * that. The processes under test must receive all signals, however the tests were started.
  */
 final class Signals {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String IGNORED = "SigIgn:";
-    /** Bits of SIGHUP, SIGINT and SIGQUIT. Java does not let a program take back that they are ignored. */
+    /** The bits of SIGHUP, SIGINT and SIGQUIT. A JVM cannot restore a signal that was ignored at startup. */
     private static final long OF_TERMINALS = 0b111;
 
     private Signals() {}
 
-    /** What to put before a command, so that it hears them; nothing where they are not ignored. */
+    /** Returns a command prefix that restores these signals; empty if they are not ignored. */
     static List<String> heard() {
         return ignored()
                 ? List.of(
@@ -32,7 +31,7 @@ final class Signals {
 
     private static boolean ignored() {
         if (!Files.exists(STATUS)) {
-            return false; // not Linux: nobody tells
+            return false; // not Linux, so the mask is unknown
         }
         try {
             return Files.readAllLines(STATUS).stream()

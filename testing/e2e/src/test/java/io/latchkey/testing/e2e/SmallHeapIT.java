@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Servers with little heap, and more data than it has room for. They refuse the data before their memory ends, and what
- * they have accepted, they start with again.
+ * Writes more data than small heaps can hold. The servers reject writes before they run out of memory, and restart with
+ * all data that they accepted.
  */
 @Tag("e2e")
 class SmallHeapIT {
     private static final List<Integer> HEAPS_MIB = List.of(128, 160, 256, 384, 512, 1_024);
 
     private static final int SHORT_SEEDS = 3;
-    /** Random numbers of neighbouring seeds begin alike. */
+    /** Consecutive seeds would otherwise produce similar first random numbers. */
     private static final long MIXER = 0x9e37_79b9_7f4a_7c15L;
 
     @TempDir
@@ -31,46 +31,46 @@ class SmallHeapIT {
     }
 
     @Test
-    void what_a_heap_has_accepted_it_starts_with_again() throws Exception {
+    void server_restarts_with_all_accepted_data_in_the_same_heap() throws Exception {
         for (int seed = 1; seed <= seeds(); seed++) {
-            seed(Files.createDirectory(dir.resolve("seed-" + seed)), seed, seeds() > SHORT_SEEDS);
+            runSeed(Files.createDirectory(dir.resolve("seed-" + seed)), seed, seeds() > SHORT_SEEDS);
         }
     }
 
-    /** @param all heaps; otherwise those that are soon full */
-    static void seed(Path of, int seed, boolean all) throws Exception {
+    /** @param allHeaps whether to use all heap sizes, or only those that fill quickly */
+    static void runSeed(Path seedDir, int seed, boolean allHeaps) throws Exception {
         Random random = new Random(seed * MIXER);
         int size = random.nextInt(3) == 0 ? 3 : 1;
-        int heap = HEAPS_MIB.get(random.nextInt(all ? HEAPS_MIB.size() : 2));
-        try (Cluster cluster = new Cluster(of, size)) {
+        int heap = HEAPS_MIB.get(random.nextInt(allHeaps ? HEAPS_MIB.size() : 2));
+        try (Cluster cluster = new Cluster(seedDir, size)) {
             run("seed " + seed + ", " + size + " with " + heap + " MiB", cluster, heap, random);
         }
     }
 
-    private static void run(String what, Cluster cluster, int heap, Random random) throws Exception {
+    private static void run(String description, Cluster cluster, int heap, Random random) throws Exception {
         cluster.startAllWithHeap(heap);
         HeapLoad load = new HeapLoad(cluster, random);
         for (int phase = 0; phase < 3; phase++) {
             load.run();
-            assertWell(what + ", under " + load, cluster);
+            assertRunning(description + ", under " + load, cluster);
         }
         Map<String, String> before = load.acknowledged();
         load.close();
         cluster.kill(cluster.nodes());
         cluster.startAllWithHeap(heap);
-        assertWell(what + ", after a start", cluster);
-        for (int node = 1; node <= cluster.size(); node++) {
-            assertThat(HeapLoad.read(cluster.server(node), before.keySet()))
-                    .as(what + ", on node " + node)
+        assertRunning(description + ", after a start", cluster);
+        for (int server = 1; server <= cluster.size(); server++) {
+            assertThat(HeapLoad.read(cluster.server(server), before.keySet()))
+                    .as(description + ", on node " + server)
                     .isEqualTo(before);
         }
-        assertWell(what + ", after it was read", cluster);
+        assertRunning(description + ", after it was read", cluster);
     }
 
-    private static void assertWell(String when, Cluster cluster) {
+    private static void assertRunning(String when, Cluster cluster) {
         cluster.nodes()
-                .forEach(node -> assertThat(cluster.program(node).running())
-                        .as(when + ": " + cluster.program(node).said())
+                .forEach(server -> assertThat(cluster.program(server).running())
+                        .as(when + ": " + cluster.program(server).said())
                         .isTrue());
     }
 }

@@ -18,17 +18,17 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** What the tests do with Apache's own client. */
+/** Helpers that use the Apache ZooKeeper client. */
 public final class StockClients {
     private static final int SESSION_MILLIS = 120_000;
     private static final long CONNECT_SECONDS = Waiting.DEADLINE.toSeconds();
 
-    /** Of user super with password secret. */
+    /** The digest of user {@code super} with password {@code secret}. */
     static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 
     private StockClients() {}
 
-    /** A client that is connected. */
+    /** Returns a connected client. */
     public static ZooKeeper connect(String servers) throws IOException, InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client = new ZooKeeper(servers, SESSION_MILLIS, event -> {
@@ -43,7 +43,7 @@ public final class StockClients {
         return client;
     }
 
-    /** An admin client that is connected, as the super user. */
+    /** Returns a connected admin client, authenticated as the super user. */
     static ZooKeeperAdmin admin(String servers) throws IOException, InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeperAdmin admin = new ZooKeeperAdmin(servers, SESSION_MILLIS, event -> {
@@ -59,7 +59,7 @@ public final class StockClients {
         return admin;
     }
 
-    /** The children of a znode; none if it is not there. */
+    /** Returns the children of a znode; empty if it does not exist. */
     static List<String> children(String server, String path) throws Exception {
         try (ZooKeeper client = connect(server)) {
             sync(client);
@@ -69,24 +69,24 @@ public final class StockClients {
         }
     }
 
-    /** Removes a znode, whatever its version. */
+    /** Deletes a znode regardless of its version. */
     static void remove(String server, String path) throws Exception {
         try (ZooKeeper client = connect(server)) {
             client.delete(path, -1);
         }
     }
 
-    /** What the client reads from now on is as new as anything that was acknowledged to anybody before. */
+    /** Ensures that the client's later reads reflect every write that was acknowledged before this call. */
     static void sync(ZooKeeper client) throws Exception {
-        CompletableFuture<Code> answer = new CompletableFuture<>();
-        client.sync("/", (code, path, context) -> answer.complete(Code.get(code)), null);
-        Code code = Waiting.get(answer);
+        CompletableFuture<Code> result = new CompletableFuture<>();
+        client.sync("/", (code, path, context) -> result.complete(Code.get(code)), null);
+        Code code = Waiting.get(result);
         if (code != Code.OK) {
             throw KeeperException.create(code, "/");
         }
     }
 
-    /** The whole tree as one server shows it: for every path its data and every field of its Stat. */
+    /** Returns the whole tree on one server: the data and every Stat field of each path. */
     static SortedMap<String, String> tree(String server) throws Exception {
         SortedMap<String, String> tree = new TreeMap<>();
         try (ZooKeeper client = connect(server)) {
@@ -98,35 +98,35 @@ public final class StockClients {
         return tree;
     }
 
-    /** Asks for all of them at once, since there may be thousands, and gives those below them. */
+    /** Reads these paths concurrently, because there may be thousands, and returns their children. */
     private static List<String> read(ZooKeeper client, List<String> paths, SortedMap<String, String> tree)
             throws Exception {
         List<CompletableFuture<Stat>> stats = new ArrayList<>();
         for (String path : paths) {
-            CompletableFuture<Stat> answer = new CompletableFuture<>();
-            stats.add(answer);
+            CompletableFuture<Stat> result = new CompletableFuture<>();
+            stats.add(result);
             client.getData(
                     path,
                     false,
                     (code, p, context, data, stat) -> {
                         if (code == Code.OK.intValue()) {
-                            tree.put(path, describe(data, stat)); // by the client's one thread
-                            answer.complete(stat);
+                            tree.put(path, describe(data, stat)); // accessed only by the client's event thread
+                            result.complete(stat);
                         } else {
-                            answer.completeExceptionally(KeeperException.create(Code.get(code), path));
+                            result.completeExceptionally(KeeperException.create(Code.get(code), path));
                         }
                     },
                     null);
         }
-        List<String> below = new ArrayList<>();
+        List<String> children = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             String path = paths.get(i);
             if (Waiting.get(stats.get(i)).getNumChildren() > 0) {
                 String prefix = path.equals("/") ? "/" : path + "/";
-                client.getChildren(path, false).forEach(name -> below.add(prefix + name));
+                client.getChildren(path, false).forEach(name -> children.add(prefix + name));
             }
         }
-        return below;
+        return children;
     }
 
     private static String describe(byte @Nullable [] data, Stat stat) {

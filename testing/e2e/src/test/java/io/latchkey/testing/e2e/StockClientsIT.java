@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was written for ZooKeeper works as it is: Apache's client, Curator and zkCli, against three nodes. */
+/** Unmodified ZooKeeper clients work against three servers: the Apache client, Curator and zkCli. */
 @ThreeServerTestBase
 @Tag("e2e")
 class StockClientsIT {
@@ -54,14 +54,14 @@ class StockClientsIT {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static CuratorFramework curator(int node) {
-        CuratorFramework curator = CuratorFrameworkFactory.newClient(cluster.server(node), new RetryForever(100));
+    private static CuratorFramework curator(int server) {
+        CuratorFramework curator = CuratorFrameworkFactory.newClient(cluster.server(server), new RetryForever(100));
         curator.start();
         return curator;
     }
 
     @Test
-    void apaches_client_writes_reads_watches_and_cleans_up() throws Exception {
+    void zookeeper_client_writes_reads_watches_and_runs_multi() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         try (ZooKeeper one = StockClients.connect(cluster.server(1));
                 ZooKeeper two = StockClients.connect(cluster.server(2))) {
@@ -90,7 +90,7 @@ class StockClientsIT {
     }
 
     @Test
-    void a_session_that_closes_takes_its_ephemerals_along_and_wakes_who_watched() throws Exception {
+    void closing_a_session_deletes_its_ephemerals_and_triggers_watches() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         try (ZooKeeper two = StockClients.connect(cluster.server(3))) {
             ZooKeeper one = StockClients.connect(cluster.server(1));
@@ -105,20 +105,20 @@ class StockClientsIT {
     @Test
     void a_failed_multi_changes_nothing() throws Exception {
         try (ZooKeeper one = StockClients.connect(cluster.server(1))) {
-            Throwable refusal = null;
+            Throwable failure = null;
             try {
                 one.multi(List.of(
                         Op.create("/half", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), Op.delete("/none", -1)));
             } catch (KeeperException e) {
-                refusal = e;
+                failure = e;
             }
-            assertThat(refusal).isInstanceOf(KeeperException.NoNodeException.class);
+            assertThat(failure).isInstanceOf(KeeperException.NoNodeException.class);
             assertThat(one.exists("/half", false)).isNull();
         }
     }
 
     @Test
-    void curators_mutex_excludes() throws Exception {
+    void curator_mutex_provides_mutual_exclusion() throws Exception {
         try (CuratorFramework one = curator(1);
                 CuratorFramework two = curator(2)) {
             InterProcessMutex first = new InterProcessMutex(one, "/curator/mutex");
@@ -132,7 +132,7 @@ class StockClientsIT {
     }
 
     @Test
-    void curators_latch_elects_another_when_the_leader_goes() throws Exception {
+    void curator_leader_latch_fails_over_when_the_leader_closes() throws Exception {
         try (CuratorFramework one = curator(1);
                 CuratorFramework two = curator(3);
                 LeaderLatch second = new LeaderLatch(two, "/curator/latch", "second")) {
@@ -147,7 +147,7 @@ class StockClientsIT {
     }
 
     @Test
-    void curators_cache_follows() throws Exception {
+    void curator_cache_receives_creates_updates_and_deletes() throws Exception {
         Map<String, String> seen = new ConcurrentHashMap<>();
         try (CuratorFramework one = curator(1);
                 CuratorFramework two = curator(2);
@@ -170,19 +170,19 @@ class StockClientsIT {
         }
     }
 
-    /** One command as an argument of zkCli, the others typed one after another. */
+    /** Passes one command as an argument, and types the others interactively. */
     @Test
-    void zkcli_works() throws Exception {
+    void zkcli_runs_commands_from_arguments_and_interactively() throws Exception {
         try (Program cli = zkCli("create", "/from-zkcli", "hello")) {
             cli.awaitEnd();
             assertThat(cli.said()).contains("Created /from-zkcli");
         }
         try (Program cli = zkCli()) {
-            assertThat(answer(cli, "get -s /from-zkcli")).contains("hello", "dataVersion = 0");
-            assertThat(answer(cli, "ls /")).contains("from-zkcli", "zookeeper");
-            assertThat(answer(cli, "setAcl /from-zkcli world:anyone:cdrwa")).doesNotContain("Exception");
-            assertThat(answer(cli, "deleteall /from-zkcli")).doesNotContain("Exception");
-            assertThat(answer(cli, "stat /from-zkcli")).contains("Node does not exist");
+            assertThat(execute(cli, "get -s /from-zkcli")).contains("hello", "dataVersion = 0");
+            assertThat(execute(cli, "ls /")).contains("from-zkcli", "zookeeper");
+            assertThat(execute(cli, "setAcl /from-zkcli world:anyone:cdrwa")).doesNotContain("Exception");
+            assertThat(execute(cli, "deleteall /from-zkcli")).doesNotContain("Exception");
+            assertThat(execute(cli, "stat /from-zkcli")).contains("Node does not exist");
             cli.tell("quit");
             cli.awaitEnd();
         }
@@ -194,8 +194,8 @@ class StockClientsIT {
         return Program.java(dir.resolve("zkcli-" + System.nanoTime()), ZooKeeperMain.class.getName(), arguments);
     }
 
-    /** What it says to a line, up to the answer to a word that it does not know. */
-    private static String answer(Program cli, String line) throws IOException {
+    /** Returns zkCli's output for a line, using an unknown command as the end marker. */
+    private static String execute(Program cli, String line) throws IOException {
         int before = cli.said().length();
         String end = "end-of-" + before;
         cli.tell(line);

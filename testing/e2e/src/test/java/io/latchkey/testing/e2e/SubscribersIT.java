@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers end and come back while configuration is published, and no application misses a change. */
+/** Restarts servers while configuration is published. No instance may miss a change. */
 @ThreeServerTestBase
 @Tag("e2e")
 class SubscribersIT {
-    private static final int FOLLOWERS = 30;
+    private static final int SUBSCRIBERS = 30;
     /** Python, Node.js and {@code latchkey sync}. */
     private static final int HTTP_INSTANCES = 3;
 
@@ -37,20 +37,20 @@ class SubscribersIT {
 
     private final List<Program> programs = new ArrayList<>();
     private Cluster cluster;
-    private final List<ConfigSubscriberProcess> followers = new ArrayList<>();
+    private final List<ConfigSubscriberProcess> subscribers = new ArrayList<>();
 
     @BeforeEach
-    void start_what_a_test_has_killed(Cluster shared) {
+    void useSharedCluster(Cluster shared) {
         cluster = shared;
     }
 
     @AfterEach
     void disconnect() {
-        followers.forEach(ConfigSubscriberProcess::close);
+        subscribers.forEach(ConfigSubscriberProcess::close);
         programs.forEach(Program::close);
     }
 
-    /** Numbers that are published between one restart and the next. */
+    /** The number of values published between two restarts. */
     int some() {
         return 30;
     }
@@ -71,7 +71,7 @@ class SubscribersIT {
                     last.put(node, report);
                     return report.getInteger("applied") == applied
                             && report.getInteger("refused") == refused
-                            && report.getJsonArray("clients").size() == FOLLOWERS + HTTP_INSTANCES;
+                            && report.getJsonArray("clients").size() == SUBSCRIBERS + HTTP_INSTANCES;
                 }));
     }
 
@@ -83,16 +83,16 @@ class SubscribersIT {
         }
     }
 
-    private List<String> mistakes() {
-        return followers.stream()
-                .flatMap(follower -> follower.mistakes().stream())
+    private List<String> violations() {
+        return subscribers.stream()
+                .flatMap(subscriber -> subscriber.violations().stream())
                 .limit(10)
                 .toList();
     }
 
-    private void restart(int node, boolean withoutWarning, Publisher publisher) throws Exception {
+    private void restart(int node, boolean kill, Publisher publisher) throws Exception {
         publisher.awaitMore(some());
-        if (withoutWarning) {
+        if (kill) {
             cluster.program(node).kill();
         } else {
             cluster.program(node).terminate();
@@ -103,10 +103,10 @@ class SubscribersIT {
     }
 
     @Test
-    void each_has_every_value_in_order_and_whole_releases_while_servers_restart() throws Exception {
+    void subscribers_receive_atomic_releases_in_order_during_a_rolling_restart() throws Exception {
         try (Publisher publisher = new Publisher(cluster.servers(), NAMESPACE)) {
-            for (int i = 0; i < FOLLOWERS; i++) {
-                followers.add(new ConfigSubscriberProcess(cluster.servers(), NAMESPACE, i));
+            for (int i = 0; i < SUBSCRIBERS; i++) {
+                subscribers.add(new ConfigSubscriberProcess(cluster.servers(), NAMESPACE, i));
             }
             startHttpInstances();
             int leader = cluster.leader();
@@ -115,22 +115,22 @@ class SubscribersIT {
             }
             publisher.awaitMore(some());
             int last = publisher.end();
-            long ended = System.nanoTime();
+            long stoppedNanos = System.nanoTime();
             Map<String, String> values = Publisher.after(last);
             Waiting.until(
                     "all have number " + last,
-                    () -> mistakes().toString(),
-                    () -> followers.stream()
-                            .allMatch(follower -> follower.view().snapshot().equals(values)));
-            awaitDelivery(FOLLOWERS + HTTP_INSTANCES, 0);
+                    () -> violations().toString(),
+                    () -> subscribers.stream()
+                            .allMatch(subscriber -> subscriber.view().snapshot().equals(values)));
+            awaitDelivery(SUBSCRIBERS + HTTP_INSTANCES, 0);
             assertHttpInstancesHave(values);
             System.out.printf(
                     "%d numbers published while 3 servers restarted; %d ms after the last one all servers know that %d"
                             + " clients have it%n",
-                    last, (System.nanoTime() - ended) / 1_000_000, FOLLOWERS);
-            assertThat(mistakes()).isEmpty();
-            followers.get(0).view().refuse(Publisher.key(last), "too small");
-            awaitDelivery(FOLLOWERS + HTTP_INSTANCES - 1, 1);
+                    last, (System.nanoTime() - stoppedNanos) / 1_000_000, SUBSCRIBERS);
+            assertThat(violations()).isEmpty();
+            subscribers.get(0).view().refuse(Publisher.key(last), "too small");
+            awaitDelivery(SUBSCRIBERS + HTTP_INSTANCES - 1, 1);
         }
         sendGrayReleaseToHttpInstances();
         distinguishCleanExitsFromACrash();
@@ -179,10 +179,10 @@ class SubscribersIT {
         }
         programs.subList(0, 2).forEach(driver -> driver.awaitSaid("tweet"));
         programs.get(2).awaitSaid("canary");
-        awaitDelivery(FOLLOWERS + HTTP_INSTANCES - 1, 1);
-        assertThat(followers)
-                .allSatisfy(
-                        follower -> assertThat(follower.view().get("canary")).isEmpty());
+        awaitDelivery(SUBSCRIBERS + HTTP_INSTANCES - 1, 1);
+        assertThat(subscribers)
+                .allSatisfy(subscriber ->
+                        assertThat(subscriber.view().get("canary")).isEmpty());
     }
 
     private void distinguishCleanExitsFromACrash() throws IOException, InterruptedException {

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The class path of the tests, for programs that are not in the jar that is shipped. */
+/** The test class path, for programs that are not in the shipped jar. */
 final class TestClassPath {
     private TestClassPath() {}
 
-    /** The start of a command, to which arguments can be added. */
+    /** Returns a java command to which arguments can be added. */
     static List<String> java(String mainClass) {
         String all = System.getProperty("java.class.path");
         List<Path> entries =
                 Arrays.stream(all.split(File.pathSeparator)).map(Path::of).toList();
         List<Path> jars = entries.stream().filter(Files::isRegularFile).toList();
-        // an archive has classes of jars only, and a program can use it whose class path begins with those jars
+        // an archive contains only classes from jars, and requires a class path that starts with those jars
         Stream<Path> jarsFirst = Stream.concat(jars.stream(), entries.stream().filter(Files::isDirectory));
         List<String> command = withClassPath(joined(jarsFirst));
         command.add(mainClass);
@@ -46,7 +46,7 @@ final class TestClassPath {
         Path newest = jars.stream()
                 .max(Comparator.comparingLong(jar -> jar.toFile().lastModified()))
                 .orElseThrow();
-        // nobody is there: it tries for some seconds, and has loaded what clients need
+        // no server is listening, so the sample retries for a few seconds and loads the client's classes
         return ClassArchive.options("samples", java, newest, List.of("lock", "--server", "127.0.0.1:1"));
     }
 }

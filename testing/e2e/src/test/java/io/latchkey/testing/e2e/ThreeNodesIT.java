@@ -12,23 +12,23 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What nobody may lose: nodes are killed without warning while stock clients write on all of them. */
+/** Kills servers while ZooKeeper clients write through all of them. No acknowledged write may be lost. */
 @ThreeServerTestBase
 class ThreeNodesIT {
     private Cluster cluster;
 
-    /** Writes between one blow and the next. */
+    /** The number of writes between two faults. */
     int some() {
         return 50;
     }
 
     @BeforeEach
-    void start_what_a_test_has_killed(Cluster shared) {
+    void useSharedCluster(Cluster shared) {
         cluster = shared;
     }
 
     @Test
-    void the_leader_is_killed_under_load_and_nothing_acknowledged_is_lost() throws Exception {
+    void leader_crash_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "leader-killed")) {
             load.awaitMore(some());
             int leader = cluster.leader();
@@ -48,7 +48,7 @@ class ThreeNodesIT {
     }
 
     @Test
-    void all_are_killed_at_once_under_load_and_nothing_acknowledged_is_lost() throws Exception {
+    void crash_of_all_servers_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "all-killed")) {
             load.awaitMore(some());
             cluster.kill(cluster.nodes());
@@ -65,9 +65,11 @@ class ThreeNodesIT {
         }
     }
 
-    /** As a new version is rolled out: from the last to the first, each when the one before serves again. */
+    /**
+     * Restarts as in a rolling upgrade: from the last server to the first, each after the previous one serves again.
+     */
     @Test
-    void one_after_the_other_is_replaced_under_load_and_nothing_acknowledged_is_lost() throws Exception {
+    void rolling_restart_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "rolled-out")) {
             for (int node = cluster.size(); node >= 1; node--) {
                 load.awaitMore(some());
@@ -82,7 +84,7 @@ class ThreeNodesIT {
     }
 
     @Test
-    void a_follower_that_was_away_is_like_the_others_again() throws Exception {
+    void restarted_follower_catches_up_with_the_leader() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "follower-away")) {
             load.awaitMore(some());
             int follower = 1 + cluster.leader() % 3;
@@ -96,7 +98,7 @@ class ThreeNodesIT {
     }
 
     @Test
-    void a_server_whose_disk_was_wiped_follows_without_a_vote_until_it_is_readmitted() throws Exception {
+    void server_with_a_wiped_disk_resynchronizes_and_is_readmitted_to_the_quorum() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "disk-wiped")) {
             load.awaitMore(some());
             int wiped = 1 + cluster.leader() % 3;
@@ -107,7 +109,7 @@ class ThreeNodesIT {
             cluster.awaitServing(wiped);
             load.awaitMore(some());
             assertAllThere(load.end());
-            // readmitted: with one more away, its vote is needed
+            // readmitted: with another server down, its vote is required
             int third = 6 - wiped - cluster.leader();
             cluster.kill(IntStream.of(third));
             try (ZooKeeper client = StockClients.connect(cluster.server(wiped))) {
@@ -128,7 +130,7 @@ class ThreeNodesIT {
         WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(1)));
         for (int node = 2; node <= cluster.size(); node++) {
             String server = cluster.server(node);
-            // what other tests left behind may be removed between one reading and the next
+            // znodes left by other tests may be deleted between the two reads
             Waiting.until(
                     "node " + node + " has the tree of node 1",
                     () -> StockClients.tree(server).equals(StockClients.tree(cluster.server(1))));

@@ -8,7 +8,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Tests of the servers that {@link ThreeServers} gives. One class at a time has them, since it may kill some. */
+/**
+ * Marks tests that use the shared cluster of {@link ThreeServers}. Only one class uses it at a time, because tests may
+ * kill servers.
+ */
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

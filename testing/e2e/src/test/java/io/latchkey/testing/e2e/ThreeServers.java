@@ -11,14 +11,17 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives a test three servers that all run: the same ones to all classes, since to start them takes longer than many a
- * test does. Whoever kills some need not start them again.
+ * Provides a running cluster of three servers. All classes share it, because starting it takes longer than many tests.
+ * A test that kills servers need not restart them.
  */
 final class ThreeServers implements ParameterResolver {
-    /** A server keeps its clients for a part of this while there is no leader, and a busy machine takes seconds to elect one. */
+    /**
+     * Without a leader, a server keeps its clients for only part of this timeout, and an election takes seconds on a
+     * busy machine.
+     */
     private static final String ELECTION_MAY_LAST = "minSessionTimeoutMs: 8000";
 
-    /** Closed with the last of the classes. */
+    /** Closed after the last test class. */
     private record Shared(Path dir, Cluster cluster) implements AutoCloseable {
         static Shared start() {
             try {

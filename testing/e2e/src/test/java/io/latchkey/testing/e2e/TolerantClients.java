@@ -5,7 +5,7 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
 import java.time.Duration;
 
-/** Clients of ours that lose nothing because a busy machine lets them or their servers wait. */
+/** Creates Latchkey clients whose timeouts tolerate the pauses of a busy machine. */
 public final class TolerantClients {
     static final Duration SESSION = Duration.ofMinutes(2);
 

@@ -6,22 +6,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Waiting for what must come. */
+/** Waits for conditions and futures with a deadline. */
 public final class Waiting {
-    /** Far longer than the busiest machine takes; nobody waits for its end when all is well. */
+    /** Far longer than the busiest machine needs; a passing test never reaches it. */
     public static final Duration DEADLINE = Duration.ofMinutes(5);
 
     private static final long STEP_MILLIS = 20;
 
     private Waiting() {}
 
-    /** Something that may fail while it does not hold. */
+    /** A condition that may throw while it does not yet hold. */
     @FunctionalInterface
     interface Condition {
         boolean holds() throws Exception;
     }
 
-    /** What comes of it. */
+    /** Waits for the stage, and returns its result. */
     public static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
@@ -30,11 +30,11 @@ public final class Waiting {
         until(what, () -> "", condition);
     }
 
-    /** Waits until a condition holds; what fails meanwhile does not hold. */
+    /** Waits until a condition holds. An exception counts as false. */
     static void until(String what, Supplier<String> details, Condition condition) {
-        long end = System.nanoTime() + DEADLINE.toNanos();
+        long deadline = System.nanoTime() + DEADLINE.toNanos();
         Exception last = null;
-        while (System.nanoTime() - end < 0) {
+        while (System.nanoTime() - deadline < 0) {
             try {
                 if (condition.holds()) {
                     return;

@@ -18,19 +18,16 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/**
- * Stock clients that write as fast as they are answered, two on each node, and remember every write that was
- * acknowledged.
- */
+/** ZooKeeper clients, two per server, that write continuously and record every acknowledged write. */
 final class WriteLoad implements AutoCloseable {
     private static final int WRITERS_PER_NODE = 2;
 
     private final List<Thread> writers = new ArrayList<>();
-    /** Sixty writes a second show a gap; more would only take the processors from the servers under test. */
+    /** Sixty writes per second are enough to reveal a gap; more would take CPU time from the servers under test. */
     private static final long PAUSE_NANOS = 100_000_000;
 
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
-    /** For every write that was acknowledged: when it was answered, and when it had been sent. */
+    /** The send time of each acknowledged write, keyed by its response time. */
     private final ConcurrentSkipListMap<Long, Long> sentAt = new ConcurrentSkipListMap<>();
 
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -65,7 +62,7 @@ final class WriteLoad implements AutoCloseable {
         }
     }
 
-    /** A write whose answer is lost may have happened or not; its path is never used again. */
+    /** A write without a response has an unknown outcome, so its path is never reused. */
     private int writeUntilExpired(ZooKeeper client, String prefix, int from) throws InterruptedException {
         int count = from;
         while (!ending) {
@@ -90,7 +87,7 @@ final class WriteLoad implements AutoCloseable {
         return count;
     }
 
-    /** Writes whose connection was lost before they were answered. */
+    /** Returns the number of writes whose connection was lost before the response. */
     int unanswered() {
         return unanswered.get();
     }
@@ -99,13 +96,13 @@ final class WriteLoad implements AutoCloseable {
         return acknowledged.size();
     }
 
-    /** Waits until so many more writes are acknowledged. */
+    /** Waits until this many more writes are acknowledged. */
     void awaitMore(int writes) {
-        int wanted = count() + writes;
-        Waiting.until(writes + " more writes", () -> String.valueOf(failure.get()), () -> count() >= wanted);
+        int target = count() + writes;
+        Waiting.until(writes + " more writes", () -> String.valueOf(failure.get()), () -> count() >= target);
     }
 
-    /** Milliseconds until a write was answered that had been sent after this moment. */
+    /** Returns the milliseconds until the first response to a write that was sent after this moment. */
     long millisUntilServedAgain(long momentNanos) {
         return sentAt.tailMap(momentNanos).entrySet().stream()
                         .filter(write -> write.getValue() - momentNanos > 0)
@@ -115,7 +112,7 @@ final class WriteLoad implements AutoCloseable {
                 / 1_000_000;
     }
 
-    /** The longest time in which no write was answered at all, in milliseconds. */
+    /** Returns the longest interval without any response, in milliseconds. */
     long longestGapMillis() {
         long longest = 0;
         Long before = null;
@@ -126,7 +123,7 @@ final class WriteLoad implements AutoCloseable {
         return longest / 1_000_000;
     }
 
-    /** Ends the load and returns what was acknowledged: path and value. */
+    /** Stops the load, and returns the acknowledged values by path. */
     Map<String, String> end() throws Exception {
         ending = true;
         for (Thread writer : writers) {
@@ -138,7 +135,7 @@ final class WriteLoad implements AutoCloseable {
         return acknowledged;
     }
 
-    /** What was acknowledged is in a tree as {@link StockClients#tree} gives it. */
+    /** Asserts that every acknowledged write is in a tree from {@link StockClients#tree}. */
     static void assertAllThere(Map<String, String> acknowledged, SortedMap<String, String> tree) {
         acknowledged.forEach((path, text) -> assertThat(tree.get(path))
                 .as(path)

@@ -1,4 +1,4 @@
-// Does with latchkey.mjs what it is told line by line, for the servers and the session's length in its arguments.
+// Calls latchkey.mjs according to commands on standard input. Arguments: the servers and the session timeout.
 import { appendFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
@@ -22,7 +22,7 @@ const does = {
     leases.set(name, term);
     console.log("leads", name, String(term.epoch), await client.election(name).leader());
   },
-  // waits for the next sign of life that a server has answered
+  // waits for the next acknowledged heartbeat
   async renewed(name) {
     const lease = leases.get(name);
     for (let left = lease.remaining(), now; (now = lease.remaining()) <= left; left = now) await pause(10);

@@ -1,4 +1,4 @@
-"""Does with latchkey.py what it is told line by line, for the servers and the session's length in its arguments."""
+"""Calls latchkey.py according to commands on standard input. Arguments: the servers and the session timeout."""
 
 import contextlib
 import json
@@ -27,7 +27,7 @@ for line in sys.stdin:
     elif what == "lead":
         term = leases[name] = client.election(name).campaign()
         say("leads", name, term.epoch, client.election(name).leader())
-    elif what == "renewed":  # waits for the next sign of life that a server has answered
+    elif what == "renewed":  # waits for the next acknowledged heartbeat
         left = leases[name].remaining()
         while leases[name].remaining() <= left:
             left = leases[name].remaining()

@@ -42,7 +42,7 @@ final class AccessOperations {
         }
     }
 
-    /** Returns whether the change was made. Only a full server may reject it. */
+    /** Returns whether the change was applied. Only a full server may reject it. */
     private static boolean administer(Run run, Response response) {
         Invariant.OUTCOMES.check(
                 response.isSuccess() || run.percentUsed() > 100,
@@ -147,7 +147,7 @@ final class AccessOperations {
                     ? putUser(run, actor, true)
                     : administer(run, run.inspect("DELETE", ACCESS + "/tokens/" + account.tokenId(), null));
             if (revoked) {
-                // Fails with a timeout unless the revocation ends the stream.
+                // Fails with a timeout unless the revocation closes the stream.
                 run.disclosures.check(actor, events, stream.readBody(head).text());
                 run.accounts.put(actor, account.withValidity(false));
                 checkLeaseIsDead(run, actor, lease.json().getString("lease"));

@@ -2,7 +2,7 @@ package io.latchkey.testing.model;
 
 import java.util.Locale;
 
-/** The identities of a run. Each has a role of its own, which operations change. */
+/** The identities of a run. Each has a dedicated role, which operations change. */
 enum Actor {
     /** The administrator, whose permissions never change. */
     ANN,

@@ -52,7 +52,10 @@ final class Attempt {
         return this;
     }
 
-    /** Sometimes asks to bypass review and a required rollout, which requires permission to administer the namespace. */
+    /**
+     * Sometimes requests to bypass review and a required rollout, which requires permission to administer the
+     * namespace.
+     */
     Attempt mayOverride(Random random) {
         override = random.nextInt(100) < (administers() ? 35 : 3);
         return rejectIf(override && !administers(), Rejection.FORBIDDEN);

@@ -75,7 +75,7 @@ final class ClientPortSession implements AutoCloseable {
         return BinaryInputArchive.getArchive(new ByteArrayInputStream(in.readNBytes(in.readInt())));
     }
 
-    /** Ends the session, unless the server has already closed the connection. */
+    /** Closes the session, unless the server has already closed the connection. */
     void end() throws IOException {
         exchange(new RequestHeader(++xid, OpCode.CLOSE_SESSION.type()));
     }

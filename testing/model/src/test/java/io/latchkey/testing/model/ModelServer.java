@@ -156,7 +156,7 @@ final class ModelServer implements AutoCloseable {
         return node.clientPort();
     }
 
-    /** Returns a tree with every change that has been answered. */
+    /** Returns a tree that contains every acknowledged change. */
     DataTree tree() {
         CompletableFuture<DataTree> latest = new CompletableFuture<>();
         loop.runOnContext(ignored -> {

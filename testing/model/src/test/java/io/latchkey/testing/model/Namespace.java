@@ -43,7 +43,7 @@ final class Namespace {
     /** Whether a backup has been restored since the last round of the rollout driver. */
     boolean restored;
 
-    /** What was set aside when the namespace was deleted with its settings. */
+    /** What was archived when the namespace was deleted with its settings. */
     Archive archive = Archive.EMPTY;
 
     /** The history up to this release may have been purged. */

@@ -140,7 +140,7 @@ final class NamespaceOperations {
                         && namespace.archive.settings() != null
                         && namespace.archive.settings().limited(),
                 Rejection.FULL);
-        // Whether the archive is empty does not matter, and the model does not know empty folders.
+        // Whether the archive is empty does not matter, and the model does not track empty parent znodes.
         boolean archived = run.server.tree().node(ReservedPath.REMOVED_NAMESPACES + "/" + namespace.name) != null;
         if (!attempt.send("PUT", namespace.path() + "?withSettings=" + withSettings)) {
             return;

@@ -3,7 +3,7 @@ package io.latchkey.testing.model;
 import java.util.Set;
 
 /**
- * Who asked for a change, and what they were allowed to skip.
+ * The author of a change, and the checks that they were allowed to skip.
  *
  * @param approved whether the values may be delivered under review
  * @param overridden whether review or a required rollout was bypassed

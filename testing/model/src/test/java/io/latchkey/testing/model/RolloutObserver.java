@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Follows the transitions that the server makes on its own. The model does not predict when a rollout advances. It
- * checks that every transition was allowed, and that none which was required is missing.
+ * Observes the transitions that the server makes automatically. The model does not predict when a rollout advances. It
+ * checks that every transition was allowed, and that no required one is missing.
  */
 final class RolloutObserver {
     private static final long LATE_MS_MAX = 10 * 60_000;

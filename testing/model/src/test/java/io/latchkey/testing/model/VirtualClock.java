@@ -33,7 +33,7 @@ final class VirtualClock implements ServerClock {
         tasks.add(new Task(vertx.getOrCreateContext(), periodMs, task, new AtomicLong(elapsedMs.get() + periodMs)));
     }
 
-    /** Runs each task that becomes due once, and waits for its work to end. */
+    /** Runs each task that becomes due once, and waits for it to complete. */
     void advance(long ms) {
         long nowMs = elapsedMs.addAndGet(ms);
         for (Task task : tasks) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a ZooKeeper server with Latchkey, using the same data and port. */
-class FromZooKeeperTest {
+class ZooKeeperReplacementTest {
     private static final int LONG_TICK_MS = 6_000;
 
     @TempDir

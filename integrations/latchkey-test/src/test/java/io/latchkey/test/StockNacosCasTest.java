@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Tests compare-and-set with the Nacos Java client. Version 1.4 does not support it. */
 @Tag("e2e")
-class StockNacosConditionTest {
+class StockNacosCasTest {
     private static String md5(String value) throws Exception {
         return HexFormat.of()
                 .formatHex(MessageDigest.getInstance("MD5").digest(value.getBytes(StandardCharsets.UTF_8)));

@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers on hosts of their own that come back with new addresses, as pods of Kubernetes do, with its configuration. */
+/**
+ * Runs servers with the Kubernetes configuration on separate hosts, and restarts them with new IP addresses, as happens
+ * to pods.
+ */
 @Tag("long")
-class MovingHostsIT {
+class ChangingAddressesIT {
     private static final Path SCRIPT = Path.of("src/test/resources/package/hosts.sh");
     private static final Path CONFIG = Repository.DISTRIBUTION.resolve("kubernetes/base/latchkey.yaml");
     private static final int NO_HOSTS = 77;
@@ -45,13 +48,13 @@ class MovingHostsIT {
     }
 
     @BeforeEach
-    void make() throws Exception {
+    void createNetwork() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         run("up");
     }
 
     @AfterEach
-    void remove() throws Exception {
+    void removeNetwork() throws Exception {
         for (Program server : servers) {
             if (server != null) {
                 server.close();
@@ -96,7 +99,7 @@ class MovingHostsIT {
     }
 
     @Test
-    void they_find_each_other_again() throws Exception {
+    void servers_reconnect_after_restarting_with_new_ip_addresses() throws Exception {
         Files.writeString(dir.resolve("secret"), "only these three know it");
         for (int server = 1; server <= SERVERS; server++) {
             start(server, "10.99.1." + server);
