@@ -19,6 +19,8 @@ import org.apache.dubbo.rpc.model.FrameworkModel;
 public final class DubboApplications implements AutoCloseable {
     static final String APPLICATION = "stock";
 
+    private static final int CALL_TIMEOUT_MS = 3_000;
+
     static {
         // Dubbo binds to all interfaces if it is given a loopback address, but not if it is given a name.
         System.setProperty("DUBBO_IP_TO_BIND", "provider.test");
@@ -86,7 +88,10 @@ public final class DubboApplications implements AutoCloseable {
         ReferenceConfig<Stock> reference = new ReferenceConfig<>();
         reference.setInterface(Stock.class);
         reference.setLoadbalance("roundrobin");
-        reference.setTimeout(Registry.SESSION_MS);
+        // Dubbo can lose a call that is in flight when it disconnects from a deregistered provider, so a call must time
+        // out long before the partitioned provider's session does. An empty instance list still fails without a retry.
+        reference.setTimeout(CALL_TIMEOUT_MS);
+        reference.setRetries(Registry.SESSION_MS / CALL_TIMEOUT_MS);
         reference.setParameters(new HashMap<>(Map.of("migration.step", discovery, "connect.timeout", "300000")));
         application("checkout", registry).reference(reference).start();
         return reference.get()::instanceName;
