@@ -58,29 +58,7 @@ public final class PendingStores {
 
     /** Returns the write that discards the values which ended records retain. */
     public ConfigWrite retainedValuesPurge(String namespace) {
-        return new ConfigWrite() {
-            @Override
-            public String namespace() {
-                return namespace;
-            }
-
-            @Override
-            public Collection<String> keys(ConfigTree center) {
-                return List.of();
-            }
-
-            @Override
-            public boolean isExpensive() {
-                return true;
-            }
-
-            @Override
-            public WritePlan plan(ConfigTree center, Provenance by) {
-                return new WritePlan(stores.stream()
-                        .flatMap(store -> store.discardRetained(center, namespace).stream())
-                        .toList());
-            }
-        };
+        return new RetainedValuesPurge(stores, namespace);
     }
 
     /** See {@link PendingStore#mayHaveRollouts}. */
@@ -103,5 +81,24 @@ public final class PendingStores {
         return stores.stream()
                 .flatMap(store -> store.exposedKeys(tree, namespace).stream())
                 .collect(Collectors.toSet());
+    }
+
+    private record RetainedValuesPurge(List<PendingStore> stores, String namespace) implements ConfigWrite {
+        @Override
+        public Collection<String> keys(ConfigTree tree) {
+            return List.of();
+        }
+
+        @Override
+        public boolean isExpensive() {
+            return true;
+        }
+
+        @Override
+        public WritePlan plan(ConfigTree tree, Provenance by) {
+            return new WritePlan(stores.stream()
+                    .flatMap(store -> store.discardRetained(tree, namespace).stream())
+                    .toList());
+        }
     }
 }
