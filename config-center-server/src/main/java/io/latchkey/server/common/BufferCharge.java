@@ -19,7 +19,7 @@ public final class BufferCharge {
     public void resize(long bytes) {
         long wanted = bytes <= SMALL_BYTES ? 0 : (bytes + SMALL_BYTES - 1) / SMALL_BYTES * SMALL_BYTES;
         if (wanted != charged) {
-            account.charge(wanted - charged);
+            account.add(wanted - charged);
             charged = wanted;
         }
     }

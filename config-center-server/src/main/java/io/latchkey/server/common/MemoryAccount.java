@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of the {@link MemoryLedger}: the bytes in use for one purpose, and their limit. Thread-safe. Threads that
- * charge concurrently can exceed the limit by one charge each.
+ * reserve concurrently can exceed the limit by one reservation each.
  */
 public final class MemoryAccount {
     /** The last eighth of a shared limit is reserved for callers that use {@link #hasReservedCapacity}. */
@@ -52,12 +52,17 @@ public final class MemoryAccount {
     }
 
     public boolean isFull() {
-        return used.get() >= limit;
+        return used.get() >= limit || (parent != null && !isNearlyEmpty() && parent.isFull());
     }
 
-    /** Whether the usage is above three quarters of the limit. Stalled connections are closed in that state. */
+    /** Whether the usage is above three quarters of the own or the shared limit. Stalled connections are closed then. */
     public boolean isUnderPressure() {
-        return used.get() > limit - limit / 4;
+        return used.get() > limit - limit / 4 || (parent != null && !isNearlyEmpty() && parent.isUnderPressure());
+    }
+
+    /** An account that uses this little is not the cause of a shortage, and must not be starved by its siblings. */
+    private boolean isNearlyEmpty() {
+        return used.get() <= limit / RESERVE_PARTS;
     }
 
     /** Whether memory that could not be rejected has driven the usage to twice the limit. */
@@ -76,44 +81,43 @@ public final class MemoryAccount {
         return used.get() + bytes <= limit && (parent == null || parent.hasReservedCapacity(bytes));
     }
 
-    /** Charges the bytes if they fit; otherwise counts a rejection. */
-    public boolean tryCharge(long bytes) {
-        return chargeIf(hasCapacity(bytes), bytes);
+    /** Reserves the bytes if they fit; otherwise counts a rejection and returns null. */
+    public @Nullable Reservation tryReserve(long bytes) {
+        return reserveIf(hasCapacity(bytes), bytes);
     }
 
-    /** Like {@link #tryCharge}, but may use the parent's reserve. */
-    public boolean tryChargeReserved(long bytes) {
-        return chargeIf(hasReservedCapacity(bytes), bytes);
+    /** Like {@link #tryReserve}, but may use the last eighth of the shared limit. */
+    public @Nullable Reservation tryReserveEssential(long bytes) {
+        return reserveIf(hasReservedCapacity(bytes), bytes);
     }
 
-    /** Like {@link #tryCharge}, but an item that exceeds the whole limit is accepted while the account is nearly empty. */
-    public boolean tryChargeItem(long bytes) {
-        return chargeIf(hasCapacityForItem(bytes), bytes);
+    /** Like {@link #tryReserve}, but an item that exceeds the limit is accepted while the account is nearly empty. */
+    public @Nullable Reservation tryReserveItem(long bytes) {
+        return reserveIf(hasCapacityForItem(bytes), bytes);
     }
 
     public boolean hasCapacityForItem(long bytes) {
-        return hasCapacity(bytes) || used.get() <= limit / RESERVE_PARTS;
+        return hasCapacity(bytes) || isNearlyEmpty();
     }
 
-    private boolean chargeIf(boolean fits, long bytes) {
-        if (fits) {
-            charge(bytes);
-        } else {
+    private @Nullable Reservation reserveIf(boolean fits, long bytes) {
+        if (!fits) {
             rejected();
+            return null;
         }
-        return fits;
+        return reserve(bytes);
     }
 
-    /** Charges memory that is already allocated, regardless of the limit. */
-    public void charge(long bytes) {
+    /** Reserves memory that is already allocated, regardless of the limit. */
+    public Reservation reserve(long bytes) {
+        return new Reservation(this, bytes);
+    }
+
+    void add(long bytes) {
         used.addAndGet(bytes);
         if (parent != null) {
-            parent.charge(bytes);
+            parent.add(bytes);
         }
-    }
-
-    public void release(long bytes) {
-        charge(-bytes);
     }
 
     /** Counts a request that was rejected, or a connection that was closed, because of this account. */

@@ -6,8 +6,9 @@ import java.util.Map;
 
 /**
  * Divides the heap among the parts of a server. Every limit that depends on the heap size is defined here; {@link
- * MemoryLedger} tracks the usage. The remainder is for the server's code, for old data that a snapshot or backup still
- * reads, and for the garbage collector.
+ * MemoryLedger} tracks the usage. The limits of the data, the connection state, the buffers, the history and the
+ * pending and unseen transactions add up to at most 96% of a heap of 128 MiB or more. The remainder is for the
+ * server's code, for old data that a snapshot or backup still reads, and for the garbage collector.
  *
  * @param heapBytes the maximum heap size
  */
@@ -69,6 +70,11 @@ public record MemoryBudget(long heapBytes) {
     /** Committed transactions that an event loop has not processed yet. */
     public long unseen() {
         return Math.max(8 * MIB, heapBytes / 16);
+    }
+
+    /** The limit for the sum of all request and response buffers on the heap, which cannot all be full together. */
+    public long buffers() {
+        return heapBytes / 10;
     }
 
     /** Bodies of HTTP requests in progress, including their parsed copies. */

@@ -20,6 +20,10 @@ public final class MemoryLedger {
     public final MemoryAccount clients;
     public final MemoryAccount httpClients;
     public final MemoryAccount watches;
+
+    /** The sum of {@link #requests}, {@link #httpBodies}, {@link #rendering} and {@link #responses}. */
+    public final MemoryAccount buffers;
+
     public final MemoryAccount requests;
     public final MemoryAccount httpBodies;
     public final MemoryAccount rendering;
@@ -40,12 +44,16 @@ public final class MemoryLedger {
                 (long) budget.httpClients(false) * MemoryBudget.HTTP_CLIENT_BYTES,
                 connectionState);
         watches = new MemoryAccount("watches", "watches and subscriptions", budget.watches(), connectionState);
-        requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), null);
-        httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), null);
+        buffers = new MemoryAccount("buffers", "requests and responses together", budget.buffers(), null);
+        requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), buffers);
+        httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), buffers);
         rendering = new MemoryAccount(
-                "rendering", "responses for Spring and Apollo clients that are being built", budget.responses(), null);
-        responses =
-                new MemoryAccount("responses", "responses and events that wait to be sent", budget.responses(), null);
+                "rendering",
+                "responses for Spring and Apollo clients that are being built",
+                budget.responses(),
+                buffers);
+        responses = new MemoryAccount(
+                "responses", "responses and events that wait to be sent", budget.responses(), buffers);
         sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
     }
 
@@ -59,6 +67,7 @@ public final class MemoryLedger {
                 httpBodies,
                 rendering,
                 responses,
+                buffers,
                 sendBuffers);
     }
 

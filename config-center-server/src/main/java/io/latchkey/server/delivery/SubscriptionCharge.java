@@ -1,6 +1,7 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.common.Reservation;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +15,12 @@ public final class SubscriptionCharge {
     private static final int STRING_BYTES = 56;
 
     private final MemoryAccount account;
+    private final Reservation reservation;
     private final long clientBytes;
-    private long charged;
 
     public SubscriptionCharge(MemoryAccount account, ConfigSubscriber who) {
         this.account = account;
+        this.reservation = account.reserve(0);
         long bytes = bytes(who.namespace()) + bytes(who.prefix()) + bytes(who.application()) + bytes(who.instance());
         for (Map.Entry<String, String> label : who.labels().entrySet()) {
             bytes += bytes(label.getKey()) + bytes(label.getValue());
@@ -36,19 +38,11 @@ public final class SubscriptionCharge {
         for (RejectedValue rejection : refused) {
             text += bytes(rejection.key()) + bytes(rejection.reason());
         }
-        long more = BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES) - charged;
-        if (more < 0) {
-            account.release(-more);
-        } else if (more > 0 && !account.tryCharge(more)) {
-            return false;
-        }
-        charged += more;
-        return true;
+        return reservation.tryResize(BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES));
     }
 
     public void release() {
-        account.release(charged);
-        charged = 0;
+        reservation.close();
     }
 
     /**
@@ -56,12 +50,10 @@ public final class SubscriptionCharge {
      * some minutes, so the excess of an unusually large record stays charged for that time.
      */
     public void releaseLater(Vertx vertx) {
-        long excess = Math.max(0, charged - BASE_BYTES);
-        account.release(charged - excess);
-        charged = 0;
-        if (excess > 0) {
-            MemoryAccount owner = account;
-            vertx.setTimer(DeliveryTable.LOST_MS, timer -> owner.release(excess));
+        if (reservation.bytes() > BASE_BYTES) {
+            Reservation excess = account.reserve(reservation.bytes() - BASE_BYTES);
+            vertx.setTimer(DeliveryTable.LOST_MS, timer -> excess.close());
         }
+        reservation.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.Reservation;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authn.SaslDigest;
 import io.latchkey.server.security.authz.Authentication;
@@ -30,6 +31,7 @@ final class AuthRequestHandler {
 
     private final ZkConnection connection;
     private final ZkLoop loop;
+    private final Reservation idMemory;
     private final ReplyStream replies;
     private final RequestSequencer order;
     private final @Nullable ClientCertificate certificate;
@@ -42,8 +44,6 @@ final class AuthRequestHandler {
     /** Null while the session is unbound and the client is unauthenticated. */
     private @Nullable SessionCredentials credentials;
 
-    private long chargedBytes;
-
     /** @param certificate the client certificate, or null */
     AuthRequestHandler(
             ZkConnection connection,
@@ -53,6 +53,7 @@ final class AuthRequestHandler {
             @Nullable ClientCertificate certificate) {
         this.connection = connection;
         this.loop = loop;
+        this.idMemory = loop.memory.ledger.watches.reserve(0);
         this.replies = replies;
         this.order = order;
         this.certificate = certificate;
@@ -212,18 +213,15 @@ final class AuthRequestHandler {
         long bytes = now.ids().stream()
                 .mapToLong(id -> ID_BYTES + 2L * id.id().length())
                 .sum();
-        long more = bytes - FREE_ID_BYTES - chargedBytes;
-        if (more > 0 && !loop.memory.ledger.watches.tryCharge(more)) {
+        if (!idMemory.tryResize(Math.max(idMemory.bytes(), bytes - FREE_ID_BYTES))) {
             logRejection("its identities exceed the memory limit for watches; see 'latchkey memory'");
             return false;
         }
-        chargedBytes += Math.max(0, more);
         return true;
     }
 
     void release() {
-        loop.memory.ledger.watches.release(chargedBytes);
-        chargedBytes = 0;
+        idMemory.close();
     }
 
     private void respond(int xid, ClientRequest.Auth auth, @Nullable Caller proved) {

@@ -1,10 +1,12 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.Reservation;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -24,13 +26,22 @@ final class LoopMemory {
     private final Executor loop;
     private final Set<ZkConnection> waiting = new LinkedHashSet<>();
 
-    /** The large values that queued frames refer to, with their reference counts. Each value is charged once. */
-    private final IdentityHashMap<byte[], Integer> payloads = new IdentityHashMap<>();
+    /** The large values that queued frames refer to. Each value is charged once. */
+    private final IdentityHashMap<byte[], SharedPayload> payloads = new IdentityHashMap<>();
 
     /** The connections that were admitted with a large request that is not answered yet. */
     private final Set<ZkConnection> admitted = new HashSet<>();
 
     private boolean resumeScheduled;
+
+    private static final class SharedPayload {
+        final Reservation memory;
+        int references;
+
+        SharedPayload(Reservation memory) {
+            this.memory = memory;
+        }
+    }
 
     LoopMemory(MemoryLedger ledger, Executor loop) {
         this.ledger = ledger;
@@ -38,14 +49,15 @@ final class LoopMemory {
     }
 
     void retain(byte[] payload) {
-        if (payloads.merge(payload, 1, Integer::sum) == 1) {
-            ledger.responses.charge(payload.length);
-        }
+        payloads.computeIfAbsent(payload, bytes -> new SharedPayload(ledger.responses.reserve(bytes.length)))
+                .references++;
     }
 
     void release(byte[] payload) {
-        if (payloads.computeIfPresent(payload, (same, count) -> count == 1 ? null : count - 1) == null) {
-            ledger.responses.release(payload.length);
+        SharedPayload shared = Objects.requireNonNull(payloads.get(payload));
+        if (--shared.references == 0) {
+            payloads.remove(payload);
+            shared.memory.close();
         }
     }
 

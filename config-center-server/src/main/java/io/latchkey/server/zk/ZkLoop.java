@@ -2,9 +2,9 @@ package io.latchkey.server.zk;
 
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.audit.ReadAuditor;
-import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.common.Reservation;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.ClientWriteValidator;
 import io.latchkey.server.delivery.GrayReleaseStore;
@@ -255,9 +255,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         String address = socket.remoteAddress().hostAddress();
         String rejection = address == null ? "a client without an address" : server.admission.admit(address);
         if (rejection == null && address != null) {
-            MemoryAccount account = server.memory.clients;
-            if (account.tryChargeReserved(bytes)) {
-                context(socket).channel().closeFuture().addListener(closed -> account.release(bytes));
+            Reservation memory = server.memory.clients.tryReserveEssential(bytes);
+            if (memory != null) {
+                context(socket).channel().closeFuture().addListener(closed -> memory.close());
             } else {
                 server.admission.onHalfOpenEnded();
                 server.admission.onClosed(address);

@@ -18,7 +18,7 @@ class LoopMemoryTest {
     @Test
     void only_one_event_loop_at_a_time_can_overdraw_with_an_oversized_request() {
         assertThat(anIdleLoopAdmits(33 * MIB)).isTrue();
-        ledger.requests.charge(33 * MIB);
+        ledger.requests.reserve(33 * MIB);
 
         assertThat(anIdleLoopAdmits(33 * MIB)).isFalse();
         assertThat(anIdleLoopAdmits(2 * MIB)).isTrue();

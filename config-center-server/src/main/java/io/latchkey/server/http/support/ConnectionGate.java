@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.common.Reservation;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.LinkedHashSet;
@@ -76,14 +77,15 @@ public final class ConnectionGate implements Predicate<Channel> {
     boolean tryAdmit(ConnectionSlot slot) {
         lock.lock();
         try {
-            if (open.get() >= max
-                    || !hasDescriptors.getAsBoolean()
-                    || !server.ledger().httpClients.tryCharge(bytes)) {
+            Reservation memory = open.get() < max && hasDescriptors.getAsBoolean()
+                    ? server.ledger().httpClients.tryReserve(bytes)
+                    : null;
+            if (memory == null) {
                 return false;
             }
             open.incrementAndGet();
             reserve.remove(slot);
-            slot.regular = true;
+            slot.admission = memory;
             return true;
         } finally {
             lock.unlock();
@@ -120,9 +122,10 @@ public final class ConnectionGate implements Predicate<Channel> {
         try {
             slot.release();
             reserve.remove(slot);
-            if (slot.regular) {
+            Reservation admission = slot.admission;
+            if (admission != null) {
                 open.decrementAndGet();
-                server.ledger().httpClients.release(bytes);
+                admission.close();
             }
         } finally {
             lock.unlock();

@@ -3,6 +3,7 @@ package io.latchkey.server.http.support;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -33,8 +34,8 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     private final MemoryAccount account;
     private final BufferCharge charge;
 
-    /** False while the connection is in the reserve. */
-    volatile boolean regular;
+    /** The memory of a regular connection; null while the connection is in the reserve. */
+    volatile @Nullable Reservation admission;
 
     /** Whether a connection in the reserve has sent an essential request. */
     volatile boolean serving;
@@ -94,7 +95,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
 
     /** Whether this is a regular connection. One in the reserve becomes regular if capacity has become available. */
     boolean isAdmitted() {
-        return regular || gate.tryAdmit(this);
+        return admission != null || gate.tryAdmit(this);
     }
 
     /** Whether the client has left earlier output unread. */

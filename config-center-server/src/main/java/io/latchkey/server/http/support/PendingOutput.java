@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.common.Reservation;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,10 +28,12 @@ public final class PendingOutput {
     /** A large buffer with its reference count. */
     static final class Payload {
         final Buffer bytes;
+        private final Reservation memory;
         private int references = 1;
 
-        private Payload(Buffer bytes) {
+        private Payload(Buffer bytes, Reservation memory) {
             this.bytes = bytes;
+            this.memory = memory;
         }
     }
 
@@ -52,12 +55,13 @@ public final class PendingOutput {
                 return known;
             }
         }
-        if (urgent && !ledger.responses.isOverdrawn()) {
-            ledger.responses.charge(bytes.length());
-        } else if (!ledger.responses.tryChargeItem(bytes.length())) {
+        Reservation memory = urgent && !ledger.responses.isOverdrawn()
+                ? ledger.responses.reserve(bytes.length())
+                : ledger.responses.tryReserveItem(bytes.length());
+        if (memory == null) {
             return null;
         }
-        Payload payload = new Payload(bytes);
+        Payload payload = new Payload(bytes, memory);
         byLength.computeIfAbsent(bytes.length(), length -> new ArrayList<>(1)).add(payload);
         return payload;
     }
@@ -66,7 +70,7 @@ public final class PendingOutput {
         if (--payload.references == 0) {
             byLength.computeIfPresent(
                     payload.bytes.length(), (length, all) -> all.remove(payload) && all.isEmpty() ? null : all);
-            ledger.responses.release(payload.bytes.length());
+            payload.memory.close();
         }
     }
 

@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.Reservation;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -76,17 +77,15 @@ public final class RequestLimiter {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = visit.slot;
         boolean inReserve = slot != null && !slot.isAdmitted();
-        long bytes = headBytes(request);
         String rejection;
         if (inReserve) {
             rejection = "the server has reached its limit of HTTP connections (http.connectionsMax)";
         } else if (usage.requests.get() >= limits.connectionsMax()) {
             rejection =
                     "the limit of " + limits.connectionsMax() + " concurrent requests is reached (http.connectionsMax)";
-        } else if (!ledger.httpClients.tryChargeReserved(bytes)) {
+        } else if (!visit.tryReserveHead(request)) {
             rejection = "the memory for HTTP requests is exhausted";
         } else {
-            visit.headBytes = bytes;
             visit.count(usage.requests);
             context.next();
             return;
@@ -205,8 +204,8 @@ public final class RequestLimiter {
         private final List<Runnable> onClose = new ArrayList<>(1);
         private final List<Runnable> onComplete = new ArrayList<>(2);
         private final @Nullable ConnectionSlot slot;
-        private long headBytes;
-        private long bodyBytes;
+        private @Nullable Reservation head;
+        private @Nullable Reservation body;
         private boolean waiting;
         private boolean over;
 
@@ -219,6 +218,11 @@ public final class RequestLimiter {
             onComplete.add(counter::decrementAndGet);
         }
 
+        boolean tryReserveHead(HttpServerRequest request) {
+            head = ledger.httpClients.tryReserveEssential(headBytes(request));
+            return head != null;
+        }
+
         void expectBody(long length) {
             if (slot != null) {
                 slot.expectBody(length);
@@ -227,18 +231,16 @@ public final class RequestLimiter {
             if (over || bytes == 0) {
                 return;
             }
-            if (!ledger.httpBodies.tryChargeItem(bytes)) {
+            body = ledger.httpBodies.tryReserveItem(bytes);
+            if (body == null) {
                 throw ProblemException.overloaded(
                         "the memory for request bodies is exhausted; nothing was changed, so retry later");
             }
-            bodyBytes = bytes;
         }
 
         void shrinkBody(long length) {
-            long less = bodyBytes - charged(length);
-            if (less > 0) {
-                ledger.httpBodies.release(less);
-                bodyBytes -= less;
+            if (body != null) {
+                body.resize(Math.min(body.bytes(), charged(length)));
             }
         }
 
@@ -267,7 +269,9 @@ public final class RequestLimiter {
         void end() {
             if (!over) {
                 over = true;
-                ledger.httpClients.release(headBytes);
+                if (head != null) {
+                    head.close();
+                }
                 shrinkBody(0);
                 onComplete.forEach(Runnable::run);
             }

@@ -1,6 +1,7 @@
 package io.latchkey.compat.common;
 
 import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.common.Reservation;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.tree.DataTree;
@@ -83,9 +84,9 @@ final class RenderQueue {
         }
         while (!waiting.isEmpty() && (account.hasCapacity(waiting.element().bytes()) || account.used() == 0)) {
             Task task = waiting.remove();
-            account.charge(task.bytes());
+            Reservation memory = account.reserve(task.bytes());
             task.start().get().onComplete(done -> {
-                account.release(task.bytes());
+                memory.close();
                 startNext();
             });
         }

@@ -3,6 +3,7 @@ package io.latchkey.compat.nacos;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.Reservation;
 import io.latchkey.server.http.support.ConnectionSlot;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,12 +40,12 @@ final class GrpcMemory {
         for (Map.Entry<String, String> header : request.headers()) {
             headers += header.getKey().length() + 2L * header.getValue().length();
         }
-        long bytes = MemoryBudget.HTTP_REQUEST_BYTES + headers;
-        if (!ledger.httpClients.tryCharge(bytes)) {
+        Reservation memory = ledger.httpClients.tryReserve(MemoryBudget.HTTP_REQUEST_BYTES + headers);
+        if (memory == null) {
             request.response().setStatusCode(503).end();
             return false;
         }
-        request.response().closeHandler(closed -> ledger.httpClients.release(bytes));
+        request.response().closeHandler(closed -> memory.close());
         return true;
     }
 
@@ -60,13 +61,15 @@ final class GrpcMemory {
             boolean repeatable,
             Supplier<Future<Buffer>> response,
             Supplier<Buffer> overloaded) {
-        long bytes = requestBytes <= BufferCharge.SMALL_BYTES ? 0 : (long) REQUEST_COPIES * requestBytes;
-        if (bytes > 0 && !ledger.httpBodies.tryChargeItem(bytes)) {
+        Reservation memory = requestBytes <= BufferCharge.SMALL_BYTES
+                ? ledger.httpBodies.reserve(0)
+                : ledger.httpBodies.tryReserveItem((long) REQUEST_COPIES * requestBytes);
+        if (memory == null) {
             call.response().end(overloaded.get());
             return;
         }
         fitting(response, repeatable ? RETRIES_MAX : 0).onComplete(done -> {
-            ledger.httpBodies.release(bytes);
+            memory.close();
             send(call, done.succeeded() ? done.result() : overloaded.get());
         });
     }
@@ -101,7 +104,7 @@ final class GrpcMemory {
         if (bytes == 0) {
             return;
         }
-        ledger.responses.charge(bytes);
+        Reservation memory = ledger.responses.reserve(bytes);
         // Progress within a message is not visible, so allow more time than for a stalled connection elsewhere.
         long timer = vertx.setPeriodic(2L * MemoryLedger.STALL_MS, tick -> {
             ConnectionSlot slot = ConnectionSlot.of(call.connection());
@@ -112,7 +115,7 @@ final class GrpcMemory {
         });
         sent.onComplete(done -> {
             vertx.cancelTimer(timer);
-            ledger.responses.release(bytes);
+            memory.close();
         });
     }
 }
