@@ -50,6 +50,7 @@
     <module>integrations/latchkey-microprofile-config</module>
     <module>integrations/latchkey-bom</module>
     <module>testing/architecture</module>
+    <module>testing/snippets</module>
     <module>testing/delivery</module>
     <module>testing/discovery</module>
     <module>testing/model</module>

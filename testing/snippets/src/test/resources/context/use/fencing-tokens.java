@@ -1,0 +1,9 @@
+abstract class Context {
+    LockLease lease;
+    Store store;
+    Object order;
+
+    interface Store {
+        void write(Object order);
+    }
+}

@@ -1,0 +1,7 @@
+import jakarta.inject.*;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+abstract class Context {
+    ConfigClient config;
+    ConfigView orders;
+}

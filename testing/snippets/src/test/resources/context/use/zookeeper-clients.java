@@ -1,0 +1,17 @@
+import org.apache.curator.framework.*;
+import org.apache.curator.framework.recipes.locks.*;
+import org.apache.curator.retry.*;
+import org.apache.curator.x.discovery.*;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.springframework.boot.BootstrapRegistry.InstanceSupplier;
+import org.springframework.boot.SpringApplication;
+import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
+
+abstract class Context {
+    CuratorFramework curator;
+    String[] args;
+
+    static class Orders {
+        static void signIn(CuratorFrameworkFactory.Builder curator) {}
+    }
+}
