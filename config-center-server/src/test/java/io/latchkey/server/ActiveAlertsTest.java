@@ -3,7 +3,6 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.NodeVerticle.SelfCheck;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;

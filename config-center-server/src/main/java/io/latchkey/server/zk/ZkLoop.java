@@ -1,7 +1,6 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.server.audit.AuditEventRecorder;
-import io.latchkey.server.audit.ReadAuditor;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.Reservation;
@@ -18,13 +17,10 @@ import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
-import io.latchkey.server.security.authz.RequestAttribution;
-import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -41,7 +37,6 @@ import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -573,65 +568,5 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
         touched.clear();
         server.engine.touch(ids);
-    }
-
-    /**
-     * Audits reads in the namespaces that enable it. Confined to one event loop. It remembers what it has reported,
-     * because clients read the same keys thousands of times per second.
-     */
-    static final class ReadAuditCache {
-        private static final int REPORTED_MAX = 10_000;
-
-        private final @Nullable ReadAuditor reads;
-        private final Set<ReportedRead> reported = new HashSet<>();
-        private long hour;
-        private DataTree tree = DataTree.empty();
-        /** Whether that tree has any audited namespace. */
-        private boolean enabled;
-
-        /** @param signIns null if authentication is disabled, in which case no reader is known */
-        ReadAuditCache(@Nullable PasswordChecker signIns) {
-            this.reads = signIns == null ? null : signIns.audit().reads();
-        }
-
-        /** Each authentication creates a new caller, and comparing the IDs would be slower. */
-        private record ReportedRead(Caller caller, String path, boolean allowed) {
-            @Override
-            @SuppressWarnings("ReferenceEquality")
-            public boolean equals(@Nullable Object other) {
-                return other instanceof ReportedRead o
-                        && caller == o.caller
-                        && allowed == o.allowed
-                        && path.equals(o.path);
-            }
-
-            @Override
-            public int hashCode() {
-                return System.identityHashCode(caller) * 31 + path.hashCode();
-            }
-        }
-
-        @SuppressWarnings("ReferenceEquality") // Every change creates a new tree.
-        void audit(DataTree now, String path, boolean allowed, Caller caller) {
-            if (reads == null) {
-                return;
-            } else if (now != tree) {
-                tree = now;
-                enabled = reads.isEnabled(now);
-            }
-            if (enabled && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
-                audit(reads, path, allowed, caller);
-            }
-        }
-
-        private void audit(ReadAuditor all, String path, boolean allowed, Caller caller) {
-            if (hour != all.hour() || reported.size() >= REPORTED_MAX) {
-                reported.clear();
-                hour = all.hour();
-            }
-            if (reported.add(new ReportedRead(caller, path, allowed))) {
-                all.recordRead(tree, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
-            }
-        }
     }
 }

@@ -5,26 +5,16 @@ import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.membership.ClusterMembers;
-import io.latchkey.server.monitoring.ClientStats;
-import io.latchkey.server.monitoring.PacketStats;
-import io.latchkey.server.monitoring.PortStats;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.TraceMask;
-import io.latchkey.server.monitoring.WatchList;
-import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.zkadmin.FourLetterWords;
-import io.latchkey.zab.core.QuorumConfig;
-import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.ZabServer;
-import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -32,26 +22,15 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The client port, shared by the configured number of event loops. All public methods are thread-safe. */
@@ -303,282 +282,5 @@ public final class ZkServer {
     /** Returns this server's report, using the tree of {@code view}. */
     public ServerReport report(LocalTreeView view) {
         return new PortReport(vertx, this, view, loops);
-    }
-
-    /**
-     * Admission control for connections. Counts connections per address, and those that have not requested a session
-     * yet. Thread-safe.
-     */
-    static final class ConnectionLimiter {
-        private static final long SECOND_NANOS = 1_000_000_000L;
-
-        private final int clientsMax;
-        private final int perAddressMax;
-        private final int halfOpenMax;
-        /** The average interval between new connections, or 0 for no limit. */
-        private final long intervalNanos;
-
-        private final LongSupplier nanoClock;
-        /** When the next connection would arrive if there had been one per interval. */
-        private final AtomicLong expectedNanos;
-
-        private final ConcurrentMap<String, Integer> byAddress = new ConcurrentHashMap<>();
-        private final AtomicInteger halfOpen = new AtomicInteger();
-        private final AtomicInteger open = new AtomicInteger();
-        private final AtomicLong rejected = new AtomicLong();
-
-        /**
-         * @param clientsMax the limit across all addresses
-         * @param perAddressMax 0 for no limit
-         * @param newPerSecondMax the average rate, with bursts of up to twice as many in one second; 0 for no limit
-         */
-        ConnectionLimiter(
-                int clientsMax, int perAddressMax, int halfOpenMax, int newPerSecondMax, LongSupplier nanoClock) {
-            this.clientsMax = clientsMax;
-            this.perAddressMax = perAddressMax;
-            this.halfOpenMax = halfOpenMax;
-            this.intervalNanos = newPerSecondMax == 0 ? 0 : SECOND_NANOS / newPerSecondMax;
-            this.nanoClock = nanoClock;
-            this.expectedNanos = new AtomicLong(nanoClock.getAsLong());
-        }
-
-        private boolean isTooFast() {
-            if (intervalNanos == 0) {
-                return false;
-            }
-            long now = nanoClock.getAsLong();
-            long expected = expectedNanos.get();
-            while (expected - now <= SECOND_NANOS - intervalNanos) {
-                long next = (expected - now > 0 ? expected : now) + intervalNanos;
-                if (expectedNanos.compareAndSet(expected, next)) {
-                    return false;
-                }
-                expected = expectedNanos.get();
-            }
-            return true;
-        }
-
-        /**
-         * @return the reason to close the connection, or null, in which case {@link #onHalfOpenEnded} and {@link #onClosed} must
-         *     each be called once
-         */
-        @Nullable
-        String admit(String address) {
-            String rejection = rejection(address);
-            if (rejection != null) {
-                rejected.incrementAndGet();
-            }
-            return rejection;
-        }
-
-        private @Nullable String rejection(String address) {
-            if (isTooFast()) {
-                return "Too many new connections per second - closing one from " + address
-                        + "; the limit is client.newPerSecondMax (in zoo.cfg: connection_throttle_fill_count)";
-            }
-            if (halfOpen.incrementAndGet() > halfOpenMax) {
-                halfOpen.decrementAndGet();
-                return "Too many connections without a session - max is " + halfOpenMax + "; closing one from "
-                        + address;
-            }
-            int now = byAddress.merge(address, 1, Integer::sum);
-            if (open.incrementAndGet() > clientsMax) {
-                halfOpen.decrementAndGet();
-                onClosed(address);
-                return "Too many clients for this heap - max is " + clientsMax + "; closing a connection from "
-                        + address + ". Increase the heap (-Xmx in jvm.options), or spread clients over more servers";
-            }
-            if (perAddressMax > 0 && now > perAddressMax) {
-                halfOpen.decrementAndGet();
-                onClosed(address);
-                return "Too many connections from " + address + " - max is " + perAddressMax
-                        + " (client.maxPerAddress, maxClientCnxns). Raise the limit, or check that host for a connection leak";
-            }
-            return null;
-        }
-
-        /** Returns the number of rejected connections. */
-        long rejected() {
-            return rejected.get();
-        }
-
-        /** Called when the connection requests a session or closes without doing so. */
-        void onHalfOpenEnded() {
-            halfOpen.decrementAndGet();
-        }
-
-        void onClosed(String address) {
-            open.decrementAndGet();
-            byAddress.computeIfPresent(address, (a, count) -> count == 1 ? null : count - 1);
-        }
-    }
-
-    /**
-     * The tree digests after some recent transactions. All servers pick the same transactions, so that their digests
-     * can be compared. Thread-safe.
-     */
-    static final class DigestLog {
-        private static final long INTERVAL = 128;
-        private static final int KEPT = 1_024;
-
-        private final ConcurrentSkipListMap<Long, Long> byZxid = new ConcurrentSkipListMap<>();
-
-        /** Called by every event loop for every transaction, each with the same digest. */
-        void note(long zxid, long digest) {
-            if (zxid % INTERVAL == 0 && byZxid.put(zxid, digest) == null && byZxid.size() > KEPT) {
-                byZxid.pollFirstEntry();
-            }
-        }
-
-        SortedMap<Long, Long> all() {
-            return new TreeMap<>(byZxid);
-        }
-    }
-
-    /** The client port's report, as seen from one of its event loops. */
-    private static final class PortReport implements ServerReport {
-        private final Vertx vertx;
-        private final ZkServer server;
-        private final LocalTreeView view;
-        private final List<ZkLoop> loops;
-
-        PortReport(Vertx vertx, ZkServer server, LocalTreeView view, List<ZkLoop> loops) {
-            this.vertx = vertx;
-            this.server = server;
-            this.view = view;
-            this.loops = loops;
-        }
-
-        @Override
-        public ServerState state() {
-            return view.state();
-        }
-
-        @Override
-        public boolean readOnlyMode() {
-            return !view.state().serving() && server.config.rules().readOnly();
-        }
-
-        @Override
-        public EngineStatus engine() {
-            return server.engine.status();
-        }
-
-        @Override
-        public DataTree tree() {
-            return view.tree();
-        }
-
-        @Override
-        public QuorumConfig members() {
-            return server.reconfigurations.membership.of(view.tree());
-        }
-
-        @Override
-        public String membersText() {
-            byte[] text = server.reconfigurations.membership.zooKeeperText(view.tree());
-            return new String(text, StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public PortStats stats() {
-            PacketStats packets = PacketStats.NONE;
-            WatchStats watches = WatchStats.NONE;
-            for (ZkLoop loop : loops) {
-                packets = packets.with(loop.traffic.packets());
-                watches = watches.with(loop.watches.stats());
-            }
-            List<ClientConnection> clients = server.connections();
-            return new PortStats(
-                    server.uptimeMs(),
-                    server.leadingMs(),
-                    clients.size(),
-                    clients.stream().mapToLong(ClientConnection::queued).sum(),
-                    server.admission.rejected(),
-                    packets,
-                    watches);
-        }
-
-        @Override
-        public List<ClientStats> clients() {
-            return server.connections.stream().map(ZkConnection::stats).toList();
-        }
-
-        @Override
-        public SortedMap<Long, Long> digests() {
-            return server.digests.all();
-        }
-
-        @Override
-        public TraceMask trace() {
-            return server.trace;
-        }
-
-        @Override
-        public Future<WatchList> watches() {
-            return queryAllLoops(loop -> loop.watches.list()).map(WatchList::of);
-        }
-
-        @Override
-        public Future<Void> resetStats() {
-            return queryAllLoops(loop -> {
-                        loop.traffic.reset();
-                        loop.watches.resetFanOut();
-                        return loop;
-                    })
-                    .mapEmpty();
-        }
-
-        @Override
-        public Future<Void> resetClients() {
-            return queryAllLoops(loop -> {
-                        loop.resetClients();
-                        return loop;
-                    })
-                    .mapEmpty();
-        }
-
-        /** Queries every event loop on its own thread, because its state is confined to it. */
-        private <T> Future<List<T>> queryAllLoops(Function<ZkLoop, T> question) {
-            List<Future<T>> responses = loops.stream()
-                    .map(loop -> loop.callOnLoop(() -> question.apply(loop)))
-                    .toList();
-            return view.onThisLoop(Future.all(responses))
-                    .map(all -> responses.stream().map(Future::result).toList());
-        }
-
-        @Override
-        public <T> Future<T> runInBackground(Callable<T> work) {
-            return view.onThisLoop(WorkerPool.MONITORING.run(vertx, work));
-        }
-
-        /** Formats a port, reporting an absent one as ZooKeeper does. */
-        private static String port(int actual) {
-            return Integer.toString(actual == 0 ? -1 : actual);
-        }
-
-        @Override
-        public Map<String, String> settings() {
-            ZkConfig config = server.config;
-            Map<String, String> more = new TreeMap<>(config.settings());
-            Map<String, String> settings = new LinkedHashMap<>();
-            settings.put("clientPort", port(server.port()));
-            settings.put("secureClientPort", port(server.tlsPort()));
-            String dataDir = more.remove("dataDir");
-            String logDir = more.remove("dataLogDir");
-            if (dataDir != null) {
-                settings.put("dataDir", dataDir);
-                settings.put("dataLogDir", logDir == null ? dataDir : logDir);
-            }
-            settings.put("tickTime", Integer.toString(config.tickMs()));
-            settings.put("maxClientCnxns", Integer.toString(config.maxClientCnxns()));
-            settings.put("minSessionTimeout", Integer.toString(config.minSessionTimeoutMs()));
-            settings.put("maxSessionTimeout", Integer.toString(config.maxSessionTimeoutMs()));
-            settings.put("clientPortListenBacklog", Integer.toString(ZkLoop.BACKLOG));
-            settings.put("serverId", Integer.toString(config.serverId()));
-            settings.put("clientPortAddress", config.address());
-            settings.putAll(more);
-            return settings;
-        }
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
     private final AtomicLong nanos = new AtomicLong(-5);
 
-    private int admitted(ZkServer.ConnectionLimiter admission, int tries) {
+    private int admitted(ConnectionLimiter admission, int tries) {
         int admitted = 0;
         for (int i = 0; i < tries; i++) {
             if (admission.admit("10.0.0.1") == null) {
@@ -21,8 +21,7 @@ class AdmissionTest {
 
     @Test
     void new_connections_are_rate_limited_with_a_burst_of_one_second() {
-        ZkServer.ConnectionLimiter admission =
-                new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 100, nanos::get);
+        ConnectionLimiter admission = new ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 100, nanos::get);
         assertThat(admitted(admission, 500)).isEqualTo(100);
         nanos.addAndGet(500_000_000);
         assertThat(admitted(admission, 500)).isEqualTo(50);
@@ -33,7 +32,7 @@ class AdmissionTest {
 
     @Test
     void connections_per_address_are_limited_with_zookeepers_message() {
-        ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 2, 10, 0, nanos::get);
+        ConnectionLimiter admission = new ConnectionLimiter(Integer.MAX_VALUE, 2, 10, 0, nanos::get);
         assertThat(admitted(admission, 2)).isEqualTo(2);
         assertThat(admission.admit("10.0.0.1")).startsWith("Too many connections from 10.0.0.1 - max is 2");
         assertThat(admission.admit("10.0.0.2")).isNull();
@@ -41,7 +40,7 @@ class AdmissionTest {
 
     @Test
     void total_connections_are_limited_by_heap_capacity() {
-        ZkServer.ConnectionLimiter admission = new ZkServer.ConnectionLimiter(3, 0, 10, 0, nanos::get);
+        ConnectionLimiter admission = new ConnectionLimiter(3, 0, 10, 0, nanos::get);
         assertThat(admitted(admission, 5)).isEqualTo(3);
         assertThat(admission.admit("10.0.0.9"))
                 .contains("Too many clients for this heap - max is 3")
@@ -52,7 +51,7 @@ class AdmissionTest {
 
     @Test
     void all_connections_are_admitted_without_limits() {
-        assertThat(admitted(new ZkServer.ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 0, nanos::get), 5_000))
+        assertThat(admitted(new ConnectionLimiter(Integer.MAX_VALUE, 0, 10, 0, nanos::get), 5_000))
                 .isEqualTo(5_000);
     }
 }

@@ -22,9 +22,7 @@ import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
-import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
-import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.tree.DataTree;
@@ -36,32 +34,16 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.HostAndPort;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -369,124 +351,5 @@ public final class ApolloAdapter implements CompatAdapter {
                     .put("messages", new JsonObject().put("details", new JsonObject().put(place, last))));
         });
         return new ApiResponse(200, Map.of(), list.toBuffer());
-    }
-
-    /** Renders a namespace as text, for scripts and programs without an Apollo client. */
-    private static final class TextRenderer {
-        private static final String TEXT = "text/plain;charset=UTF-8";
-
-        private TextRenderer() {}
-
-        /** Renders a properties file. A document has the single property {@code content}. */
-        static ApiResponse properties(Map<String, String> found) {
-            Properties properties = new Properties();
-            properties.putAll(found);
-            StringWriter text = new StringWriter();
-            try {
-                properties.store(text, null);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            // Skip the timestamp comment.
-            String lines = text.toString().lines().skip(1).sorted().collect(Collectors.joining("\n", "", "\n"));
-            return reply(TEXT, found.isEmpty() ? "" : lines);
-        }
-
-        /** Renders a document unchanged, and anything else as properties. */
-        static ApiResponse raw(String name, Map<String, String> found) {
-            if (!ApolloNameResolver.isFile(name)) {
-                return properties(found);
-            }
-            String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-            String type = switch (ending) {
-                case "json" -> "application/json;charset=UTF-8";
-                case "yml", "yaml" -> "application/yaml;charset=UTF-8";
-                case "xml" -> "application/xml;charset=UTF-8";
-                default -> TEXT;
-            };
-            return reply(type, found.getOrDefault("content", ""));
-        }
-
-        private static ApiResponse reply(String type, String text) {
-            return new ApiResponse(200, Map.of("Content-Type", type), Buffer.buffer(text));
-        }
-    }
-
-    /**
-     * The proof that a client knows its secret: {@code Authorization: Apollo APP:SIGNATURE}.
-     *
-     * @param signed the candidate signed strings, which differ between client languages
-     */
-    private record ApolloSignature(String application, String signature, long timeMs, Set<String> signed) {
-        /** The tolerated clock skew. A request replayed within this window can only read. */
-        private static final long CLOCK_SKEW_MS = TimeUnit.MINUTES.toMillis(5);
-
-        private static final Pattern FORM = Pattern.compile("(?i)Apollo ([^:]+):(\\S+)");
-        private static final Pattern TIME = Pattern.compile("\\d{1,18}");
-
-        /** Returns null if the request is unsigned. */
-        static @Nullable ApolloSignature of(HttpServerRequest request) {
-            String authorization = request.getHeader("Authorization");
-            String time = request.getHeader("Timestamp");
-            Matcher form = FORM.matcher(authorization == null ? "" : authorization.strip());
-            if (!form.matches() || time == null || !TIME.matcher(time).matches()) {
-                return null;
-            }
-            String path = request.path();
-            String query = request.query() == null ? "" : "?" + request.query();
-            Set<String> signed = new LinkedHashSet<>();
-            signed.add(request.uri());
-            signed.add(decoded(path) + query); // The Go client.
-            signed.add(withoutPrefix(path) + query); // The Python client.
-            signed.add(decoded(withoutPrefix(path)) + query);
-            return new ApolloSignature(form.group(1), form.group(2), Long.parseLong(time), signed);
-        }
-
-        private static String decoded(String path) {
-            try {
-                return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
-            } catch (IllegalArgumentException e) {
-                return path;
-            }
-        }
-
-        private static String withoutPrefix(String path) {
-            return path.startsWith(ApolloAdapter.PREFIX) ? path.substring(ApolloAdapter.PREFIX.length()) : path;
-        }
-
-        /** Verifies the signature. Returns null if no valid token of the application has this secret. */
-        @Nullable
-        Authentication verify(AccessPolicy policy, ApolloKey key, long nowMs) {
-            if (Math.abs(nowMs - timeMs) > CLOCK_SKEW_MS) {
-                return null;
-            }
-            for (Token token : policy.tokens()) {
-                Identity who = Identity.token(token.id());
-                if (token.hash().equals(ApolloKey.MARK)
-                        && token.name().equals(application)
-                        && policy.isValid(who, nowMs)
-                        && isSignedBy(key.secret(token.id()))) {
-                    return new Authentication(who, Authentication.CredentialType.TOKEN, token.id());
-                }
-            }
-            return null;
-        }
-
-        private boolean isSignedBy(String secret) {
-            return signed.stream()
-                    .anyMatch(text -> MessageDigest.isEqual(
-                            sign(secret, timeMs + "\n" + text).getBytes(StandardCharsets.US_ASCII),
-                            signature.getBytes(StandardCharsets.US_ASCII)));
-        }
-
-        private static String sign(String secret, String text) {
-            try {
-                Mac mac = Mac.getInstance("HmacSHA1");
-                mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
-                return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("HmacSHA1 is not available", e);
-            }
-        }
     }
 }
