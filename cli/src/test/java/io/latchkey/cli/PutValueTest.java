@@ -93,7 +93,7 @@ class PutValueTest {
     }
 
     @Test
-    void key_equals_value_syntax_is_rejected_with_the_correct_command() {
+    void key_equals_value_syntax_is_rejected_and_the_correct_form_is_suggested() {
         CliRun run = CliRun.withInput(
                 "", "put", "--api", "http://127.0.0.1:" + server.getAddress().getPort(), "orders/pool.max=30");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -197,7 +197,7 @@ class AnonymousAccessPolicyTest {
         assertThat(runAsAnn("", "roles", "remove", "anonymous").err()).contains("already has its default rules");
     }
 
-    /** Reopening the port grants no more permissions than it had before. */
+    /** Reopening the port restores exactly the permissions that it had before. */
     @Test
     void open_restores_the_custom_rules_of_the_anonymous_role() throws Exception {
         assertThat(runAsAnn("", "roles", "set", "anonymous", "read config:orders")

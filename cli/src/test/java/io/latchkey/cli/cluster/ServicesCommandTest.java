@@ -65,7 +65,7 @@ class ServicesCommandTest {
     }
 
     @Test
-    void locks_shows_a_leader_latch_and_never_calls_an_unknown_layout_free() throws Exception {
+    void locks_shows_a_leader_latch_and_does_not_report_an_unknown_layout_as_free() throws Exception {
         CompletableFuture<WatchedEvent> connected = new CompletableFuture<>();
         try (EmbeddedServer server = start();
                 ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 40_000, connected::complete)) {

@@ -92,7 +92,7 @@ class BulkOperationsTest {
 
     @Test
     @Tag("e2e")
-    void undo_restores_more_keys_than_the_limit_for_deleted_keys_even_after_later_deletions() throws Exception {
+    void undo_restores_all_keys_beyond_the_deleted_key_retention_limit() throws Exception {
         publishSmall("tenants", 10_500, "t/%d");
         String[] undo = undoCommand(server.done("rm", "tenants/t/", "-r", "--yes", "-o", "json"));
         server.done("put", "tenants/later", "x");
@@ -104,7 +104,7 @@ class BulkOperationsTest {
     }
 
     @Test
-    void a_namespace_with_many_folders_is_deleted_and_restored() throws Exception {
+    void namespace_with_many_key_prefixes_is_deleted_and_restored() throws Exception {
         publishSmall("folders", 2_000, "f%d/key");
         String[] undo = undoCommand(server.done("rm", "folders", "-r", "--yes", "-o", "json"));
         assertThat(server.done("ls")).doesNotContain("folders");
@@ -131,7 +131,7 @@ class BulkOperationsTest {
     }
 
     @Test
-    void an_operation_whose_releases_would_be_evicted_before_the_undo_is_irreversible() throws Exception {
+    void deletion_is_irreversible_if_its_releases_would_be_evicted_before_the_undo() throws Exception {
         importLarge("few", 'a', 4);
         server.done("namespace", "few", "--releases", "2");
         CliRun run = server.run("rm", "few/", "-r", "--yes");

@@ -117,7 +117,7 @@ class GitRolloutTest {
     }
 
     @Test
-    void a_bad_commit_rolls_back_fails_the_job_and_notifies_and_a_good_one_completes() throws Exception {
+    void bad_commit_rolls_back_and_notifies_and_good_commit_completes() throws Exception {
         List<String> messages = new CopyOnWriteArrayList<>();
         HttpServer chat = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         chat.createContext("/", exchange -> {
@@ -154,7 +154,7 @@ class GitRolloutTest {
     }
 
     @Test
-    void a_check_decides_each_gate_and_a_later_command_continues_a_waiting_rollout() throws Exception {
+    void check_command_decides_each_gate_and_apply_continues_a_waiting_rollout() throws Exception {
         fleet("gated", 2, "web");
         server.done("namespace", "gated", "--steps", "1,gate", "--hold", "1s");
         commit("gated", "2");
@@ -186,7 +186,7 @@ class GitRolloutTest {
     }
 
     @Test
-    void another_plan_replaces_the_rollout_in_progress_only_if_the_namespace_accepts_it() throws Exception {
+    void new_plan_replaces_the_active_rollout_only_if_the_namespace_accepts_it() throws Exception {
         server.done("put", "replan/max", "1");
         server.done("namespace", "replan", "--steps", "1", "--hold", "1h", "--require-rollout", "true");
         server.done("put", "replan/max", "9", "--at", "1h");

@@ -55,7 +55,7 @@ class RolloutCommandTest {
     }
 
     @Test
-    void a_scheduled_release_is_cancelled_visibly() {
+    void scheduled_release_is_reported_as_cancelled_after_its_key_changes() {
         server.done("put", "later/max", "1");
         run(ExitCode.CONFLICT, "put later/max 2 --at 1h --if-version 7");
         assertThat(run(ExitCode.OK, "put later/max 2 --at 1h")).contains("later rollout 1 scheduled");
@@ -65,7 +65,7 @@ class RolloutCommandTest {
     }
 
     @Test
-    void without_a_number_a_command_addresses_an_active_rollout_and_never_guesses_which_to_change() {
+    void command_without_a_number_selects_the_active_rollout_unless_ambiguous() {
         server.done("put", "many/a", "1");
         assertThat(run(ExitCode.OK, "put many/a 2 --at 1h")).containsPattern("at \\S+T\\d\\d:\\d\\d:\\d\\dZ");
         run(ExitCode.OK, "put many/b 2 --at 2h");
@@ -115,7 +115,7 @@ class RolloutCommandTest {
     }
 
     @Test
-    void a_reviewer_sees_the_plan_of_a_draft() {
+    void drafts_diff_shows_the_rollout_plan() {
         server.done("put", "bank/max", "1");
         run(
                 ExitCode.OK,
@@ -135,7 +135,7 @@ class RolloutCommandTest {
             release  | rollback NS --release 2
             restore  | rollback NS --to-release 2
             """)
-    void a_command_reports_the_rollout_that_it_ends_once(String name, String command) {
+    void command_reports_the_superseded_rollout_once(String name, String command) {
         String namespace = "ends-" + name;
         server.done("put", namespace + "-source/max", "4");
         server.done("put", namespace + "/max", "1");
@@ -148,7 +148,7 @@ class RolloutCommandTest {
     }
 
     @Test
-    void a_rollback_names_the_rollout_that_it_leaves_or_would_end() {
+    void rollback_reports_the_rollout_that_it_keeps_or_would_supersede() {
         server.done("put", "left/other", "1");
         server.done("put", "left/other", "2");
         run(ExitCode.OK, "rollout start left/max 9 --detach");

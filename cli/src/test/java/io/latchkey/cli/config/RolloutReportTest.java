@@ -37,7 +37,7 @@ class RolloutReportTest {
     }
 
     @Test
-    void an_exclusion_is_reported_only_if_a_started_rollout_has_no_such_application() throws Exception {
+    void unmatched_exclusion_is_reported_only_after_the_rollout_has_started() throws Exception {
         String fields = "'exclude': ['shop', 'shpo'], 'applications': [" + SHOP + "]";
 
         assertThat(RolloutReport.unmatchedExclusions(rollout("'gray': 1, " + fields)))

@@ -43,7 +43,7 @@ class BackupKeysTest {
     }
 
     @Test
-    void restoring_a_namespace_ends_its_rollouts_and_schedules_even_if_no_value_differs() {
+    void namespace_restore_aborts_rollouts_and_schedules_even_if_no_value_differs() {
         server.done("put", "same/max", "1");
         String file = backup("same.backup");
         server.done("rollout", "start", "same/max", "2", "--detach");

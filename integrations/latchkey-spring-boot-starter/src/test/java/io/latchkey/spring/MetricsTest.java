@@ -52,14 +52,14 @@ class MetricsTest {
         LockClient client = server.lockClient("counted");
         LockClient other = server.lockClient("other");
         new LockClientMetrics(client).bindTo(registry);
-        LockLease theirs = other.lock("a").acquire();
+        LockLease otherLease = other.lock("a").acquire();
         CompletableFuture<LockLease> waiting =
                 client.lock("a").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         client.lock("a").tryAcquire();
         assertThat(gauge("locks.waiting")).isEqualTo(1);
         assertThat(gauge("locks.held")).isZero();
-        theirs.close();
-        LockLease mine = waiting.get();
+        otherLease.close();
+        LockLease ownLease = waiting.get();
         client.semaphore("pool", 2).acquire(2);
         client.readWriteLock("rw").writeLock().acquire();
         client.all("b", "c").acquire();
@@ -69,7 +69,7 @@ class MetricsTest {
         assertThat(waits.count()).isEqualTo(4);
         assertThat(waits.totalTime(TimeUnit.NANOSECONDS)).isPositive();
 
-        mine.releaseAsync().toCompletableFuture().join();
+        ownLease.releaseAsync().toCompletableFuture().join();
         assertThat(gauge("locks.held")).isEqualTo(4);
         LockLease brief = client.lock("d")
                 .tryAcquire(AcquireOptions.waitForever().withMaxHold(Duration.ofMillis(1)))

@@ -93,7 +93,7 @@ class WithoutServerTest {
     }
 
     @Test
-    void a_disabled_starter_neither_connects_nor_pretends_to_lock_or_lead() throws Exception {
+    void disabled_starter_does_not_connect_and_fails_locked_methods() throws Exception {
         try (var context = start(
                 IMPORTS,
                 "--latchkey.enabled=false",

@@ -40,7 +40,7 @@ class CanaryClientTest {
     }
 
     @Test
-    void reports_cover_deletions_and_survive_a_repeated_delivery(LatchkeyServer server, ConfigClient client)
+    void rejection_reports_cover_deleted_keys_and_survive_a_redelivery(LatchkeyServer server, ConfigClient client)
             throws Exception {
         GrayRelease gray = startGray(server, client, "reports");
         List<ConfigChange> changes = new CopyOnWriteArrayList<>();
@@ -95,8 +95,8 @@ class CanaryClientTest {
     }
 
     @Test
-    void a_snapshot_contains_the_published_values(LatchkeyServer server, ConfigClient admin, @TempDir Path dir)
-            throws Exception {
+    void local_snapshot_contains_published_values_instead_of_gray_values(
+            LatchkeyServer server, ConfigClient admin, @TempDir Path dir) throws Exception {
         startGray(server, admin, "saved");
         ConfigClient canary = server.configClient("canary", options -> options.snapshotDir(dir));
         assertThat(canary.view("saved").ready(Waiting.DEADLINE).snapshot()).isEqualTo(Map.of("max", "2", "new", "2"));

@@ -44,7 +44,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void disabling_a_user_ends_a_spring_long_poll() throws Exception {
+    void disabling_a_user_fails_a_pending_spring_long_poll_with_401() throws Exception {
         String authorization = somebody("waiting", "read orders/");
         String path = "/spring/orders/default";
         String state = HttpTestServer.json(get(path, authorization)).getString("state");
@@ -61,7 +61,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void revoking_a_token_ends_the_stream_of_a_nacos_listener() throws Exception {
+    void revoking_an_access_token_closes_the_stream_of_a_nacos_listener() throws Exception {
         JsonObject request = new JsonObject().put("name", "listener").put("roles", new JsonArray(List.of("viewer")));
         JsonObject token = HttpTestServer.json(post("/api/v1/access/tokens", request, admin));
         try (GrpcConnection listener = new GrpcConnection(server.nacosPort(), token.getString("token")).setUp()) {

@@ -91,7 +91,7 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void revoking_the_secret_ends_a_long_poll() throws Exception {
+    void revoking_the_secret_fails_a_pending_long_poll_with_401() throws Exception {
         JsonObject token = secret("billing", "read billing/");
         String poll =
                 "/apollo/notifications/v2?appId=billing&notifications=%5B%7B%22namespaceName%22:%22application%22,"

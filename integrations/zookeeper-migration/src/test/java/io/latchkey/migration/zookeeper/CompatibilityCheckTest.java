@@ -40,7 +40,7 @@ class CompatibilityCheckTest {
     }
 
     @Test
-    void the_import_names_the_settings_that_the_data_needs() throws Exception {
+    void import_reports_the_settings_that_the_data_requires() throws Exception {
         create("/" + "n".repeat(20_000), 0);
         create("/synonyms", 2_000_000);
         create("/secret", 0, new Id("digest", "super:wjySwxg860UATFtciuZ1lpzrCHrPeov6SPu/ZD56uig="));

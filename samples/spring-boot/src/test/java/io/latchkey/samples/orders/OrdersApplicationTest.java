@@ -128,7 +128,7 @@ class OrdersApplicationTest {
 
     @ParameterizedTest(name = "AOT {0}")
     @ValueSource(booleans = {false, true})
-    void the_sample_locks_elects_and_follows_changes(
+    void sample_acquires_locks_is_elected_and_applies_config_changes(
             boolean aot, LatchkeyServer server, LockClient other, ConfigClient admin) throws Exception {
         String classPath = aot ? processAheadOfTime() : CLASS_PATH;
         admin.publish("orders/pool.max-size", "12").toCompletableFuture().join();

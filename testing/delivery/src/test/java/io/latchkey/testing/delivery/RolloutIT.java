@@ -196,7 +196,7 @@ class RolloutIT {
     }
 
     @Test
-    void a_good_change_reaches_all_instances_although_the_leader_is_killed_at_each_step() throws Exception {
+    void rollout_completes_although_the_leader_is_killed_at_each_step() throws Exception {
         cli(ExitCode.OK, "rollout", "start", "fleet/mode", "good", "--steps", "1,25%,all", "--hold", "3s", "--detach");
         CompletableFuture<CliRun> following =
                 CompletableFuture.supplyAsync(() -> run("rollout", "status", "fleet", "--follow"));

@@ -47,8 +47,8 @@ public final class Cluster implements AutoCloseable {
         for (int i = 0; i < size; i++) {
             choosePorts();
         }
-        for (int node = 1; node <= size; node++) {
-            write(configFile(node), yaml(node));
+        for (int serverId = 1; serverId <= size; serverId++) {
+            write(configFile(serverId), yaml(serverId));
         }
     }
 
@@ -64,16 +64,16 @@ public final class Cluster implements AutoCloseable {
      * member.
      */
     int join() {
-        int follower = nodes().filter(
-                        node -> program(node).running() && mode(node).equals("follower"))
+        int follower = nodes().filter(serverId ->
+                        program(serverId).running() && mode(serverId).equals("follower"))
                 .findFirst()
                 .orElseThrow();
         choosePorts();
-        int node = programs.size();
-        write(configFile(node), yaml(node, IntStream.of(follower, node)));
-        start(node);
-        awaitServing(node);
-        return node;
+        int serverId = programs.size();
+        write(configFile(serverId), yaml(serverId, IntStream.of(follower, serverId)));
+        start(serverId);
+        awaitServing(serverId);
+        return serverId;
     }
 
     /** Starts all servers and waits until they serve. */
@@ -128,11 +128,11 @@ public final class Cluster implements AutoCloseable {
         return cluster;
     }
 
-    private String yaml(int node) {
-        return yaml(node, nodes());
+    private String yaml(int serverId) {
+        return yaml(serverId, nodes());
     }
 
-    private String yaml(int node, IntStream known) {
+    private String yaml(int serverId, IntStream known) {
         String peers = size == 1
                 ? ""
                 : "peers:\n  cluster: it\n  secret: not-a-secret-outside-tests\n  servers:\n"
@@ -156,14 +156,14 @@ public final class Cluster implements AutoCloseable {
                   %s
                 engine: {tickMs: 50, eventLoops: %d, %s}
                 """.formatted(
-                                node,
-                                dataDir(node),
-                                clientPort(node),
+                                serverId,
+                                dataDir(serverId),
+                                clientPort(serverId),
                                 StockClients.SUPER_DIGEST,
                                 clientSetting,
-                                httpPort(node),
+                                httpPort(serverId),
                                 httpSetting,
-                                node, // so that each server has a different number of event loops
+                                serverId, // so that each server has a different number of event loops
                                 engineSettings)
                 + peers;
     }
@@ -176,36 +176,36 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    public Path dataDir(int node) {
-        return dir.resolve("data-" + node);
+    public Path dataDir(int serverId) {
+        return dir.resolve("data-" + serverId);
     }
 
-    Path configFile(int node) {
-        return dir.resolve("node-" + node + ".yaml");
+    Path configFile(int serverId) {
+        return dir.resolve("node-" + serverId + ".yaml");
     }
 
-    public int clientPort(int node) {
-        return clientPorts.get(node - 1);
+    public int clientPort(int serverId) {
+        return clientPorts.get(serverId - 1);
     }
 
-    int httpPort(int node) {
-        return httpPorts.get(node - 1);
+    int httpPort(int serverId) {
+        return httpPorts.get(serverId - 1);
     }
 
-    int peerPort(int node) {
-        return peerPorts.get(node - 1);
+    int peerPort(int serverId) {
+        return peerPorts.get(serverId - 1);
     }
 
     int size() {
         return size;
     }
 
-    public String server(int node) {
-        return "127.0.0.1:" + clientPort(node);
+    public String server(int serverId) {
+        return "127.0.0.1:" + clientPort(serverId);
     }
 
-    public String api(int node) {
-        return "http://127.0.0.1:" + httpPort(node);
+    public String api(int serverId) {
+        return "http://127.0.0.1:" + httpPort(serverId);
     }
 
     public String servers() {
@@ -220,42 +220,42 @@ public final class Cluster implements AutoCloseable {
         return IntStream.rangeClosed(1, size);
     }
 
-    void start(int node) {
-        start(node, configFile(node));
+    void start(int serverId) {
+        start(serverId, configFile(serverId));
     }
 
-    void start(int node, Path config) {
+    void start(int serverId, Path config) {
         programs.set(
-                node - 1,
+                serverId - 1,
                 Program.latchkey(
-                        dir.resolve("node-" + node + ".log"), List.of("server", "--config", config.toString())));
+                        dir.resolve("node-" + serverId + ".log"), List.of("server", "--config", config.toString())));
     }
 
     /** Starts all servers with this heap size, and waits until they serve. */
     void startAllWithHeap(int mib) {
-        nodes().forEach(node -> startWithHeap(node, mib));
+        nodes().forEach(serverId -> startWithHeap(serverId, mib));
         awaitServing();
     }
 
-    public void startWithHeap(int node, int mib) {
-        programs.set(node - 1, Program.server(dir.resolve("node-" + node + ".log"), mib, configFile(node)));
+    public void startWithHeap(int serverId, int mib) {
+        programs.set(serverId - 1, Program.server(dir.resolve("node-" + serverId + ".log"), mib, configFile(serverId)));
     }
 
     /** @param section a section of the configuration file, starting with its name; applies from the next start */
-    public void configure(int node, String section) throws IOException {
+    public void configure(int serverId, String section) throws IOException {
         String name = section.substring(0, section.indexOf('\n') + 1);
-        String before = Files.readString(configFile(node));
-        write(configFile(node), before.replaceFirst("(?m)^" + name, section));
+        String before = Files.readString(configFile(serverId));
+        write(configFile(serverId), before.replaceFirst("(?m)^" + name, section));
     }
 
     /** Kills a server and restarts it with options that override its configuration file. */
-    public void restart(int node, String... options) throws InterruptedException {
-        program(node).kill();
-        List<String> command =
-                new ArrayList<>(List.of("server", "--config", configFile(node).toString()));
+    public void restart(int serverId, String... options) throws InterruptedException {
+        program(serverId).kill();
+        List<String> command = new ArrayList<>(
+                List.of("server", "--config", configFile(serverId).toString()));
         command.addAll(List.of(options));
-        programs.set(node - 1, Program.latchkey(dir.resolve("node-" + node + ".log"), command));
-        awaitServing(node);
+        programs.set(serverId - 1, Program.latchkey(dir.resolve("node-" + serverId + ".log"), command));
+        awaitServing(serverId);
     }
 
     void startAll() {
@@ -265,17 +265,17 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts the servers that are not running, so that the next test has a complete cluster. */
     public void startMissing() {
-        nodes().filter(node -> !program(node).running()).forEach(this::start);
+        nodes().filter(serverId -> !program(serverId).running()).forEach(this::start);
         awaitServing();
     }
 
-    Program program(int node) {
-        return programs.get(node - 1);
+    Program program(int serverId) {
+        return programs.get(serverId - 1);
     }
 
     /** Sends SIGKILL to these servers. */
-    public void kill(IntStream nodes) throws InterruptedException {
-        List<Program> targets = nodes.mapToObj(this::program).toList();
+    public void kill(IntStream serverIds) throws InterruptedException {
+        List<Program> targets = serverIds.mapToObj(this::program).toList();
         for (Program program : targets) {
             program.kill();
         }
@@ -285,16 +285,16 @@ public final class Cluster implements AutoCloseable {
         nodes().forEach(this::awaitServing);
     }
 
-    void awaitServing(int node) {
+    void awaitServing(int serverId) {
         Waiting.until(
-                "node " + node + " serves",
-                program(node)::said,
-                () -> !mode(node).isEmpty() && hasHttp(node));
+                "node " + serverId + " serves",
+                program(serverId)::said,
+                () -> !mode(serverId).isEmpty() && hasHttp(serverId));
     }
 
     /** The HTTP port opens after the client port. */
-    private boolean hasHttp(int node) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort(node))) {
+    private boolean hasHttp(int serverId) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort(serverId))) {
             return socket.isConnected();
         }
     }
@@ -304,8 +304,8 @@ public final class Cluster implements AutoCloseable {
         List<Integer> leaders = new ArrayList<>();
         Waiting.until("somebody leads", () -> {
             leaders.clear();
-            nodes().filter(node -> program(node).running())
-                    .filter(node -> mode(node).matches("leader|standalone"))
+            nodes().filter(serverId -> program(serverId).running())
+                    .filter(serverId -> mode(serverId).matches("leader|standalone"))
                     .forEach(leaders::add);
             return leaders.size() == 1;
         });
@@ -315,9 +315,9 @@ public final class Cluster implements AutoCloseable {
     /**
      * Returns the mode that {@code srvr} reports: leader, follower or standalone; empty if the server is not serving.
      */
-    String mode(int node) {
+    String mode(int serverId) {
         try {
-            return word(node, "srvr")
+            return word(serverId, "srvr")
                     .lines()
                     .filter(line -> line.startsWith("Mode: "))
                     .map(line -> line.substring("Mode: ".length()).strip())
@@ -329,8 +329,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns the response to a four-letter word. */
-    String word(int node, String word) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort(node))) {
+    String word(int serverId, String word) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort(serverId))) {
             socket.setSoTimeout((int) Waiting.DEADLINE.toMillis());
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

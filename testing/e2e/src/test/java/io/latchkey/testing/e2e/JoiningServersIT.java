@@ -46,7 +46,7 @@ class JoiningServersIT {
                     .containsPattern(observer + " +observer +0 +observer +up");
 
             int leader = cluster.leader();
-            cluster.kill(cluster.nodes().filter(node -> node != leader));
+            cluster.kill(cluster.nodes().filter(server -> server != leader));
             Waiting.until(
                     "two that are left of four do not serve",
                     () -> cluster.mode(observer).isEmpty());
@@ -73,8 +73,8 @@ class JoiningServersIT {
             assertThat(new String(grown, StandardCharsets.UTF_8).lines())
                     .hasSize((int) before.lines().count() + 1)
                     .contains(address + ":1:participant");
-            for (int node = 1; node <= joining; node++) {
-                try (ZooKeeper client = StockClients.connect(cluster.server(node))) {
+            for (int server = 1; server <= joining; server++) {
+                try (ZooKeeper client = StockClients.connect(cluster.server(server))) {
                     client.sync("/", (code, path, context) -> {}, null);
                     assertThat(client.getConfig(false, new Stat())).isEqualTo(grown);
                 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A language for which there is a library over HTTP and a page with programs, and what runs them. */
+/** A language that has an HTTP client library, samples and a documentation page, and its interpreter. */
 enum Language {
     PYTHON("python", "%s_without_library.py", "py", "python3", """
             with Lock("taken/1") as lock:
@@ -44,7 +44,7 @@ enum Language {
         this.looks = looks;
     }
 
-    /** The first program, which looks whether it has its lock, once somebody presses Enter. */
+    /** Returns the lock sample, changed to check whether it holds its lock after it reads a line. */
     String looking() throws IOException {
         String program = sample("lock");
         String use = "\n" + looks.substring(0, looks.indexOf('('));
@@ -57,16 +57,16 @@ enum Language {
     }
 
     /** Returns one of the guide's examples, which use the library. */
-    String example(int place) throws IOException {
+    String example(int index) throws IOException {
         return Pattern.compile("(?s)```" + suffix + "\n(.*?)```")
                 .matcher(Files.readString(ROOT.resolve("docs/use").resolve(folder + ".md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList()
-                .get(place);
+                .get(index);
     }
 
-    /** Runs a program that finds the library. */
+    /** Runs a program with the library on its path. */
     Program start(Path dir, String name, String program, String... arguments) throws IOException {
         Tools.require(interpreter);
         Path library = ROOT.resolve("integrations").resolve(folder);
@@ -85,7 +85,7 @@ enum Language {
         return Program.start(dir.resolve(file.getFileName() + ".out"), command, environment);
     }
 
-    /** Runs a program that does with the library what it is told. */
+    /** Runs a program that calls the library according to commands on its standard input. */
     Program driver(Path dir, String servers, int sessionSeconds) throws IOException {
         try (var driver = Language.class.getResourceAsStream("driver." + suffix)) {
             return start(dir, "driver", new String(driver.readAllBytes()), servers, String.valueOf(sessionSeconds));

@@ -206,7 +206,7 @@ class LostUpdatesIT {
                 adder.freeze();
             }
             int killed = round % 2 == 1 ? cluster.leader() : 0;
-            cluster.kill(IntStream.of(killed).filter(node -> node > 0));
+            cluster.kill(IntStream.of(killed).filter(server -> server > 0));
             awaitMore(shuffled.get(0), WORDS_PER_STEP); // requires the sessions of the paused holders to expire
             if (killed > 0) {
                 cluster.start(killed);

@@ -79,9 +79,9 @@ final class MemoryHarness implements AutoCloseable {
         this.cluster = new Cluster(dir, servers);
         this.heapMib = heapMib;
         this.residentMibMax = Container.ofManifest().limitMibFor(heapMib);
-        for (int node = 1; node <= servers; node++) {
+        for (int serverId = 1; serverId <= servers; serverId++) {
             cluster.configure(
-                    node,
+                    serverId,
                     "http:\n  clientsOf: [spring-cloud-config, apollo, nacos]\n  nacosGrpcPort: " + Ports.free()
                             + "\n");
         }
@@ -172,11 +172,11 @@ final class MemoryHarness implements AutoCloseable {
     void assertHealthy() throws IOException {
         measureResidentMemory();
         cluster.nodes()
-                .forEach(node -> assertThat(cluster.program(node).running())
+                .forEach(serverId -> assertThat(cluster.program(serverId).running())
                         .as(this::toString)
                         .isTrue());
         cluster.nodes()
-                .forEach(node -> assertThat(cluster.program(node).said())
+                .forEach(serverId -> assertThat(cluster.program(serverId).said())
                         .as("%s", history)
                         .doesNotContain("OutOfMemoryError", "OutOfDirectMemoryError", "LEAK:"));
         assertThat(residentMibPeak).as("resident MiB after %s", history).isLessThan(residentMibMax);
@@ -272,13 +272,13 @@ final class MemoryHarness implements AutoCloseable {
             return;
         }
         sampledNanos = System.nanoTime();
-        cluster.nodes().forEach(node -> {
+        cluster.nodes().forEach(serverId -> {
             try {
                 String status = Files.readString(
-                        Path.of("/proc", Long.toString(cluster.program(node).pid()), "status"));
+                        Path.of("/proc", Long.toString(cluster.program(serverId).pid()), "status"));
                 residentMibPeak = Math.max(residentMibPeak, number(status, "RssAnon:\\s*(\\d+)") >> 10);
             } catch (IOException | NoSuchElementException e) {
-                throw new AssertionError("server " + node + " has exited: " + this, e);
+                throw new AssertionError("server " + serverId + " has exited: " + this, e);
             }
         });
     }
@@ -339,7 +339,7 @@ final class MemoryHarness implements AutoCloseable {
     public String toString() {
         return heapMib + " MiB after " + history + ": "
                 + cluster.nodes()
-                        .mapToObj(node -> cluster.program(node).lastSaid())
+                        .mapToObj(serverId -> cluster.program(serverId).lastSaid())
                         .toList();
     }
 

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The programs that the pages on other languages show do what is said there, and so do the libraries. */
+/** The Python and Node.js samples, the documented examples and the libraries behave as documented. */
 @Tag("e2e")
 class OtherLanguagesIT {
-    /** Its third is the time between two signs of life. */
+    /** The heartbeat interval is a third of this. */
     private static final int SESSION_SECONDS = 6;
 
     @TempDir
@@ -45,17 +45,17 @@ class OtherLanguagesIT {
         cluster.close();
     }
 
-    private static String here(String program) {
+    private static String localize(String program) {
         return program.replace("http://localhost:8080", cluster.api(1));
     }
 
-    /** The name is one that has to be encoded in an address. */
+    /** The lock name requires URL encoding. */
     @ParameterizedTest
     @EnumSource
-    void workers_wait_for_their_lock_work_and_give_it_back(Language language) throws Exception {
+    void sample_and_example_workers_wait_for_the_lock_and_release_it(Language language) throws Exception {
         String lock = "orders#42/ä b%3F?";
         String worker = language.sample("lock").replace("nightly-report", lock);
-        String example = here(language.example(0)).replace("nightly-report", lock);
+        String example = localize(language.example(0)).replace("nightly-report", lock);
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease java = client.lock(lock).acquire();
                 Program first = language.start(dir, "worker", worker, cluster.api(1));
@@ -73,7 +73,7 @@ class OtherLanguagesIT {
 
     @ParameterizedTest
     @EnumSource
-    void who_has_lost_a_lock_hears_of_it_with_the_next_sign_of_life(Language language) throws Exception {
+    void holder_detects_a_lost_lock_at_the_next_heartbeat(Language language) throws Exception {
         try (Program worker = language.start(dir, "taken", language.looking(), cluster.api(1));
                 Program library = language.driver(dir, cluster.api(1), SESSION_SECONDS)) {
             library.tell("lock taken/2");
@@ -92,7 +92,7 @@ class OtherLanguagesIT {
 
     @ParameterizedTest
     @EnumSource
-    void followers_see_each_release_whole_also_after_the_server_was_away(Language language) throws Exception {
+    void subscribers_see_each_release_atomically_and_resume_after_a_restart(Language language) throws Exception {
         String namespace = "followed-by-" + language;
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
                 Program page = language.start(dir, "follower", language.sample("watch"), cluster.api(1), namespace);
@@ -110,7 +110,7 @@ class OtherLanguagesIT {
             }
             awaitValues(both, Map.of("host", "host-19", "größe/ä b", "host-19"));
             assertThat(both)
-                    .allSatisfy(follower -> assertThat(values(follower))
+                    .allSatisfy(subscriber -> assertThat(values(subscriber))
                             .allSatisfy(values -> assertThat(values.get("host")).isEqualTo(values.get("größe/ä b"))));
             client.remove(namespace + "/host").toCompletableFuture().join();
             awaitValues(both, Map.of("größe/ä b", "host-19"));
@@ -121,28 +121,29 @@ class OtherLanguagesIT {
             }
             client.publish(namespace + "/after", "40").toCompletableFuture().join();
             awaitValues(both, Map.of("größe/ä b", "host-19", "after", "40"));
-            assertThat(both).allSatisfy(follower -> assertThat(follower.said()).containsPattern("skipping .*picture"));
+            assertThat(both)
+                    .allSatisfy(subscriber -> assertThat(subscriber.said()).containsPattern("skipping .*picture"));
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void the_example_of_a_view_shows_what_is_published(Language language) throws Exception {
+    void documented_view_example_prints_published_values(Language language) throws Exception {
         String namespace = "shown-to-" + language;
-        String example = here(language.example(1)).replace("\"orders\"", "\"" + namespace + "\"");
+        String example = localize(language.example(1)).replace("\"orders\"", "\"" + namespace + "\"");
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
-                Program follower = language.start(dir, "view", example)) {
-            follower.awaitSaid("at most 20");
+                Program subscriber = language.start(dir, "view", example)) {
+            subscriber.awaitSaid("at most 20");
             client.publish(namespace + "/pool.max", "30").toCompletableFuture().join();
-            follower.awaitSaid("now {");
-            assertThat(follower.said()).containsPattern("now .*pool.max.*30");
+            subscriber.awaitSaid("now {");
+            assertThat(subscriber.said()).containsPattern("now .*pool.max.*30");
         }
     }
 
-    /** Each answer is the same: of a proxy that sends everybody elsewhere, and of servers that don't know the token. */
+    /** The stub always gives the same response: a redirect, as from a proxy, or 401, as for an unknown access token. */
     @ParameterizedTest
     @EnumSource
-    void what_is_wrong_with_the_address_or_the_token_is_said(Language language) throws Exception {
+    void redirect_and_invalid_token_errors_are_reported(Language language) throws Exception {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String address = "http://127.0.0.1:" + other.getAddress().getPort();
         byte[] unknown = "{\"detail\": \"the token has ended\"}".getBytes(StandardCharsets.UTF_8);
@@ -159,26 +160,26 @@ class OtherLanguagesIT {
         String worker = language.sample("lock");
         String example = language.example(0);
         for (String path : List.of("/moved", "/signed-out")) {
-            String words = path.equals("/moved") ? address + "/elsewhere/" : "the token has ended";
+            String expected = path.equals("/moved") ? address + "/elsewhere/" : "the token has ended";
             try (Program page = language.start(dir, "refused", worker, address + path);
                     Program library = language.start(
                             dir, "refused-too", example.replace("http://localhost:8080", address + path));
-                    Program follower =
+                    Program subscriber =
                             language.start(dir, "stays", language.sample("watch"), address + path, "orders")) {
                 for (Program each : List.of(page, library)) {
                     assertThat(each.awaitEnd()).isNotZero();
-                    assertThat(each.said()).contains(words);
+                    assertThat(each.said()).contains(expected);
                 }
-                follower.awaitSaid(words);
+                subscriber.awaitSaid(expected);
             }
         }
         other.stop(0);
     }
 
-    /** While it is frozen nobody can have the lock; but that is not known to who holds it. */
+    /** No other client can acquire the lock while the server is paused, but the holder cannot know that. */
     @ParameterizedTest
     @EnumSource
-    void a_lock_is_lost_when_no_server_answers_in_time(Language language) throws Exception {
+    void lock_is_lost_when_no_server_responds_in_time(Language language) throws Exception {
         try (Program library = language.driver(dir, cluster.api(1), 2)) {
             library.tell("lock frozen");
             library.awaitSaid("has frozen");
@@ -193,18 +194,19 @@ class OtherLanguagesIT {
         }
     }
 
-    private static void awaitValues(List<Program> followers, Map<String, String> expected) {
-        for (Program follower : followers) {
-            Waiting.until("it has " + expected, follower::said, () -> {
-                List<Map<String, String>> all = values(follower);
+    private static void awaitValues(List<Program> subscribers, Map<String, String> expected) {
+        for (Program subscriber : subscribers) {
+            Waiting.until("it has " + expected, subscriber::said, () -> {
+                List<Map<String, String>> all = values(subscriber);
                 return all.get(all.size() - 1).equals(expected);
             });
         }
     }
 
-    /** All that it has had, one after the other. */
-    private static List<Map<String, String>> values(Program follower) {
-        return follower.said()
+    /** Returns every snapshot that the subscriber has printed, in order. */
+    private static List<Map<String, String>> values(Program subscriber) {
+        return subscriber
+                .said()
                 .lines()
                 .filter(line -> line.matches("\\{.*}"))
                 .map(line -> new JsonObject(line)

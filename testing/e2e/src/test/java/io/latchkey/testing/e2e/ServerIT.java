@@ -51,10 +51,10 @@ class ServerIT {
         try (Program server = Program.latchkey(dir.resolve("rehearsal.log"), arguments)) {
             assertThat(server.awaitEnd()).isZero();
             assertThat(server.said()).contains("server 1 of [1] is accepting");
-            for (int node = 1; node <= 3; node++) {
+            for (int serverId = 1; serverId <= 3; serverId++) {
                 assertThat(server.said())
-                        .containsPattern("server " + node + " [^,]+ in epoch [3-9] and is serving clients");
-                assertThat(data.resolve("rehearsal/node-" + node + "/snapshots"))
+                        .containsPattern("server " + serverId + " [^,]+ in epoch [3-9] and is serving clients");
+                assertThat(data.resolve("rehearsal/node-" + serverId + "/snapshots"))
                         .isNotEmptyDirectory();
             }
         }
@@ -78,12 +78,12 @@ class ServerIT {
     void cluster_starts_from_unmodified_zoo_cfg_and_myid_files() throws Exception {
         try (Cluster cluster = new Cluster(dir, 3)) {
             int[] electionPorts = {Ports.free(), Ports.free(), Ports.free()};
-            for (int node = 1; node <= 3; node++) {
-                Path config = dir.resolve("zoo-" + node + ".cfg");
-                Cluster.write(config, zooCfg(cluster, node, electionPorts));
-                Files.createDirectories(cluster.dataDir(node));
-                Cluster.write(cluster.dataDir(node).resolve("myid"), node + "\n");
-                cluster.start(node, config);
+            for (int serverId = 1; serverId <= 3; serverId++) {
+                Path config = dir.resolve("zoo-" + serverId + ".cfg");
+                Cluster.write(config, zooCfg(cluster, serverId, electionPorts));
+                Files.createDirectories(cluster.dataDir(serverId));
+                Cluster.write(cluster.dataDir(serverId).resolve("myid"), serverId + "\n");
+                cluster.start(serverId, config);
             }
             cluster.awaitServing();
             assertThat(cluster.leader()).isBetween(1, 3);
@@ -101,7 +101,7 @@ class ServerIT {
         }
     }
 
-    private static String zooCfg(Cluster cluster, int node, int[] electionPorts) {
+    private static String zooCfg(Cluster cluster, int serverId, int[] electionPorts) {
         StringBuilder text = new StringBuilder("""
                 tickTime=500
                 initLimit=20
@@ -112,7 +112,7 @@ class ServerIT {
                 4lw.commands.whitelist=*
                 admin.serverPort=%d
                 autopurge.purgeInterval=1
-                """.formatted(cluster.dataDir(node), cluster.httpPort(node)));
+                """.formatted(cluster.dataDir(serverId), cluster.httpPort(serverId)));
         for (int i = 1; i <= 3; i++) {
             text.append(line(cluster, i, electionPorts)).append('\n');
         }
@@ -120,9 +120,13 @@ class ServerIT {
     }
 
     /** Returns the zoo.cfg line of one of several servers on one host, including its client address. */
-    private static String line(Cluster cluster, int node, int... electionPorts) {
+    private static String line(Cluster cluster, int serverId, int... electionPorts) {
         return "server.%d=127.0.0.1:%d:%d:participant;127.0.0.1:%d"
-                .formatted(node, cluster.peerPort(node), electionPorts[node - 1], cluster.clientPort(node));
+                .formatted(
+                        serverId,
+                        cluster.peerPort(serverId),
+                        electionPorts[serverId - 1],
+                        cluster.clientPort(serverId));
     }
 
     private static void create(String server, String path, String value) throws Exception {

@@ -71,12 +71,12 @@ class ThreeNodesIT {
     @Test
     void rolling_restart_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "rolled-out")) {
-            for (int node = cluster.size(); node >= 1; node--) {
+            for (int serverId = cluster.size(); serverId >= 1; serverId--) {
                 load.awaitMore(some());
-                cluster.program(node).terminate();
-                cluster.program(node).awaitEnd();
-                cluster.start(node);
-                cluster.awaitServing(node);
+                cluster.program(serverId).terminate();
+                cluster.program(serverId).awaitEnd();
+                cluster.start(serverId);
+                cluster.awaitServing(serverId);
             }
             load.awaitMore(some());
             assertAllThere(load.end());
@@ -128,11 +128,11 @@ class ThreeNodesIT {
 
     private void assertAllThere(Map<String, String> acknowledged) throws Exception {
         WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(1)));
-        for (int node = 2; node <= cluster.size(); node++) {
-            String server = cluster.server(node);
+        for (int serverId = 2; serverId <= cluster.size(); serverId++) {
+            String server = cluster.server(serverId);
             // znodes left by other tests may be deleted between the two reads
             Waiting.until(
-                    "node " + node + " has the tree of node 1",
+                    "node " + serverId + " has the tree of node 1",
                     () -> StockClients.tree(server).equals(StockClients.tree(cluster.server(1))));
         }
     }

@@ -38,10 +38,10 @@ final class WriteLoad implements AutoCloseable {
         try (ZooKeeper client = StockClients.connect(cluster.servers())) {
             client.create("/" + name, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        for (int node = 1; node <= cluster.size(); node++) {
+        for (int serverId = 1; serverId <= cluster.size(); serverId++) {
             for (int i = 0; i < WRITERS_PER_NODE; i++) {
-                String server = cluster.server(node);
-                String prefix = "/" + name + "/from-" + node + "-" + i + "-";
+                String server = cluster.server(serverId);
+                String prefix = "/" + name + "/from-" + serverId + "-" + i + "-";
                 writers.add(new Thread(() -> write(server, prefix), "writer" + prefix));
             }
         }
@@ -116,9 +116,9 @@ final class WriteLoad implements AutoCloseable {
     long longestGapMillis() {
         long longest = 0;
         Long before = null;
-        for (Long answered : sentAt.keySet()) {
-            longest = before == null ? 0 : Math.max(longest, answered - before);
-            before = answered;
+        for (Long responseNanos : sentAt.keySet()) {
+            longest = before == null ? 0 : Math.max(longest, responseNanos - before);
+            before = responseNanos;
         }
         return longest / 1_000_000;
     }

@@ -58,8 +58,8 @@ class ContextShutdownTest {
     @Test
     void lock_is_held_during_shutdown_until_the_running_task_finishes() throws Exception {
         CountDownLatch working = new CountDownLatch(1);
-        CountDownLatch end = new CountDownLatch(1);
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        CountDownLatch mayFinish = new CountDownLatch(1);
+        CompletableFuture<Boolean> finished = new CompletableFuture<>();
         try (LatchkeyServer server = LatchkeyServer.started()) {
             ConfigurableApplicationContext context = open(server);
             Shipping shipping = context.getBean(Shipping.class);
@@ -68,13 +68,13 @@ class ContextShutdownTest {
                     .schedule(
                             () -> {
                                 try {
-                                    ended.complete(shipping.<Boolean>ship(1, () -> {
+                                    finished.complete(shipping.<Boolean>ship(1, () -> {
                                         working.countDown();
-                                        return end.await(2, TimeUnit.MINUTES)
+                                        return mayFinish.await(2, TimeUnit.MINUTES)
                                                 && current.lease().isValid();
                                     }));
                                 } catch (Exception e) {
-                                    ended.completeExceptionally(e);
+                                    finished.completeExceptionally(e);
                                 }
                             },
                             Instant.now());
@@ -86,8 +86,8 @@ class ContextShutdownTest {
             CompletableFuture<Void> closed = startClosing(context);
             other.lock("beside").acquire().close(); // the server is still responding
             assertThat(next).isNotDone();
-            end.countDown();
-            assertThat(ended.get(2, TimeUnit.MINUTES)).as("held to its end").isTrue();
+            mayFinish.countDown();
+            assertThat(finished.get(2, TimeUnit.MINUTES)).as("held to its end").isTrue();
             next.get(2, TimeUnit.MINUTES).close();
             closed.get(2, TimeUnit.MINUTES);
         }
@@ -97,7 +97,7 @@ class ContextShutdownTest {
     void task_that_finishes_during_shutdown_releases_its_shedlock_lock() throws Exception {
         LockConfiguration task = new LockConfiguration(Instant.now(), "report", Duration.ofHours(1), Duration.ZERO);
         CountDownLatch working = new CountDownLatch(1);
-        CountDownLatch end = new CountDownLatch(1);
+        CountDownLatch mayFinish = new CountDownLatch(1);
         try (LatchkeyServer server = LatchkeyServer.started()) {
             ConfigurableApplicationContext context = open(server);
             LockProvider locks = context.getBean(LockProvider.class);
@@ -107,7 +107,7 @@ class ContextShutdownTest {
                                 SimpleLock lock = locks.lock(task).orElseThrow();
                                 working.countDown();
                                 try {
-                                    end.await();
+                                    mayFinish.await();
                                 } catch (InterruptedException e) {
                                     Thread.currentThread().interrupt();
                                 }
@@ -116,7 +116,7 @@ class ContextShutdownTest {
                             Instant.now());
             assertThat(working.await(2, TimeUnit.MINUTES)).isTrue();
             CompletableFuture<Void> closed = startClosing(context);
-            end.countDown();
+            mayFinish.countDown();
             closed.get(2, TimeUnit.MINUTES);
             try (ConfigurableApplicationContext next = open(server)) {
                 Optional<SimpleLock> again = next.getBean(LockProvider.class).lock(task);

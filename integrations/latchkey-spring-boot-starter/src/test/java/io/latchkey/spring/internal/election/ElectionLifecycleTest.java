@@ -87,7 +87,7 @@ class ElectionLifecycleTest {
     }
 
     @Test
-    void shutdown_keeps_leadership_until_deposed_is_published_and_scheduled_jobs_have_finished() throws Exception {
+    void shutdown_keeps_leadership_until_deposed_event_and_running_jobs_finish() throws Exception {
         try (LatchkeyServer server = LatchkeyServer.started()) {
             ConfigurableApplicationContext context =
                     SpringApplication.run(new Class<?>[] {Application.class, Terms.class, Job.class}, new String[] {

@@ -140,7 +140,7 @@ class LockedAsyncTest {
     }
 
     @Test
-    void a_stage_holds_the_lock_until_it_completes() throws Exception {
+    void lock_is_held_until_the_returned_future_completes() throws Exception {
         CompletableFuture<String> body = new CompletableFuture<>();
         CompletableFuture<String> result = work.stage("stage", () -> body);
         assertThat(locks.isFree("stage")).isFalse();
@@ -157,7 +157,7 @@ class LockedAsyncTest {
     }
 
     @Test
-    void cancelling_a_stage_cancels_the_work_and_releases_the_lock() throws Exception {
+    void cancelling_the_returned_future_cancels_the_work_and_releases_the_lock() throws Exception {
         CompletableFuture<String> body = new CompletableFuture<>();
         work.stage("cancel", () -> body).cancel(true);
         assertThat(body).isCancelled();
@@ -165,7 +165,7 @@ class LockedAsyncTest {
     }
 
     @Test
-    void a_lost_lock_fails_or_cancels_a_stage() {
+    void lost_lock_fails_or_cancels_the_returned_future() {
         assertThatThrownBy(() -> LockFixture.get(work.stage("lost", () -> {
                     locks.lose(currentLease());
                     return CompletableFuture.completedFuture("late");
@@ -192,7 +192,7 @@ class LockedAsyncTest {
     }
 
     @Test
-    void each_subscription_locks_and_then_calls_the_method() throws Exception {
+    void each_mono_subscription_acquires_the_lock_before_calling_the_method() throws Exception {
         AtomicInteger calls = new AtomicInteger();
         Sinks.One<String> body = Sinks.one();
         CompletableFuture<Void> called = new CompletableFuture<>();
@@ -227,7 +227,7 @@ class LockedAsyncTest {
     }
 
     @Test
-    void nested_reactive_methods_are_reentrant_and_errors_release() {
+    void nested_reactive_methods_are_reentrant_and_an_error_releases_the_lock() {
         Mono<String> inner = Mono.delay(Duration.ofMillis(1)).then(work.monoIfFree("nested"));
         assertThat(work.mono("nested", () -> inner).block(LockFixture.BOUND)).isEqualTo("ran");
         assertThatThrownBy(() -> work.mono("nested", () -> {

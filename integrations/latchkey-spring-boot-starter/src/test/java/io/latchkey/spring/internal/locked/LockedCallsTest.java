@@ -85,7 +85,7 @@ class LockedCallsTest {
     }
 
     @Test
-    void a_method_and_the_lock_view_reenter_each_other() {
+    void locked_method_and_as_lock_view_are_mutually_reentrant() {
         try (var context = locks.context(Map.of(), Orders.class)) {
             Orders orders = context.getBean(Orders.class);
             Lock view = context.getBean(LockClient.class).lock("orders").asLock();

@@ -271,7 +271,7 @@ class LockedCombinationsTest {
     }
 
     @TestFactory
-    List<DynamicTest> the_body_always_runs_under_its_lock() {
+    List<DynamicTest> method_runs_under_its_lock_in_every_proxy_and_advice_combination() {
         LockClient client = locks.server.lockClient("shared");
         List<DynamicTest> tests = new ArrayList<>();
         for (Proxies proxies : Proxies.values()) {

@@ -158,7 +158,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_explicit_order_applies_unchanged() throws Exception {
+    void explicit_locked_order_property_is_used_as_configured() throws Exception {
         try (var context = context(
                 Map.of("latchkey.locked.order", 1),
                 OutermostTransactions.class,
@@ -192,7 +192,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void a_body_that_inner_advice_postpones_does_not_run_after_the_release() {
+    void invocation_deferred_by_inner_advice_fails_after_the_lock_is_released() {
         AtomicReference<MethodInvocation> postponed = new AtomicReference<>();
         MethodInterceptor postponing = call -> {
             postponed.set(call);

@@ -77,7 +77,7 @@ class LockedOutageTest {
     }
 
     @Test
-    void without_a_first_connection_a_skipping_call_fails_and_the_default_wait_continues() throws Exception {
+    void before_the_first_connection_skip_calls_fail_and_default_calls_wait() throws Exception {
         locks.server.line("app").partition();
         try (var context = locks.context(SHORT_TIMEOUTS, Jobs.class)) {
             assertFailsAndRecovers(context.getBean(Jobs.class));
@@ -85,7 +85,7 @@ class LockedOutageTest {
     }
 
     @Test
-    void after_a_long_outage_a_skipping_call_fails_and_the_default_wait_continues() throws Exception {
+    void during_a_long_outage_skip_calls_fail_and_default_calls_wait() throws Exception {
         try (var context = locks.context(SHORT_TIMEOUTS, Jobs.class)) {
             Jobs jobs = context.getBean(Jobs.class);
             jobs.waiting();

@@ -136,7 +136,7 @@ class LockedTransactionTest {
     }
 
     @Test
-    void a_method_with_a_new_transaction_releases_when_that_transaction_completes() {
+    void requires_new_method_releases_the_lock_when_its_transaction_completes() {
         transaction.executeWithoutResult(status -> {
             stock.separately(() -> assertThat(locks.isFree("stock")).isFalse());
             assertThat(locks.isFree("stock")).isTrue();
@@ -144,21 +144,21 @@ class LockedTransactionTest {
     }
 
     @Test
-    void a_loss_rolls_back_the_methods_own_transaction() {
+    void lock_loss_rolls_back_the_methods_own_transaction() {
         assertThatThrownBy(() -> stock.strictTransaction(LockedTransactionTest::bookAndLoseTheLock))
                 .isInstanceOf(LeaseLostException.class);
         assertThat(booked()).isZero();
     }
 
     @Test
-    void a_loss_rolls_back_a_transaction_that_starts_inside_the_method() {
+    void lock_loss_rolls_back_a_transaction_that_starts_inside_the_method() {
         assertThatThrownBy(() -> stock.strict(() -> transaction.executeWithoutResult(status -> bookAndLoseTheLock())))
                 .isInstanceOf(LeaseLostException.class);
         assertThat(booked()).isZero();
     }
 
     @Test
-    void a_loss_after_the_method_returns_rolls_back_the_callers_transaction() {
+    void lock_loss_after_the_method_returns_rolls_back_the_callers_transaction() {
         assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
                     List<LockLease> leases = new ArrayList<>();
                     stock.strict(() -> leases.add(currentLease()));
@@ -170,7 +170,7 @@ class LockedTransactionTest {
     }
 
     @Test
-    void with_the_default_policy_a_loss_does_not_roll_back() {
+    void lock_loss_does_not_roll_back_with_the_default_policy() {
         stock.separately(LockedTransactionTest::bookAndLoseTheLock);
         assertThat(booked()).isEqualTo(1);
     }

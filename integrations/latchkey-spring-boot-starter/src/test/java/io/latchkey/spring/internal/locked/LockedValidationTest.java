@@ -225,7 +225,7 @@ class LockedValidationTest {
     }
 
     @Test
-    void other_mistakes_are_logged_and_the_application_starts() {
+    void invalid_annotation_attributes_are_logged_and_the_application_starts() {
         List<String> warnings = warnings(() -> {
             try (var context = locks.context(Map.of(), Mistakes.class)) {
                 Mistakes bean = context.getBean(Mistakes.class);
@@ -334,7 +334,7 @@ class LockedValidationTest {
     }
 
     @Test
-    void any_value_with_a_stable_text_can_be_part_of_a_name() {
+    void lock_name_accepts_any_value_with_a_stable_string_form() {
         try (var context = names()) {
             Names names = context.getBean(Names.class);
             UUID id = UUID.randomUUID();
@@ -363,7 +363,7 @@ class LockedValidationTest {
     }
 
     @Test
-    void an_interrupted_wait_preserves_the_flag() {
+    void interrupted_wait_preserves_the_interrupt_flag() {
         try (var context = names()) {
             Names names = context.getBean(Names.class);
             names.of(1);

@@ -176,7 +176,7 @@ class DeliveryStatusTest extends ApplicationFixture {
     }
 
     @Test
-    void a_live_record_in_a_child_application_follows_the_imports_of_its_parent() throws Exception {
+    void config_value_in_a_child_application_receives_updates_from_its_parent() throws Exception {
         start();
         try (var child = new SpringApplicationBuilder(LiveLimits.class)
                 .bannerMode(Banner.Mode.OFF)
@@ -250,7 +250,7 @@ class DeliveryStatusTest extends ApplicationFixture {
     }
 
     @Test
-    void a_key_that_a_listener_or_setter_rejected_is_retried_once_for_each_later_change() throws Exception {
+    void rejected_key_is_retried_once_for_each_later_change() throws Exception {
         start(Bounds.class, ReconciliationTest.Range.class);
         Bounds bounds = context.getBean(Bounds.class);
         assertThat(put("min", "10")).contains(REFUSED);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class LiveRecordKotlinTest extends ApplicationFixture {
     @Test
-    void a_data_class_is_live_and_keeps_its_defaults(@TempDir Path classes) throws Exception {
+    void kotlin_data_class_receives_valid_updates_and_keeps_its_defaults(@TempDir Path classes) throws Exception {
         KotlinCompiler.compile(Path.of("src/test/kotlin/DataClasses.kt"), classes);
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {

@@ -75,7 +75,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void a_release_replaces_the_record_and_is_applied() throws Exception {
+    void release_replaces_the_bound_record_and_is_reported_as_applied() throws Exception {
         given("pool.max", "6");
         start(Orders.class);
         assertThat(pool().max()).isEqualTo(6);
@@ -124,7 +124,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void a_record_gets_no_part_of_a_release_when_another_bean_rejects_one_of_its_keys() throws Exception {
+    void record_is_unchanged_if_another_bean_rejects_a_key_of_the_release() throws Exception {
         start(Orders.class, Greeter.class);
         Pool initial = pool();
         assertThat(delivery.of(Map.of("a.yaml", "{pool.min: 2, batch: many}", "pool.max", "9")))
@@ -155,7 +155,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void the_reason_names_the_class_of_a_constructor_exception_but_not_its_message() throws Exception {
+    void rejection_reason_has_the_exception_class_but_not_its_message() throws Exception {
         start(Orders.class);
         assertThat(put("pool.min", "-7"))
                 .contains(REFUSED, "the constructor threw java.lang.IllegalArgumentException")
@@ -170,7 +170,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void an_event_listener_rolls_the_record_back() throws Exception {
+    void event_listener_exception_rolls_back_the_record() throws Exception {
         start(Orders.class, Veto.class);
         Pool initial = pool();
         assertThat(put("pool.max", "7")).contains(REFUSED);
@@ -192,7 +192,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void a_bean_that_reads_during_its_creation_needs_a_listener() throws Exception {
+    void bean_that_reads_a_config_value_at_creation_is_unconfirmed_without_listener() throws Exception {
         start(Consumers.class);
         assertThat(put("pool.max", "7")).contains(APPLIED);
         assertThat(context.getBean(AtomicInteger.class)).hasValue(7);
@@ -227,7 +227,7 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void a_handle_is_injected_without_an_import_or_auto_configuration() {
+    void config_value_is_injected_without_an_import_or_auto_configuration() {
         context = SpringApplication.run(Orders.class, "--pool.max=8", "--spring.main.banner-mode=off");
         assertThat(pool().max()).isEqualTo(8);
         assertThat(new Orders(ConfigValue.of(pool()), ConfigValue.of(new Limits(2)))

@@ -343,7 +343,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void a_listener_confirms_each_value() throws Exception {
+    void listener_confirmation_applies_only_to_the_confirmed_change() throws Exception {
         start(Mail.class, Sender.class, Pools.class, Resizer.class);
         assertThat(put("export.threads", "8")).contains(APPLIED);
         assertThat(put("search.threads", "8")).contains(APPLIED);
@@ -365,7 +365,7 @@ class ReconciliationTest extends ApplicationFixture {
     static class LazyMail extends Mail {}
 
     @Test
-    void a_lazy_bean_is_protected_before_it_exists_and_observed_afterwards() throws Exception {
+    void lazy_bean_is_validated_before_creation_and_tracked_afterwards() throws Exception {
         start(Report.class, LazyMail.class);
         assertThat(put("report.rows", "many")).contains(REFUSED);
         assertThat(put("mail.retries", "many")).contains(REFUSED);
@@ -379,7 +379,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void the_status_names_the_key_file_or_spelling_that_wins() throws Exception {
+    void overridden_status_names_the_key_or_file_that_takes_precedence() throws Exception {
         given("/common/application.yaml", "p.nested.n: 1");
         given("application.yaml", "p.a: 1\np.nested.n: 2");
         given("p.a", "2");
@@ -458,7 +458,7 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void a_backslash_before_a_placeholder_comes_from_another_property() {
+    void backslash_before_a_placeholder_can_be_supplied_by_another_property() {
         given("account", "ann");
         given("backslash", "\\");
         given("other", "DOMAIN${backslash}${account}");
