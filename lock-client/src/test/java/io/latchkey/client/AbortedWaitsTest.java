@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Waits that end while a request is under way, whichever it is: nobody waits on, and nothing stays. */
+/** A wait that is aborted while any of its requests is in flight must fail and leave no entry or watch. */
 class AbortedWaitsTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
-    /** How the wait ends. */
-    private enum End {
+    /** How the wait is aborted. */
+    private enum Abort {
         CANCELLED,
-        TIME_IS_UP,
-        SESSION_IS_OVER
+        TIMED_OUT,
+        SESSION_EXPIRED
     }
 
-    /** The requests that are sent on the way to what is free. */
-    List<Integer> requestsFor(WaitTarget goal) {
-        return switch (goal) {
+    /** Returns the opcodes that an uncontended acquisition sends. */
+    List<Integer> requestsFor(WaitTarget target) {
+        return switch (target) {
             case LOCK -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.CREATE, FaultProxy.LIST);
             case SEVERAL -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.MULTI, FaultProxy.LIST);
             case PERMITS ->
@@ -36,83 +36,83 @@ class AbortedWaitsTest extends ClientTestBase {
         };
     }
 
-    /** Those that are sent besides by one who finds that others hold it. */
-    List<Integer> requestsOfWaiting(WaitTarget goal) {
+    /** Returns the additional opcodes that a contended acquisition sends. */
+    List<Integer> requestsOfWaiting(WaitTarget target) {
         return List.of(FaultProxy.GET_DATA);
     }
 
     @ParameterizedTest
-    @EnumSource(End.class)
+    @EnumSource(Abort.class)
     @Tag("trap-02")
-    void a_wait_for_a_lock_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(WaitTarget.LOCK, end);
+    void lock_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
+        assertAbortCleansUp(WaitTarget.LOCK, abort);
     }
 
     @ParameterizedTest
-    @EnumSource(End.class)
+    @EnumSource(Abort.class)
     @Tag("trap-38")
-    void a_wait_for_several_locks_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(WaitTarget.SEVERAL, end);
+    void multi_lock_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
+        assertAbortCleansUp(WaitTarget.SEVERAL, abort);
     }
 
     @ParameterizedTest
-    @EnumSource(End.class)
+    @EnumSource(Abort.class)
     @Tag("trap-07")
-    void a_wait_for_permits_ends_whatever_is_under_way(End end) throws Exception {
-        assertNothingStays(WaitTarget.PERMITS, end);
+    void semaphore_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
+        assertAbortCleansUp(WaitTarget.PERMITS, abort);
     }
 
-    private void assertNothingStays(WaitTarget goal, End end) throws Exception {
-        for (int request : requestsFor(goal)) {
-            assertNothingStays(goal, request, "free/" + request, end);
+    private void assertAbortCleansUp(WaitTarget target, Abort abort) throws Exception {
+        for (int request : requestsFor(target)) {
+            assertAbortCleansUp(target, request, "free/" + request, abort);
         }
-        for (int request : requestsOfWaiting(goal)) {
+        for (int request : requestsOfWaiting(target)) {
             String name = "held/" + request;
-            AutoCloseable holder = get(goal.ask(bench.direct(), name, FOREVER));
-            assertNothingStays(goal, request, name, end);
+            AutoCloseable holder = get(target.ask(bench.direct(), name, FOREVER));
+            assertAbortCleansUp(target, request, name, abort);
             holder.close();
         }
     }
 
-    private void assertNothingStays(WaitTarget goal, int request, String name, End end) throws Exception {
-        int before = goal.entries(bench, name);
+    private void assertAbortCleansUp(WaitTarget target, int request, String name, Abort abort) throws Exception {
+        int before = target.entries(bench, name);
         try (LockClient client = bench.behindProxy()) {
             if (before == 0 && request != FaultProxy.CREATE_CONTAINER) {
-                get(goal.ask(client, name, FOREVER)).close(); // makes the nodes above
-                until("nobody is there", () -> goal.entries(bench, name) == 0);
+                get(target.ask(client, name, FOREVER)).close(); // creates the parent znodes
+                until("nobody is there", () -> target.entries(bench, name) == 0);
             }
             bench.proxy.holdNextRequest(request);
-            AcquireOptions options = end == End.TIME_IS_UP ? AcquireOptions.within(Duration.ofMillis(200)) : FOREVER;
-            CompletableFuture<? extends AutoCloseable> waiting = goal.ask(client, name, options);
+            AcquireOptions options = abort == Abort.TIMED_OUT ? AcquireOptions.within(Duration.ofMillis(200)) : FOREVER;
+            CompletableFuture<? extends AutoCloseable> waiting = target.ask(client, name, options);
             until(
                     "request " + request + " is under way, or came too late",
                     () -> bench.proxy.held() || waiting.isDone());
-            switch (end) {
+            switch (abort) {
                 case CANCELLED -> waiting.cancel(false);
-                case TIME_IS_UP -> assertThatThrownBy(() -> get(waiting)).isNotNull();
-                case SESSION_IS_OVER ->
+                case TIMED_OUT -> assertThatThrownBy(() -> get(waiting)).isNotNull();
+                case SESSION_EXPIRED ->
                     bench.server.expire(client.core.session().serverSession().id());
             }
             bench.proxy.heal();
-            if (end == End.SESSION_IS_OVER && request == FaultProxy.CREATE_CONTAINER) {
-                get(waiting).close(); // it had asked for nothing yet that could be lost
+            if (abort == Abort.SESSION_EXPIRED && request == FaultProxy.CREATE_CONTAINER) {
+                get(waiting).close(); // the expired session owned no entry yet
             } else {
                 assertThatThrownBy(() -> get(waiting)).isNotNull();
             }
-            until("nothing of it is left", () -> goal.entries(bench, name) == before);
-            get(client.lock("elsewhere").inspectAsync()); // behind all that it may have sent
+            until("nothing of it is left", () -> target.entries(bench, name) == before);
+            get(client.lock("elsewhere").inspectAsync()); // ordered after all earlier requests
             until("no watch is left", () -> client.core.session().watchCount() == 0);
             assertThat(client.core.session().subscribedEntryCount()).isZero();
         }
     }
 
     @Test
-    void a_closed_client_says_so() throws Exception {
+    void acquire_on_a_closed_client_fails_as_unavailable() throws Exception {
         LockClient client = bench.direct();
         client.close();
-        for (WaitTarget goal : WaitTarget.values()) {
+        for (WaitTarget target : WaitTarget.values()) {
             for (AcquireOptions options : List.of(FOREVER, AcquireOptions.within(Waiting.BOUND))) {
-                assertThatThrownBy(() -> get(goal.ask(client, "door", options)))
+                assertThatThrownBy(() -> get(target.ask(client, "door", options)))
                         .hasCauseInstanceOf(LockUnavailableException.class)
                         .hasMessageContaining("closed");
             }

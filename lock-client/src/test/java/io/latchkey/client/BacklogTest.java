@@ -12,28 +12,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** More requests than a connection takes at once. */
+/** More requests than a connection allows in flight. */
 class BacklogTest extends ClientTestBase {
     private static final int REQUESTS = 2_000;
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(100);
 
     @Test
-    void requests_behind_others_wait_longer_than_for_a_connection() throws Exception {
-        Duration session = Duration.ofMinutes(10); // pings wait behind the requests, on a busy machine for long
+    void backlogged_requests_do_not_fail_with_the_request_timeout() throws Exception {
+        Duration session = Duration.ofMinutes(10); // pings queue behind the requests, which is slow under load
         LockClient client =
                 bench.open(bench.options(bench.proxy.address(), session).requestTimeout(REQUEST_TIMEOUT));
         bench.proxy.holdNextRequest(FaultProxy.LIST);
-        List<CompletableFuture<LockInfo>> looks = new ArrayList<>();
+        List<CompletableFuture<LockInfo>> inspections = new ArrayList<>();
         for (int i = 0; i < REQUESTS; i++) {
-            looks.add(client.lock("n" + i).inspectAsync().toCompletableFuture());
+            inspections.add(client.lock("n" + i).inspectAsync().toCompletableFuture());
         }
         until("the first is under way", bench.proxy::held);
-        CompletableFuture<?> later = CompletableFuture.runAsync(
+        CompletableFuture<?> healed = CompletableFuture.runAsync(
                 bench.proxy::heal,
                 CompletableFuture.delayedExecutor(10 * REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-        for (CompletableFuture<LockInfo> look : looks) {
-            assertThat(get(look).queue()).isEmpty();
+        for (CompletableFuture<LockInfo> inspection : inspections) {
+            assertThat(get(inspection).queue()).isEmpty();
         }
-        get(later);
+        get(healed);
     }
 }

@@ -15,12 +15,12 @@ import org.apache.curator.framework.recipes.barriers.DistributedBarrier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A barrier that is closed or open. */
+/** Tests {@link DBarrier}, which blocks waiters while it is set. */
 class BarrierTest extends ClientTestBase {
     private static final Duration LONG = Waiting.BOUND;
 
     @Test
-    void closed_it_holds_back_all_and_open_nobody() throws Exception {
+    void await_blocks_while_the_barrier_is_set_and_returns_once_it_is_removed() throws Exception {
         LockClient client = bench.direct();
         DBarrier barrier = client.barrier("gate");
         DBarrier other = bench.direct().barrier("gate");
@@ -40,7 +40,7 @@ class BarrierTest extends ClientTestBase {
     }
 
     @Test
-    void lost_answers_do_not_show() throws Exception {
+    void set_await_and_remove_survive_lost_responses() throws Exception {
         LockClient client = bench.behindProxy();
         DBarrier barrier = client.barrier("gate");
         bench.direct().barrier("gate").set();
@@ -51,7 +51,7 @@ class BarrierTest extends ClientTestBase {
         bench.proxy.dropNextReplyTo(FaultProxy.EXISTS);
         CompletableFuture<Boolean> waiting = barrier.awaitAsync(LONG).toCompletableFuture();
         until("the answer is lost", bench.proxy::dropped);
-        catchUp(client); // behind the question that was asked again
+        catchUp(client); // ordered after the retried request
         assertThat(waiting).isNotDone();
         bench.proxy.dropNextReplyTo(FaultProxy.DELETE);
         barrier.remove();
@@ -61,24 +61,24 @@ class BarrierTest extends ClientTestBase {
     }
 
     @Test
-    void who_waits_is_let_through_in_another_session_too() throws Exception {
+    void await_continues_in_a_new_session_after_expiry() throws Exception {
         LockClient waiter = bench.behindProxy();
         DBarrier barrier = bench.direct().barrier("gate");
         barrier.set();
-        CompletableFuture<Boolean> through =
+        CompletableFuture<Boolean> passed =
                 waiter.barrier("gate").awaitAsync(LONG).toCompletableFuture();
         until("it watches", () -> waiter.core.session().watchCount() == 1);
         bench.server.expire(waiter.core.session().serverSession().id());
         until(
                 "it watches again",
                 () -> waiter.core.session().watchCount() == 1 && waiter.state() == ConnectionState.CONNECTED);
-        assertThat(through).isNotDone();
+        assertThat(passed).isNotDone();
         barrier.remove();
-        assertThat(get(through)).isTrue();
+        assertThat(get(passed)).isTrue();
     }
 
     @Test
-    void an_interrupted_and_a_cancelled_wait_end_and_a_closed_client_fails() throws Exception {
+    void await_ends_on_interrupt_cancellation_or_client_close() throws Exception {
         LockClient client = bench.direct();
         DBarrier barrier = client.barrier("gate");
         barrier.set();
@@ -99,20 +99,20 @@ class BarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void a_wait_that_is_over_leaves_no_watch_on_the_server() throws Exception {
+    void timed_out_await_leaves_no_watch_on_the_server() throws Exception {
         LockClient client = bench.behindProxy();
         DBarrier barrier = client.barrier("gate");
         barrier.set();
         assertThat(barrier.await(Duration.ofMillis(50))).isFalse();
-        catchUp(client); // behind the removal of the watch
+        catchUp(client); // ordered after the watch removal
         int before = bench.proxy.events();
         bench.direct().barrier("gate").remove();
-        barrier.set(); // behind the removal: its event would have come before this answer
+        barrier.set(); // a watch event for the removal would precede this response
         assertThat(bench.proxy.events()).isEqualTo(before);
     }
 
     @Test
-    void it_is_curators_barrier() throws Exception {
+    void barrier_interoperates_with_curator_distributed_barrier() throws Exception {
         CuratorFramework curator = bench.curator();
         DistributedBarrier theirs = new DistributedBarrier(curator, "/locks/_barriers/shared");
         DBarrier ours = bench.direct().barrier("shared");

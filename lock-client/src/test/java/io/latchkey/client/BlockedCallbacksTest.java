@@ -20,41 +20,41 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Code of the application that blocks where it should not: the client's own affair, whatever server it has. */
+/** Application callbacks that block. The client handles these on its own, independently of the server. */
 class BlockedCallbacksTest extends ClientTestBase {
     private static final int BLOCKERS = 20;
 
     private final ShiftedClock clock = new ShiftedClock();
 
-    /** They may wait for what another callback would have to bring. */
+    /** A callback may wait for a result that only another callback delivers. */
     @Test
     @Tag("trap-15")
-    void callbacks_that_block_keep_no_result_from_others() throws Exception {
+    void blocked_acquire_callbacks_do_not_delay_other_results() throws Exception {
         LockClient client = bench.direct();
-        CyclicBarrier all = new CyclicBarrier(BLOCKERS);
+        CyclicBarrier barrier = new CyclicBarrier(BLOCKERS);
         LockClient earlier = bench.direct();
-        List<LockLease> before = new ArrayList<>(); // so that no callback runs here
+        List<LockLease> heldLeases = new ArrayList<>(); // so that no callback runs on the test thread
         List<CompletableFuture<Void>> done = new ArrayList<>();
         for (int i = 0; i < BLOCKERS; i++) {
-            before.add(earlier.lock("lock-" + i).acquire());
+            heldLeases.add(earlier.lock("lock-" + i).acquire());
             done.add(client.lock("lock-" + i)
                     .acquireAsync(AcquireOptions.waitForever())
                     .thenAccept(lease -> {
-                        meet(all);
+                        awaitBarrier(barrier);
                         lease.verify().toCompletableFuture().join();
                         lease.close();
                     })
                     .toCompletableFuture());
         }
-        before.forEach(LockLease::close);
+        heldLeases.forEach(LockLease::close);
         for (CompletableFuture<Void> each : done) {
             get(each);
         }
     }
 
-    private static void meet(CyclicBarrier all) {
+    private static void awaitBarrier(CyclicBarrier barrier) {
         try {
-            all.await();
+            barrier.await();
         } catch (InterruptedException | BrokenBarrierException e) {
             throw new IllegalStateException(e);
         }
@@ -62,47 +62,48 @@ class BlockedCallbacksTest extends ClientTestBase {
 
     @Test
     @Tag("trap-15")
-    void listeners_that_block_keep_no_loss_from_others() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
-        ExecutorService own = Executors.newSingleThreadExecutor();
-        own.execute(() -> awaitUninterruptibly(end));
+    void blocked_loss_listeners_do_not_delay_other_listeners() throws Exception {
+        CountDownLatch unblock = new CountDownLatch(1);
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        executor.execute(() -> awaitUninterruptibly(unblock));
         LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.STEADY)
                 .clock(clock)
-                .executor(own)); // the application's executor is stuck
-        Queue<String> told = new ConcurrentLinkedQueue<>();
+                .executor(executor)); // the application's executor is stuck
+        Queue<String> notifications = new ConcurrentLinkedQueue<>();
         LockLease first = client.lock("first").acquire();
         LockLease second = client.lock("second").acquire();
         for (int i = 0; i < BLOCKERS; i++) {
             (i % 2 == 0 ? first : second)
                     .onLost(
                             reason -> {
-                                told.add("blocks");
-                                awaitUninterruptibly(end);
+                                notifications.add("blocks");
+                                awaitUninterruptibly(unblock);
                             },
                             Runnable::run);
         }
-        first.onLost(reason -> told.add("first " + reason), Runnable::run);
-        second.onLost(reason -> told.add("second " + reason), Runnable::run);
-        second.onLost(reason -> told.add("late"), own);
+        first.onLost(reason -> notifications.add("first " + reason), Runnable::run);
+        second.onLost(reason -> notifications.add("second " + reason), Runnable::run);
+        second.onLost(reason -> notifications.add("late"), executor);
         bench.proxy.blackhole();
         clock.flyUntil(
                 "all are told who can be",
-                () -> told.contains("first SESSION_EXPIRED") && told.contains("second SESSION_EXPIRED"));
+                () -> notifications.contains("first SESSION_EXPIRED")
+                        && notifications.contains("second SESSION_EXPIRED"));
         assertThat(first.isValid()).isFalse();
-        assertThat(told).doesNotContain("late");
-        end.countDown();
-        until("the rest as well", () -> told.size() == BLOCKERS + 3);
+        assertThat(notifications).doesNotContain("late");
+        unblock.countDown();
+        until("the rest as well", () -> notifications.size() == BLOCKERS + 3);
         bench.proxy.heal();
         client.lock("first").acquire().close();
         client.close();
-        own.shutdown();
-        told.removeIf("blocks"::equals);
-        assertThat(told).containsExactlyInAnyOrder("first SESSION_EXPIRED", "second SESSION_EXPIRED", "late");
+        executor.shutdown();
+        notifications.removeIf("blocks"::equals);
+        assertThat(notifications).containsExactlyInAnyOrder("first SESSION_EXPIRED", "second SESSION_EXPIRED", "late");
     }
 
     @Test
     @Tag("trap-30")
-    void trap_30_user_code_that_blocks_stops_neither_pings_nor_losses() throws Exception {
+    void trap_30_blocked_callbacks_do_not_stop_pings_or_loss_notifications() throws Exception {
         LockClient client = bench.behindProxy(clock);
         CountDownLatch release = new CountDownLatch(1);
         for (int i = 0; i < 5; i++) {
@@ -114,12 +115,12 @@ class BlockedCallbacksTest extends ClientTestBase {
         pass(3, client, clock);
         assertThat(lease.isValid()).isTrue();
         bench.proxy.cut();
-        client.lock("other").acquire().close(); // the connection is made anew all the same
-        CompletableFuture<LossReason> told = new CompletableFuture<>();
-        lease.onLost(told::complete, Runnable::run);
+        client.lock("other").acquire().close(); // the client still reconnects
+        CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
+        lease.onLost(lossReason::complete, Runnable::run);
         bench.proxy.blackhole();
-        clock.flyUntil("the loss is told", told::isDone);
-        assertThat(get(told)).isEqualTo(LossReason.SESSION_EXPIRED);
+        clock.flyUntil("the loss is told", lossReason::isDone);
+        assertThat(get(lossReason)).isEqualTo(LossReason.SESSION_EXPIRED);
         release.countDown();
     }
 }

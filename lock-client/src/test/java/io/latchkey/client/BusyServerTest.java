@@ -8,22 +8,22 @@ import io.latchkey.client.testing.FaultProxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An answer is lost, and who asks what became of it is told that there is no time for that. */
+/** A response is lost, and the server throttles the request that checks the outcome. */
 class BusyServerTest extends ClientTestBase {
     @Test
     @Tag("trap-01")
-    void what_may_have_been_made_is_looked_for_until_a_server_has_time() throws Exception {
-        for (WaitTarget goal : WaitTarget.values()) {
-            String name = "busy-" + goal;
+    void throttled_lookup_after_a_lost_create_response_is_retried() throws Exception {
+        for (WaitTarget target : WaitTarget.values()) {
+            String name = "busy-" + target;
             LockClient client = bench.behindProxy();
-            client.semaphore(name, 2).setMax(2); // else somebody asks whether that exists
-            get(goal.ask(client, name, AcquireOptions.waitForever())).close();
-            until("nobody is there", () -> goal.entries(bench, name) == 0);
-            bench.proxy.dropNextReplyTo(goal == WaitTarget.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
+            client.semaphore(name, 2).setMax(2); // avoids an extra exists request for the semaphore
+            get(target.ask(client, name, AcquireOptions.waitForever())).close();
+            until("nobody is there", () -> target.entries(bench, name) == 0);
+            bench.proxy.dropNextReplyTo(target == WaitTarget.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
             bench.proxy.refuseNext(FaultProxy.EXISTS, FaultProxy.THROTTLED);
-            get(goal.ask(client, name, AcquireOptions.waitForever())).close();
-            assertThat(bench.proxy.dropped()).as("all happened for " + goal).isTrue();
-            until("nothing of it is left", () -> goal.entries(bench, name) == 0);
+            get(target.ask(client, name, AcquireOptions.waitForever())).close();
+            assertThat(bench.proxy.dropped()).as("all happened for " + target).isTrue();
+            until("nothing of it is left", () -> target.entries(bench, name) == 0);
         }
     }
 }

@@ -7,10 +7,10 @@ import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.Waiting;
 import org.junit.jupiter.api.Test;
 
-/** A connect string that ends with a path which nobody has made. */
+/** A connect string whose chroot path does not exist. */
 class ChrootTest extends ClientTestBase {
     @Test
-    void it_is_made_with_the_first_thing_that_is_made_below_it() throws Exception {
+    void missing_chroot_is_created_by_the_first_write() throws Exception {
         LockClient client = bench.open(bench.options(bench.server.address() + "/team/app", ClientTestBed.STEADY));
         client.lock("orders/42").acquire().close();
         assertThat(bench.server.children("/team/app")).contains("locks");

@@ -15,15 +15,15 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Values that are published encrypted, and that only the application sees in clear. */
+/** Values that are published encrypted and decrypted only in the application. */
 class CipherTest {
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
     private static final String OTHER_KEY = Base64.getEncoder().encodeToString("0123456789abcdef".getBytes());
-    private static final String WORD = "s3cretWord";
+    private static final String SECRET = "s3cretWord";
 
     record Login(String password) {
         Login {
-            if (password.length() > WORD.length()) {
+            if (password.length() > SECRET.length()) {
                 throw new IllegalArgumentException(password + " is too long");
             }
         }
@@ -33,14 +33,14 @@ class CipherTest {
     Path dir;
 
     @Test
-    void what_one_key_encrypts_it_decrypts() throws Exception {
+    void cipher_round_trips_with_old_keys_and_rejects_invalid_input() throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
-        String encrypted = cipher.encrypt(WORD);
-        assertThat(encrypted).startsWith("{cipher}").isNotEqualTo(cipher.encrypt(WORD));
+        String encrypted = cipher.encrypt(SECRET);
+        assertThat(encrypted).startsWith("{cipher}").isNotEqualTo(cipher.encrypt(SECRET));
         String body = encrypted.substring(AesCipher.PREFIX.length());
-        assertThat(cipher.decrypt(body + "\n")).isEqualTo(WORD);
+        assertThat(cipher.decrypt(body + "\n")).isEqualTo(SECRET);
         Path file = Files.writeString(dir.resolve("key"), OTHER_KEY + "\n" + KEY + "\n");
-        assertThat(AesCipher.of(file).decrypt(body)).as("an older key").isEqualTo(WORD);
+        assertThat(AesCipher.of(file).decrypt(body)).as("an older key").isEqualTo(SECRET);
         assertThat(AesCipher.of(file)).hasToString("AesCipher[2 keys]");
         assertThatThrownBy(() -> AesCipher.of(OTHER_KEY).decrypt(body)).hasMessageContaining("a different key");
         assertThatThrownBy(() -> cipher.decrypt("AAAA")).hasMessageContaining("too short");
@@ -51,7 +51,7 @@ class CipherTest {
     }
 
     @Test
-    void a_secret_is_in_no_message_and_in_no_file(@TempDir Path data) throws Exception {
+    void decrypted_secret_never_appears_in_errors_logs_or_snapshots(@TempDir Path data) throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         try (StockServer server = new StockServer(data, 2000);
                 LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"));
@@ -59,44 +59,44 @@ class CipherTest {
                         .cipher(cipher)
                         .snapshotDir(dir)
                         .build())) {
-            String published = cipher.encrypt(WORD);
+            String published = cipher.encrypt(SECRET);
             get(client.publish("app/db.password", published));
             get(client.publish("app/url", "user:${db.password}"));
             get(client.publish("app/db.yaml", "password: '" + published + "'"));
             ConfigView view = client.view("app", ViewOptions.defaults().withPlaceholders())
                     .ready(Waiting.BOUND);
-            assertThat(view.get("db.password")).contains(WORD);
-            assertThat(view.get("url")).contains("user:" + WORD);
+            assertThat(view.get("db.password")).contains(SECRET);
+            assertThat(view.get("url")).contains("user:" + SECRET);
             assertThat(view.getBytes("db.password")).contains(published.getBytes(StandardCharsets.UTF_8));
             assertThat(view.value("db.yaml").at("password", String.class, "").get())
-                    .isEqualTo(WORD);
+                    .isEqualTo(SECRET);
             ConfigValue<Login> login = view.bind("db", Login.class);
-            assertThat(login.get()).isEqualTo(new Login(WORD));
+            assertThat(login.get()).isEqualTo(new Login(SECRET));
             for (String key : new String[] {"db.password", "url"}) {
                 assertThatThrownBy(() -> view.getInt(key, 0))
                         .hasMessage("key app/" + key + ": the value is not a 32-bit integer");
             }
 
-            get(client.publish("app/db.password", cipher.encrypt(WORD + WORD)));
+            get(client.publish("app/db.password", cipher.encrypt(SECRET + SECRET)));
             until("it is refused", () -> view.refused().containsKey("db.password"));
-            assertThat(view.refused().toString()).doesNotContain(WORD);
-            get(client.publish("app/db.password", AesCipher.of(OTHER_KEY).encrypt(WORD)));
+            assertThat(view.refused().toString()).doesNotContain(SECRET);
+            get(client.publish("app/db.password", AesCipher.of(OTHER_KEY).encrypt(SECRET)));
             until(
                     "the key is another",
                     () -> view.refused().getOrDefault("db.password", "").contains("a different key"));
-            assertThat(login.get()).isEqualTo(new Login(WORD));
-            assertThat(log.messages()).noneMatch(line -> line.contains(WORD));
+            assertThat(login.get()).isEqualTo(new Login(SECRET));
+            assertThat(log.messages()).noneMatch(line -> line.contains(SECRET));
             Path snapshot = dir.resolve("config%2Fapp.snapshot");
             until("it is kept", () -> Files.exists(snapshot));
             assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1))
-                    .doesNotContain(WORD)
+                    .doesNotContain(SECRET)
                     .contains("{cipher}");
         }
     }
 
-    /** Shell and YAML know such characters too, and so do people who choose passwords. */
+    /** Passwords may contain characters that are special in shells and YAML. */
     @Test
-    void a_secret_may_have_any_text(@TempDir Path data) throws Exception {
+    void secret_with_special_characters_is_neither_expanded_nor_leaked(@TempDir Path data) throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         String secret = "*x7${tiger42}q";
         try (StockServer server = new StockServer(data, 2000);
@@ -126,7 +126,7 @@ class CipherTest {
     }
 
     @Test
-    void without_a_cipher_it_is_a_text_like_others(@TempDir Path data) throws Exception {
+    void encrypted_value_is_returned_verbatim_without_a_cipher(@TempDir Path data) throws Exception {
         try (StockServer server = new StockServer(data, 2000);
                 ConfigClient client = ConfigClient.connect(server.address())) {
             get(client.publish("app/password", "{cipher}abc"));

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that each have a server, and clients of it, to themselves. */
+/** Base class that gives each test a dedicated server and clients. */
 abstract class ClientTestBase {
     @TempDir
     Path dir;
 
     ClientTestBed bench;
 
-    /** Other servers are tried by the same tests. */
-    ClientTestBed bench(Path home) {
-        return new ClientTestBed(home);
+    /** Overridden to run the same tests against other servers. */
+    ClientTestBed bench(Path directory) {
+        return new ClientTestBed(directory);
     }
 
     @BeforeEach
@@ -40,27 +40,27 @@ abstract class ClientTestBase {
         bench.close();
     }
 
-    /** Lets so many timeouts pass for the client that has that clock, as fast as it renews its session. */
+    /** Advances the client's clock by {@code timeouts} session timeouts, waiting for a renewal after each step. */
     static void pass(int timeouts, LockClient client, ShiftedClock clock) throws Exception {
         ServerSession session = client.core.session().serverSession();
-        Duration part = ClientTestBed.STEADY.dividedBy(3).plusMillis(1); // then it says that it lives
+        Duration pingInterval = ClientTestBed.STEADY.dividedBy(3).plusMillis(1); // just enough to trigger a ping
         for (int i = 0; i < 3 * timeouts; i++) {
-            clock.jump(part);
-            until("it has been renewed", () -> session.remainingNanos() > 2 * part.toNanos());
+            clock.jump(pingInterval);
+            until("it has been renewed", () -> session.remainingNanos() > 2 * pingInterval.toNanos());
         }
     }
 
     /**
-     * Until it sees what others have been told: each reads on a connection of its own, which may be a moment behind.
-     * Who has just lost its connection is answered so, and asks again.
+     * Syncs the client so that it sees writes acknowledged to other clients. Each client reads on its own connection,
+     * which may lag. Retries if the connection has just been lost.
      */
     static LockClient catchUp(LockClient client) throws Exception {
-        ResultCode answer = sync(client);
-        while (answer == ResultCode.CONNECTION_LOST) {
+        ResultCode code = sync(client);
+        while (code == ResultCode.CONNECTION_LOST) {
             until("there is a connection", () -> client.core.session().state() == ConnectionState.CONNECTED);
-            answer = sync(client);
+            code = sync(client);
         }
-        assertThat(answer).isEqualTo(ResultCode.OK);
+        assertThat(code).isEqualTo(ResultCode.OK);
         return client;
     }
 
@@ -71,7 +71,7 @@ abstract class ClientTestBase {
         return get(done);
     }
 
-    /** As for ours. */
+    /** Syncs a ZooKeeper client. */
     static ZooKeeper catchUp(ZooKeeper client) throws Exception {
         CompletableFuture<Integer> done = new CompletableFuture<>();
         client.sync("/", (code, path, context) -> done.complete(code), null);
@@ -79,7 +79,7 @@ abstract class ClientTestBase {
         return client;
     }
 
-    /** As for ours. */
+    /** Syncs a Curator client. */
     static CuratorFramework catchUp(CuratorFramework client) throws Exception {
         catchUp(client.getZookeeperClient().getZooKeeper());
         return client;

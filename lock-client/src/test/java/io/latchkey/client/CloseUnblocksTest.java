@@ -127,14 +127,14 @@ class CloseUnblocksTest extends ClientTestBase {
     }
 
     @Test
-    void calls_that_wait_for_other_clients_end() throws Exception {
+    void close_unblocks_calls_waiting_for_other_clients() throws Exception {
         Map<String, Thread> threads = startAll();
         until("the semaphore's waiters are queued", () -> bench.queued("pool/locks") == 2);
         closeAndAwait(threads);
     }
 
     @Test
-    void calls_that_wait_for_a_response_end() throws Exception {
+    void close_unblocks_calls_waiting_for_a_response() throws Exception {
         bench.proxy.blackhole();
         Map<String, Thread> threads = startAll();
         bench.proxy.refuse();
@@ -143,19 +143,19 @@ class CloseUnblocksTest extends ClientTestBase {
     }
 
     @Test
-    void calls_that_wait_for_a_connection_end() throws Exception {
+    void close_unblocks_calls_waiting_for_a_connection() throws Exception {
         disconnect();
         closeAndAwait(startAll());
     }
 
     @Test
-    void calls_that_start_after_the_close_end() throws Exception {
+    void calls_started_after_close_do_not_block() throws Exception {
         client.close();
         closeAndAwait(startAll());
     }
 
     @Test
-    void a_call_that_pauses_between_retries_ends() throws Exception {
+    void close_completes_a_pending_retry_backoff() throws Exception {
         disconnect();
         CompletableFuture<Void> retried = new CompletableFuture<>();
         client.core.onLoop(() -> client.core.session().retryAfter(LONG.toMillis(), () -> retried.complete(null)));

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What is left of a client: it has no server to wait for. */
+/** Calls on a closed client fail immediately instead of waiting for a server. */
 class ClosedClientTest extends ClientTestBase {
     private static void assertClosed(ThrowingCallable call) {
         assertThatThrownBy(call).hasMessageContaining("the client has been closed");
@@ -20,7 +20,7 @@ class ClosedClientTest extends ClientTestBase {
     }
 
     @Test
-    void all_that_it_has_made_says_at_once_that_it_is_closed() throws Exception {
+    void recipes_and_handles_of_a_closed_client_fail_immediately() throws Exception {
         LockClient client = bench.direct();
         LockLease lease = client.lock("door").acquire();
         MultiLease two = client.all("account/7", "account/9").acquire();
@@ -37,7 +37,7 @@ class ClosedClientTest extends ClientTestBase {
     }
 
     @Test
-    void so_does_a_view_that_has_not_been_read() throws Exception {
+    void view_opened_on_a_closed_client_is_closed_and_never_ready() throws Exception {
         ConfigClient client = ConfigClient.connect(bench.server.address());
         client.close();
         ConfigView view = client.view("app");

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Views that lose their connection, and find everything again. */
+/** Views that lose their connection and resynchronize. */
 class ConfigResyncTest extends ClientTestBase {
-    private static final Duration PATIENCE = Waiting.BOUND;
+    private static final Duration TIMEOUT = Waiting.BOUND;
     private static final int SET_DATA = 5;
 
     private ConfigClient writer;
@@ -29,12 +29,12 @@ class ConfigResyncTest extends ClientTestBase {
 
     @Test
     @Tag("trap-46")
-    void what_changed_without_a_connection_is_told_afterwards() throws Exception {
+    void changes_made_while_disconnected_are_delivered_after_reconnect() throws Exception {
         get(writer.publish("app/kept", "1"));
         get(writer.publish("app/changed", "1"));
         get(writer.publish("app/deep/removed", "1"));
-        LockClient cutOff = bench.behindProxy();
-        ConfigView view = ConfigClient.sharing(cutOff).view("app").ready(PATIENCE);
+        LockClient partitioned = bench.behindProxy();
+        ConfigView view = ConfigClient.sharing(partitioned).view("app").ready(TIMEOUT);
         Map<String, ConfigChange> changes = new ConcurrentHashMap<>();
         view.onChange(change -> changes.put(change.key(), change));
 
@@ -57,9 +57,9 @@ class ConfigResyncTest extends ClientTestBase {
 
     @Test
     @Tag("trap-46")
-    void a_view_outlives_its_session() throws Exception {
+    void view_keeps_receiving_changes_after_session_expiry() throws Exception {
         LockClient client = bench.behindProxy();
-        ConfigView view = ConfigClient.sharing(client).view("app").ready(PATIENCE);
+        ConfigView view = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
         bench.server.expire(client.core.session().serverSession().id());
         get(writer.publish("app/key", "1"));
         until("the value is here", () -> view.getString("key", "").equals("1"));
@@ -72,9 +72,9 @@ class ConfigResyncTest extends ClientTestBase {
     }
 
     @Test
-    void no_change_is_missed_while_connections_come_and_go() throws Exception {
+    void view_reaches_the_latest_value_in_order_across_reconnects() throws Exception {
         LockClient client = bench.behindProxy();
-        ConfigView view = ConfigClient.sharing(client).view("app").ready(PATIENCE);
+        ConfigView view = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
         AtomicInteger last = new AtomicInteger(-1);
         AtomicInteger backwards = new AtomicInteger();
         view.onChange(change -> {
@@ -95,21 +95,21 @@ class ConfigResyncTest extends ClientTestBase {
     }
 
     @Test
-    void a_publish_whose_answer_is_lost_says_that_nobody_knows() throws Exception {
+    void publish_with_a_lost_request_or_response_fails_with_outcome_unknown() throws Exception {
         get(writer.publish("app/key", "1"));
         ConfigClient client = ConfigClient.sharing(bench.behindProxy());
         bench.proxy.dropNextReplyTo(SET_DATA);
         assertThatThrownBy(() -> get(client.publish("app/key", "2"))).hasCauseInstanceOf(OutcomeUnknownException.class);
-        assertThat(client.view("app").ready(PATIENCE).getInt("key", 0)).isEqualTo(2);
+        assertThat(client.view("app").ready(TIMEOUT).getInt("key", 0)).isEqualTo(2);
         bench.proxy.dropNextRequest(SET_DATA);
         assertThatThrownBy(() -> get(client.publish("app/key", "3"))).hasCauseInstanceOf(OutcomeUnknownException.class);
-        assertThat(client.view("app").ready(PATIENCE).getInt("key", 0)).isEqualTo(2);
+        assertThat(client.view("app").ready(TIMEOUT).getInt("key", 0)).isEqualTo(2);
     }
 
     @Test
-    void a_publish_that_is_under_way_when_its_client_is_closed_says_that_nobody_knows() throws Exception {
+    void publish_in_flight_during_client_close_fails_with_outcome_unknown() throws Exception {
         get(writer.publish("app/key", "1"));
-        LockClient lockClient = bench.behindProxy(Duration.ofSeconds(4)); // a part of it is what closing waits
+        LockClient lockClient = bench.behindProxy(Duration.ofSeconds(4)); // close() waits for a fraction of it
         ConfigClient client = ConfigClient.sharing(lockClient);
         bench.proxy.holdNextRequest(SET_DATA);
         CompletionStage<Integer> published = client.publish("app/key", "2");
@@ -121,12 +121,12 @@ class ConfigResyncTest extends ClientTestBase {
     }
 
     @Test
-    void without_a_server_a_publish_fails_in_time_and_reads_go_on() throws Exception {
+    void publish_times_out_while_disconnected_but_cached_reads_succeed() throws Exception {
         LockClient client = bench.open(
                 bench.options(bench.proxy.address(), Duration.ofSeconds(4)).requestTimeout(Duration.ofMillis(300)));
         get(writer.publish("app/key", "1"));
         ConfigClient config = ConfigClient.sharing(client);
-        ConfigView view = config.view("app").ready(PATIENCE);
+        ConfigView view = config.view("app").ready(TIMEOUT);
         bench.proxy.refuse();
         bench.proxy.cut();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
@@ -139,21 +139,20 @@ class ConfigResyncTest extends ClientTestBase {
     }
 
     @Test
-    void a_view_that_is_closed_leaves_no_watch_on_the_server_unless_others_need_it() throws Exception {
+    void server_watch_is_removed_when_the_last_view_closes() throws Exception {
         get(writer.publish("app/key", "1"));
         LockClient client = bench.behindProxy();
-        ConfigView closed = ConfigClient.sharing(client).view("app").ready(PATIENCE);
-        ConfigView open = ConfigClient.sharing(client).view("app").ready(PATIENCE);
+        ConfigView closed = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
+        ConfigView open = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
         closed.close();
         get(writer.publish("app/key", "2"));
         until("the other one is told", () -> open.getInt("key", 0) == 2);
         assertThat(closed.getInt("key", 0)).isEqualTo(1);
         open.close();
-        get(client.lock("elsewhere").inspectAsync()); // behind the removal of the watch
+        get(client.lock("elsewhere").inspectAsync()); // ordered after the watch removal
         int before = bench.proxy.events();
         get(writer.publish("app/key", "3"));
-        try (LockLease held =
-                client.lock("elsewhere").acquire()) { // behind that change: its event would have come before
+        try (LockLease held = client.lock("elsewhere").acquire()) { // a watch event would precede this response
             assertThat(bench.proxy.events()).as("while %s is held", held).isEqualTo(before);
         }
         until("no watch is left", () -> client.core.session().watchCount() == 0);

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Configuration as one uses it, against Apache ZooKeeper. */
+/** Tests the configuration API against Apache ZooKeeper. */
 class ConfigTest {
-    private static final Duration PATIENCE = Waiting.BOUND;
+    private static final Duration TIMEOUT = Waiting.BOUND;
 
     @TempDir
     Path dir;
@@ -48,10 +48,10 @@ class ConfigTest {
     }
 
     @Test
-    void values_are_read_from_memory_and_follow_changes() throws Exception {
+    void view_serves_cached_values_and_applies_changes() throws Exception {
         get(client.publish("orders/pool.max", "30"));
         get(client.publish("orders/db/url", "jdbc:x"));
-        ConfigView view = client.view("orders").ready(PATIENCE);
+        ConfigView view = client.view("orders").ready(TIMEOUT);
         BlockingQueue<ConfigChange> changes = new LinkedBlockingQueue<>();
         view.onChange(changes::add);
 
@@ -76,8 +76,8 @@ class ConfigTest {
     }
 
     @Test
-    void a_view_may_be_opened_before_anything_exists() throws Exception {
-        ConfigView view = client.view("nothing/yet").ready(PATIENCE);
+    void view_of_a_missing_namespace_receives_its_first_key() throws Exception {
+        ConfigView view = client.view("nothing/yet").ready(TIMEOUT);
         BlockingQueue<ConfigChange> changes = new LinkedBlockingQueue<>();
         view.onChange(changes::add);
         get(client.publish("nothing/yet/here", "now"));
@@ -86,9 +86,9 @@ class ConfigTest {
     }
 
     @Test
-    void what_another_zookeeper_client_writes_is_seen_as_plain_text() throws Exception {
+    void values_are_plain_utf8_for_other_zookeeper_clients() throws Exception {
         get(client.publish("plain/key", "ours"));
-        ConfigView view = client.view("plain").ready(PATIENCE);
+        ConfigView view = client.view("plain").ready(TIMEOUT);
         ZooKeeper other = new ZooKeeper(server.address(), 60_000, event -> {});
         try {
             assertThat(other.getData("/config/plain/key", false, null))
@@ -102,7 +102,7 @@ class ConfigTest {
     }
 
     @Test
-    void a_conditional_publish_never_overwrites_what_it_has_not_seen() throws Exception {
+    void conditional_publish_fails_on_a_version_mismatch() throws Exception {
         int version = get(client.publish("cas/key", "one", -1));
         assertConflict(client.publish("cas/key", "again", -1));
         int next = get(client.publish("cas/key", "two", version));
@@ -115,7 +115,7 @@ class ConfigTest {
         get(client.publish("cas/folder", "a folder may become a key", -1));
         assertConflict(client.publish("cas/folder", "but once only", -1));
         assertThat(get(client.remove("cas/folder"))).isTrue();
-        assertThat(client.view("cas").ready(PATIENCE).snapshot()).containsOnlyKeys("key", "folder/key");
+        assertThat(client.view("cas").ready(TIMEOUT).snapshot()).containsOnlyKeys("key", "folder/key");
     }
 
     private static void assertConflict(CompletionStage<Integer> publish) {
@@ -123,7 +123,7 @@ class ConfigTest {
     }
 
     @Test
-    void typed_values_convert_or_say_what_is_wrong() throws Exception {
+    void typed_getters_convert_values_or_throw_a_format_error() throws Exception {
         get(client.publish("typed/int", " 12 "));
         get(client.publish("typed/long", "1234567890123"));
         get(client.publish("typed/bool", "TRUE"));
@@ -132,7 +132,7 @@ class ConfigTest {
         get(client.publish("typed/iso", "PT1M30S"));
         get(client.publish("typed/day", "friday"));
         get(client.publish("typed/empty", ""));
-        ConfigView view = client.view("typed").ready(PATIENCE);
+        ConfigView view = client.view("typed").ready(TIMEOUT);
         assertThat(view.getInt("int", 0)).isEqualTo(12);
         assertThat(view.getLong("long", 0)).isEqualTo(1234567890123L);
         assertThat(view.getBoolean("bool", false)).isTrue();
@@ -149,13 +149,13 @@ class ConfigTest {
     }
 
     @Test
-    void lists_sizes_and_enums_have_getters_of_their_own() throws Exception {
+    void list_size_and_enum_getters_convert_values() throws Exception {
         get(client.publish("getters/hosts", "a, b"));
         get(client.publish("getters/ports", "1,2"));
         get(client.publish("getters/none", ""));
         get(client.publish("getters/cache", "10MB"));
         get(client.publish("getters/day", "Friday"));
-        ConfigView view = client.view("getters").ready(PATIENCE);
+        ConfigView view = client.view("getters").ready(TIMEOUT);
         assertThat(view.getList("hosts", List.of())).containsExactly("a", "b");
         assertThat(view.getList("ports", int.class, List.of())).containsExactly(1, 2);
         assertThat(view.getList("none", List.of("x"))).isEmpty();
@@ -168,15 +168,15 @@ class ConfigTest {
     }
 
     @Test
-    void a_view_that_keeps_the_last_good_value_never_throws_because_of_one() throws Exception {
+    void last_good_view_returns_the_last_valid_value_instead_of_throwing() throws Exception {
         get(client.publish("safe/max", "30"));
         get(client.publish("safe/ports", "x"));
         ConfigView view =
-                client.view("safe", ViewOptions.defaults().withLastGood()).ready(PATIENCE);
+                client.view("safe", ViewOptions.defaults().withLastGood()).ready(TIMEOUT);
         BlockingQueue<ConfigChange> changes = new LinkedBlockingQueue<>();
         view.onChange(changes::add);
         assertThat(view.getInt("max", 20)).isEqualTo(30);
-        get(client.publish("safe/max", "40")); // nobody reads this one
+        get(client.publish("safe/max", "40")); // this value is never read
         get(client.publish("safe/max", "many"));
         get(client.publish("safe/max", "more"));
         assertThat(take(changes).after()).isEqualTo("40");
@@ -200,20 +200,20 @@ class ConfigTest {
     }
 
     @Test
-    void placeholders_follow_the_keys_that_they_name() throws Exception {
+    void placeholders_track_referenced_keys_and_reject_cycles() throws Exception {
         get(client.publish("filled/host", "a"));
         get(client.publish("filled/url", "http://${host}:${port:80}"));
-        assertThat(client.view("filled").ready(PATIENCE).get("url"))
+        assertThat(client.view("filled").ready(TIMEOUT).get("url"))
                 .as("who does not ask for them")
                 .contains("http://${host}:${port:80}");
         ConfigView view =
-                client.view("filled", ViewOptions.defaults().withPlaceholders()).ready(PATIENCE);
+                client.view("filled", ViewOptions.defaults().withPlaceholders()).ready(TIMEOUT);
         ConfigValue<String> url = view.value("url", String.class, "");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        url.onChange((before, now) -> heard.add(now));
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        url.onChange((before, now) -> received.add(now));
         assertThat(url.get()).isEqualTo("http://a:80");
         get(client.publish("filled/port", "81"));
-        assertThat(take(heard)).isEqualTo("http://a:81");
+        assertThat(take(received)).isEqualTo("http://a:81");
 
         get(client.publish("filled/host", "${url}"));
         until("the circle is seen", () -> !view.refused().isEmpty());
@@ -225,7 +225,7 @@ class ConfigTest {
         get(client.remove("filled/host"));
         until("it is gone", () -> view.refused().keySet().equals(Set.of("url")));
         get(client.publish("filled/host", "b"));
-        assertThat(take(heard)).isEqualTo("http://b:81");
+        assertThat(take(received)).isEqualTo("http://b:81");
         assertThat(view.refused()).isEmpty();
         assertThat(view.getBytes("url")).contains("http://${host}:${port:80}".getBytes(StandardCharsets.UTF_8));
     }
@@ -233,9 +233,9 @@ class ConfigTest {
     record Limits(int max, List<String> zones) {}
 
     @Test
-    void parts_of_a_document_follow_it() throws Exception {
+    void document_paths_track_updates_and_ignore_invalid_documents() throws Exception {
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 30, zones: [a, b]}\n"));
-        ConfigView view = client.view("docs").ready(PATIENCE);
+        ConfigView view = client.view("docs").ready(TIMEOUT);
         ConfigValue<Integer> max = view.value("app.yaml").at("db.pool.max", int.class, 20);
         ConfigValue<Limits> limits = view.value("app.yaml").at("db.pool", Limits.class, null);
         assertThat(view.value("app.yaml").at("db.other", String.class, "x").get())
@@ -243,8 +243,8 @@ class ConfigTest {
         assertThat(view.value("later.json").at("a", int.class, 1).get()).isEqualTo(1);
         assertThat(max.get()).isEqualTo(30);
         assertThat(limits.get()).isEqualTo(new Limits(30, List.of("a", "b")));
-        BlockingQueue<Integer> heard = new LinkedBlockingQueue<>();
-        max.onChange((before, now) -> heard.add(now));
+        BlockingQueue<Integer> received = new LinkedBlockingQueue<>();
+        max.onChange((before, now) -> received.add(now));
 
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 40"));
         until("the error is told", () -> view.refused().containsKey("app.yaml"));
@@ -256,14 +256,14 @@ class ConfigTest {
                 () -> view.refused().getOrDefault("app.yaml", "").contains("32-bit"));
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 50}"));
-        assertThat(take(heard)).isEqualTo(50);
+        assertThat(take(received)).isEqualTo(50);
         assertThat(view.refused()).isEmpty();
         assertThatThrownBy(() -> view.value("app.conf")).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** As Windows saves files in Germany and in China. */
+    /** Uses the default Windows encodings for German and Chinese. */
     @Test
-    void a_file_in_another_encoding_is_left_out_and_named_once() throws Exception {
+    void non_utf8_value_is_omitted_from_the_snapshot_and_logged_once() throws Exception {
         byte[] german = "greeting=Grüße".getBytes(StandardCharsets.ISO_8859_1);
         for (String key : List.of("a", "b", "c")) {
             get(client.publish("encoded/" + key + ".properties", "greeting=Grüße"));
@@ -272,7 +272,7 @@ class ConfigTest {
         other.setData("/config/encoded/b.properties", german, -1);
         other.setData("/config/encoded/c.properties", "greeting=你好".getBytes(Charset.forName("GBK")), -1);
         other.close();
-        ConfigView view = client.view("encoded").ready(PATIENCE);
+        ConfigView view = client.view("encoded").ready(TIMEOUT);
         try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
             assertThat(view.snapshot()).containsOnlyKeys("a.properties");
             assertThat(view.snapshot()).containsOnlyKeys("a.properties");
@@ -288,12 +288,12 @@ class ConfigTest {
     }
 
     @Test
-    void a_live_value_keeps_the_last_good_one() throws Exception {
+    void live_value_keeps_the_last_valid_value_after_an_invalid_update() throws Exception {
         get(client.publish("live/timeout", "2s"));
-        ConfigView view = client.view("live").ready(PATIENCE);
+        ConfigView view = client.view("live").ready(TIMEOUT);
         ConfigValue<Duration> timeout = view.value("timeout", Duration.class, Duration.ofSeconds(9));
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        timeout.onChange((before, now) -> heard.add(before + " -> " + now));
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        timeout.onChange((before, now) -> received.add(before + " -> " + now));
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
         get(client.publish("live/timeout", "soon"));
         until("the bad value is here", () -> view.getString("timeout", "").equals("soon"));
@@ -303,34 +303,34 @@ class ConfigTest {
             assertThat(log.messages()).as("a value may be a secret").noneMatch(line -> line.contains("soon"));
         }
         get(client.publish("live/timeout", "3s"));
-        assertThat(take(heard)).isEqualTo("PT2S -> PT3S");
+        assertThat(take(received)).isEqualTo("PT2S -> PT3S");
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(3));
         BlockingQueue<String> last = new LinkedBlockingQueue<>();
         view.onChange(change -> last.add(change.key()));
         get(client.remove("live/timeout"));
         assertThat(take(last)).isEqualTo("timeout");
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(9));
-        assertThat(take(heard)).isEqualTo("PT3S -> PT9S");
-        assertThat(heard).isEmpty();
+        assertThat(take(received)).isEqualTo("PT3S -> PT9S");
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void a_failing_listener_harms_nobody() throws Exception {
-        ConfigView view = client.view("bad").ready(PATIENCE);
+    void throwing_listener_does_not_affect_other_listeners() throws Exception {
+        ConfigView view = client.view("bad").ready(TIMEOUT);
         view.onChange(change -> {
             throw new IllegalStateException("on purpose");
         });
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        Registration registration = view.onChange(change -> heard.add(String.valueOf(change.after())));
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        Registration registration = view.onChange(change -> received.add(String.valueOf(change.after())));
         get(client.publish("bad/key", "1"));
         get(client.publish("bad/key", "2"));
-        assertThat(take(heard)).isEqualTo("1");
-        assertThat(take(heard)).isEqualTo("2");
+        assertThat(take(received)).isEqualTo("1");
+        assertThat(take(received)).isEqualTo("2");
         registration.close();
     }
 
     @Test
-    void nonsense_is_refused_before_it_is_sent() {
+    void invalid_keys_and_oversized_values_are_rejected_client_side() {
         assertThatThrownBy(() -> client.publish("nonamespace", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.publish("a/../b", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.publish("a/b", "x".repeat(1_000_001))).hasMessageContaining("1000001 bytes");

@@ -18,12 +18,12 @@ import org.apache.curator.retry.RetryNTimes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Counters and latches: each change happens once, whatever becomes of the answer. */
+/** Counters and latches apply each change exactly once, even if the response is lost. */
 class CounterTest extends ClientTestBase {
     private static final int REQUESTS_BETWEEN_FAULTS = 200;
 
     @Test
-    void a_counter_begins_at_0_and_is_gone_when_deleted() throws Exception {
+    void counter_starts_at_zero_supports_add_and_cas_and_resets_on_delete() throws Exception {
         DCounter counter = bench.direct().counter("shop/orders");
         DCounter other = bench.direct().counter("shop/orders");
         assertThat(counter.get()).isZero();
@@ -41,7 +41,7 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void what_is_no_counter_and_no_name_is_refused() throws Exception {
+    void invalid_counter_names_and_non_counter_data_are_rejected() throws Exception {
         LockClient client = bench.direct();
         client.latch("x").trySetCount(1);
         assertThatThrownBy(() -> client.counter("")).isInstanceOf(IllegalArgumentException.class);
@@ -56,7 +56,7 @@ class CounterTest extends ClientTestBase {
 
     @Test
     @Tag("trap-01")
-    void an_addition_whose_answer_is_lost_is_done_once() throws Exception {
+    void add_is_applied_once_if_the_request_or_response_is_lost() throws Exception {
         DCounter counter = bench.behindProxy().counter("hits");
         for (int i = 0; i < 10; i++) {
             bench.proxy.dropNextReplyTo(FaultProxy.MULTI);
@@ -69,11 +69,11 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void an_addition_that_was_done_is_told_from_the_same_one_of_another() throws Exception {
+    void lost_add_is_not_confused_with_an_identical_add_by_another_client() throws Exception {
         DCounter counter = bench.behindProxy().counter("hits");
         DCounter other = bench.direct().counter("hits");
         assertThat(counter.increment()).isEqualTo(1);
-        // ours never arrives, and the other writes just what ours would have written
+        // our request is lost, and the other client writes the same value that ours would have written
         bench.proxy.refuse();
         bench.proxy.dropNextRequest(FaultProxy.MULTI);
         CompletableFuture<Long> mine = counter.addAsync(1).toCompletableFuture();
@@ -85,7 +85,7 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void an_addition_whose_session_ends_before_the_answer_is_never_done_twice() throws Exception {
+    void add_with_a_lost_response_is_not_repeated_after_session_expiry() throws Exception {
         LockClient client = bench.behindProxy();
         DCounter counter = client.counter("hits");
         assertThat(counter.increment()).isEqualTo(1);
@@ -96,13 +96,13 @@ class CounterTest extends ClientTestBase {
         until("the answer is lost", bench.proxy::dropped);
         bench.server.expire(session);
         bench.proxy.heal();
-        // done, as it happens; but only the receipt could have told it from the same one of another
+        // the add was applied, but only the receipt could distinguish it from an identical add by another client
         assertThatThrownBy(() -> get(mine)).hasCauseInstanceOf(OutcomeUnknownException.class);
         assertThat(counter.get()).isEqualTo(2);
     }
 
     @Test
-    void an_addition_that_never_arrived_is_done_in_the_next_session() throws Exception {
+    void add_with_a_lost_request_is_retried_in_the_next_session() throws Exception {
         LockClient client = bench.behindProxy();
         DCounter counter = client.counter("hits");
         assertThat(counter.increment()).isEqualTo(1);
@@ -117,26 +117,26 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void eight_clients_count_to_800_over_bad_connections() throws Exception {
-        countOverBadConnections(100);
+    void eight_clients_count_to_exactly_800_despite_message_loss() throws Exception {
+        incrementWithFaults(100);
     }
 
     @Test
     @Tag("long")
-    void eight_clients_count_to_8000_over_bad_connections() throws Exception {
-        countOverBadConnections(1_000);
+    void eight_clients_count_to_exactly_8000_despite_message_loss() throws Exception {
+        incrementWithFaults(1_000);
     }
 
-    private void countOverBadConnections(int timesEach) throws Exception {
+    private void incrementWithFaults(int timesEach) throws Exception {
         List<CompletableFuture<?>> all = new ArrayList<>();
-        CompletableFuture<Void> over = new CompletableFuture<>();
+        CompletableFuture<Void> finished = new CompletableFuture<>();
         for (int i = 0; i < 8; i++) {
             DCounter counter = bench.behindProxy().counter("hits");
             all.add(CompletableFuture.runAsync(() -> count(counter, timesEach), task -> new Thread(task).start()));
         }
-        CompletableFuture<Integer> faults = CompletableFuture.supplyAsync(() -> disturb(over));
+        CompletableFuture<Integer> faults = CompletableFuture.supplyAsync(() -> injectFaults(finished));
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
-        over.complete(null);
+        finished.complete(null);
         assertThat(get(faults)).isGreaterThan(5);
         assertThat(bench.direct().counter("hits").get()).isEqualTo(8 * timesEach);
     }
@@ -151,11 +151,11 @@ class CounterTest extends ClientTestBase {
         }
     }
 
-    /** Loses a request or an answer whenever the one before is lost. */
-    private int disturb(CompletableFuture<Void> over) {
+    /** Drops another request or response after the previous fault has fired. Returns the number of faults. */
+    private int injectFaults(CompletableFuture<Void> finished) {
         int faults = 0;
         int seen = 0;
-        while (!over.isDone()) {
+        while (!finished.isDone()) {
             if (bench.proxy.dropped() && bench.proxy.requests() > seen + REQUESTS_BETWEEN_FAULTS) {
                 seen = bench.proxy.requests();
                 faults++;
@@ -171,7 +171,7 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void curator_counts_on_the_same_number() throws Exception {
+    void counter_interoperates_with_curator_distributed_atomic_long() throws Exception {
         CuratorFramework curator = bench.curator();
         DistributedAtomicLong theirs =
                 new DistributedAtomicLong(curator, "/locks/_counters/shared", new RetryNTimes(10, 10));
@@ -185,7 +185,7 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void a_latch_opens_at_0_and_counts_once_when_the_answer_is_lost() throws Exception {
+    void latch_opens_at_zero_and_counts_down_once_after_a_lost_response() throws Exception {
         LockClient client = bench.behindProxy();
         DLatch latch = client.latch("start");
         DLatch other = bench.direct().latch("start");
@@ -209,7 +209,7 @@ class CounterTest extends ClientTestBase {
     }
 
     @Test
-    void who_waits_for_a_latch_does_not_miss_that_it_was_open() throws Exception {
+    void latch_waiter_sees_an_open_and_reset_that_happened_while_disconnected() throws Exception {
         LockClient waiter = bench.behindProxy();
         DLatch latch = bench.direct().latch("start");
         latch.trySetCount(1);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One queue with Curator's InterProcessMutex on the same path. */
+/** Shares a lock queue with Curator's InterProcessMutex on the same path. */
 class CuratorInteropTest extends ClientTestBase {
     private CuratorFramework curator;
 
@@ -31,7 +31,7 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     @Test
-    void we_wait_for_curator() throws Exception {
+    void acquire_waits_for_a_curator_holder() throws Exception {
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         mutex.acquire();
         DLock lock = bench.direct().lock("shared");
@@ -46,19 +46,19 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     @Test
-    void curator_waits_for_us() throws Exception {
+    void curator_waits_for_a_latchkey_holder() throws Exception {
         DLock lock = bench.direct().lock("shared");
         LockLease lease = lock.acquire();
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         assertThat(mutex.acquire(50, TimeUnit.MILLISECONDS)).isFalse();
-        CompletableFuture<Boolean> theirs = CompletableFuture.supplyAsync(() -> enter(mutex));
+        CompletableFuture<Boolean> theirs = CompletableFuture.supplyAsync(() -> acquireAndRelease(mutex));
         until("two in the queue", () -> bench.queued("shared") == 2);
         assertThat(theirs).isNotDone();
         lease.close();
         assertThat(get(theirs)).isTrue();
     }
 
-    private static boolean enter(InterProcessMutex mutex) {
+    private static boolean acquireAndRelease(InterProcessMutex mutex) {
         try {
             mutex.acquire();
             mutex.release();
@@ -69,17 +69,17 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     @Test
-    void curators_revoker_reaches_us() throws Exception {
+    void curator_revoker_notifies_a_revocable_lease() throws Exception {
         LockLease lease = bench.direct()
                 .lock("shared")
                 .tryAcquire(AcquireOptions.waitForever().withRevocable(true))
                 .orElseThrow();
-        CompletableFuture<String> heard = new CompletableFuture<>();
-        lease.onRevoke(() -> heard.complete("asked"), Runnable::run);
+        CompletableFuture<String> revoked = new CompletableFuture<>();
+        lease.onRevoke(() -> revoked.complete("asked"), Runnable::run);
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         until("Curator's server shows our entry", () -> !nodes(mutex).isEmpty());
         Revoker.attemptRevoke(curator, nodes(mutex).iterator().next());
-        get(heard);
+        get(revoked);
         assertThat(lease.isValid()).isTrue();
     }
 
@@ -92,25 +92,25 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     @Test
-    void we_reach_curators_revocable_mutex() throws Exception {
+    void request_release_notifies_a_revocable_curator_mutex() throws Exception {
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
-        CompletableFuture<String> heard = new CompletableFuture<>();
-        mutex.makeRevocable(lock -> heard.complete("asked"), Runnable::run);
+        CompletableFuture<String> revoked = new CompletableFuture<>();
+        mutex.makeRevocable(lock -> revoked.complete("asked"), Runnable::run);
         mutex.acquire();
         assertThat(catchUp(bench.direct()).lock("shared").requestRelease()).isTrue();
-        get(heard);
+        get(revoked);
         mutex.release();
     }
 
     @Test
-    void a_mixed_queue_is_served_in_order() throws Exception {
+    void mixed_queue_is_served_in_fifo_order() throws Exception {
         DLock lock = bench.direct().lock("shared");
         LockLease holder = lock.acquire();
         List<String> order = new ArrayList<>(); // guarded by the lock under test
         List<CompletableFuture<?>> all = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             String name = (i % 2 == 0 ? "ours-" : "curator-") + i;
-            int place = i + 2;
+            int position = i + 2;
             if (i % 2 == 0) {
                 all.add(lock.acquireAsync(AcquireOptions.waitForever())
                         .thenAccept(lease -> {
@@ -121,16 +121,16 @@ class CuratorInteropTest extends ClientTestBase {
             } else {
                 InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
                 all.add(CompletableFuture.runAsync(
-                        () -> enterAs(name, mutex, order), task -> new Thread(task).start()));
+                        () -> acquireAndRecord(name, mutex, order), task -> new Thread(task).start()));
             }
-            until("the next is in the queue", () -> bench.queued("shared") == place);
+            until("the next is in the queue", () -> bench.queued("shared") == position);
         }
         holder.close();
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
         assertThat(order).containsExactly("ours-0", "curator-1", "ours-2", "curator-3", "ours-4", "curator-5");
     }
 
-    private static void enterAs(String name, InterProcessMutex mutex, List<String> order) {
+    private static void acquireAndRecord(String name, InterProcessMutex mutex, List<String> order) {
         try {
             mutex.acquire();
             order.add(name);
@@ -140,45 +140,45 @@ class CuratorInteropTest extends ClientTestBase {
         }
     }
 
-    // ---- several locks at once
+    // ---- multi-locks
 
     @Test
     @Tag("trap-38")
-    void curators_multi_locks_and_ours_exclude_each_other_and_all_get_their_turns() throws Exception {
+    void curator_and_latchkey_multi_locks_exclude_each_other_and_make_progress() throws Exception {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
         List<CompletableFuture<?>> all = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             InterProcessMultiLock theirs = new InterProcessMultiLock(curator, List.of("/locks/a", "/locks/b"));
-            all.add(passes(() -> {
+            all.add(repeatAsync(() -> {
                 theirs.acquire();
-                count(inside, overlaps);
+                countOverlap(inside, overlaps);
                 theirs.release();
             }));
         }
         MultiLock ours = bench.direct().all("a", "b");
-        all.add(passes(() -> {
+        all.add(repeatAsync(() -> {
             Optional<MultiLease> lease = Optional.empty();
-            while (lease.isEmpty()) { // for a limited time, as the next test shows why
+            while (lease.isEmpty()) { // timed, to break the deadlock that the next test shows
                 lease = ours.tryAcquire(Duration.ofMillis(20));
             }
-            count(inside, overlaps);
+            countOverlap(inside, overlaps);
             lease.get().close();
         }));
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
         assertThat(overlaps).hasValue(0);
     }
 
-    private interface Pass {
-        void go() throws Exception;
+    private interface CriticalSection {
+        void run() throws Exception;
     }
 
-    private static CompletableFuture<Void> passes(Pass pass) {
+    private static CompletableFuture<Void> repeatAsync(CriticalSection section) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
                         for (int i = 0; i < 30; i++) {
-                            pass.go();
+                            section.run();
                         }
                     } catch (Exception e) {
                         throw new IllegalStateException(e);
@@ -187,7 +187,7 @@ class CuratorInteropTest extends ClientTestBase {
                 task -> new Thread(task).start());
     }
 
-    private static void count(AtomicInteger inside, AtomicInteger overlaps) {
+    private static void countOverlap(AtomicInteger inside, AtomicInteger overlaps) {
         if (inside.incrementAndGet() != 1) {
             overlaps.incrementAndGet();
         }
@@ -195,14 +195,15 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     /**
-     * Curator takes one after the other, we keep our place in every queue while we wait: so one order is not enough.
+     * Curator acquires one lock at a time, whereas this client holds its position in every queue while it waits. A
+     * common lock order therefore does not prevent a deadlock.
      */
     @Test
     @Tag("trap-38")
-    void a_circle_with_curators_multi_lock_ends_when_our_wait_does() throws Exception {
+    void deadlock_with_a_curator_multi_lock_clears_when_the_wait_is_cancelled() throws Exception {
         InterProcessMutex a = new InterProcessMutex(curator, "/locks/a");
         InterProcessMultiLock both = new InterProcessMultiLock(List.of(a, new InterProcessMutex(curator, "/locks/b")));
-        a.acquire(); // so far it has come
+        a.acquire(); // Curator's multi-lock has acquired its first lock
         CompletableFuture<MultiLease> ours = bench.direct()
                 .all("a", "b")
                 .acquireAsync(AcquireOptions.waitForever())

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One queue with Curator's InterProcessReadWriteLock on the same path. */
+/** Shares a lock queue with Curator's InterProcessReadWriteLock on the same path. */
 class CuratorReadWriteTest extends ClientTestBase {
     private CuratorFramework curator;
     private InterProcessReadWriteLock theirs;
@@ -33,26 +33,27 @@ class CuratorReadWriteTest extends ClientTestBase {
         return waiting;
     }
 
-    private static boolean tries(org.apache.curator.framework.recipes.locks.InterProcessMutex lock) throws Exception {
+    private static boolean tryAcquire(org.apache.curator.framework.recipes.locks.InterProcessMutex lock)
+            throws Exception {
         return lock.acquire(50, TimeUnit.MILLISECONDS);
     }
 
     @Test
-    void readers_share_and_writers_exclude_both_ways() throws Exception {
+    void readers_share_and_writers_exclude_across_both_libraries() throws Exception {
         theirs.readLock().acquire();
         LockLease reader = ours.readLock().acquire();
         assertThat(ours.writeLock().tryAcquire()).isEmpty();
         theirs.readLock().release();
-        assertThat(tries(theirs.writeLock())).as("beside our reader").isFalse();
-        assertThat(tries(theirs.readLock())).as("beside our reader").isTrue();
+        assertThat(tryAcquire(theirs.writeLock())).as("beside our reader").isFalse();
+        assertThat(tryAcquire(theirs.readLock())).as("beside our reader").isTrue();
         CompletableFuture<LockLease> writer = queueUp(ours.writeLock());
         reader.close();
         get(reader.releaseAsync());
         assertThat(writer).isNotDone();
         theirs.readLock().release();
-        LockLease written = get(writer);
-        assertThat(tries(theirs.readLock())).as("beside our writer").isFalse();
-        written.close();
+        LockLease writeLease = get(writer);
+        assertThat(tryAcquire(theirs.readLock())).as("beside our writer").isFalse();
+        writeLease.close();
         theirs.writeLock().acquire();
         assertThat(ours.readLock().tryAcquire()).isEmpty();
         theirs.writeLock().release();
@@ -61,15 +62,15 @@ class CuratorReadWriteTest extends ClientTestBase {
 
     @Test
     @Tag("trap-35")
-    void trap_35_curator_steps_down_to_reading_before_our_queued_writer() throws Exception {
+    void trap_35_curator_downgrade_keeps_a_queued_latchkey_writer_waiting() throws Exception {
         theirs.writeLock().acquire();
         CompletableFuture<LockLease> reader = queueUp(ours.readLock());
         CompletableFuture<LockLease> writer = queueUp(ours.writeLock());
         theirs.readLock().acquire();
         theirs.writeLock().release();
-        LockLease beside = get(reader);
-        get(beside.verify());
-        assertThat(get(beside.releaseAsync())).isTrue();
+        LockLease readLease = get(reader);
+        get(readLease.verify());
+        assertThat(get(readLease.releaseAsync())).isTrue();
         get(bench.direct().lock("shared").inspectAsync());
         assertThat(writer).isNotDone();
         theirs.readLock().release();
@@ -78,7 +79,7 @@ class CuratorReadWriteTest extends ClientTestBase {
 
     @Test
     @Tag("trap-35")
-    void trap_35_we_step_down_to_reading_before_curators_queued_writer() throws Exception {
+    void trap_35_latchkey_downgrade_keeps_a_queued_curator_writer_waiting() throws Exception {
         LockLease writer = ours.writeLock().acquire();
         CompletableFuture<Boolean> entered = CompletableFuture.supplyAsync(
                 () -> {
@@ -93,7 +94,7 @@ class CuratorReadWriteTest extends ClientTestBase {
                 task -> new Thread(task).start());
         until("two in the queue", () -> bench.queued("shared") == 2);
         LockLease reader = ours.downgrade(writer);
-        // Curator has looked and waits again: only then it would have entered wrongly
+        // Curator has rechecked the queue and waits again; a wrong grant would have happened at that check
         assertThat(ours.writeLock().tryAcquire()).isEmpty();
         get(reader.verify());
         assertThat(entered).isNotDone();

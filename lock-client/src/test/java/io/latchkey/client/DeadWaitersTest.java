@@ -11,19 +11,19 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Queues in which most have died while they waited. */
+/** Queues in which most waiters have crashed. */
 class DeadWaitersTest extends ClientTestBase {
-    /** Of sessions that end by themselves. */
+    /** Timeout of the sessions that are left to expire. */
     private static final Duration SHORT = Duration.ofSeconds(4);
 
-    private static final int DEAD = 10;
-    /** Where each of the dead had its own timeout, it would take more. */
+    private static final int CRASHED_WAITERS = 10;
+    /** Less than the wait would be if each crashed waiter added one session timeout. */
     private static final Duration SEVERAL_TIMEOUTS = SHORT.multipliedBy(5);
 
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
     private CompletableFuture<LockLease> queueUp(LockClient client) throws Exception {
-        List<String> before = bench.server.children("/locks/door"); // one of them may end meanwhile
+        List<String> before = bench.server.children("/locks/door"); // a session may expire concurrently
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(FOREVER).toCompletableFuture();
         until("it has a place", () -> !before.containsAll(bench.server.children("/locks/door")));
@@ -32,25 +32,25 @@ class DeadWaitersTest extends ClientTestBase {
 
     @Test
     @Tag("trap-27")
-    void however_many_dead_are_before_it_a_live_one_waits_for_one_timeout_in_all() throws Exception {
+    void session_timeouts_of_crashed_waiters_do_not_add_up_for_a_live_waiter() throws Exception {
         LockLease holder = bench.behindProxy(SHORT).lock("door").acquire();
-        List<CompletableFuture<LockLease>> dead = new ArrayList<>();
-        for (int i = 0; i < DEAD; i++) {
-            dead.add(queueUp(bench.behindProxy(SHORT)));
+        List<CompletableFuture<LockLease>> crashed = new ArrayList<>();
+        for (int i = 0; i < CRASHED_WAITERS; i++) {
+            crashed.add(queueUp(bench.behindProxy(SHORT)));
         }
         CompletableFuture<LockLease> first = queueUp(bench.direct());
-        for (int i = 0; i < DEAD; i++) {
-            dead.add(queueUp(bench.behindProxy(SHORT)));
+        for (int i = 0; i < CRASHED_WAITERS; i++) {
+            crashed.add(queueUp(bench.behindProxy(SHORT)));
         }
         List<String> beforeLast = bench.server.children("/locks/door");
         CompletableFuture<LockLease> last = queueUp(bench.direct());
         List<String> lastEntry = new ArrayList<>(bench.server.children("/locks/door"));
         lastEntry.removeAll(beforeLast);
 
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         bench.proxy.blackhole();
         LockLease lease = get(first);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(SEVERAL_TIMEOUTS);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(SEVERAL_TIMEOUTS);
         assertThat(holder.isValid()).isFalse();
 
         until("all of the dead are gone", () -> bench.queued("door") <= 2);
@@ -62,6 +62,6 @@ class DeadWaitersTest extends ClientTestBase {
         assertThat(next.guard().path())
                 .as("the place that it has had all the time")
                 .endsWith("/" + lastEntry.get(0));
-        assertThat(dead).allMatch(future -> !future.isDone() || future.isCompletedExceptionally());
+        assertThat(crashed).allMatch(future -> !future.isDone() || future.isCompletedExceptionally());
     }
 }

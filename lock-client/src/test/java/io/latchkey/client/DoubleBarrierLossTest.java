@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members of double barriers that lose answers, connections, sessions, their node or patience. */
+/** Double barrier members that lose responses, connections, sessions or their znode, or that time out. */
 class DoubleBarrierLossTest extends ClientTestBase {
-    /** Who waits for more than its own time waits for its session, or for ever. */
+    /** A call that overruns its own timeout would wait for the session timeout or indefinitely. */
     private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
 
     private static final Duration LONG = Waiting.BOUND;
@@ -46,19 +46,19 @@ class DoubleBarrierLossTest extends ClientTestBase {
         others = theirs.doubleBarrier("race", 2);
         theirPause = theirs.doubleBarrier("pause", 1);
         Attendance warmUp = bench.direct().doubleBarrier("race", 1).enter(LONG).orElseThrow();
-        assertThat(warmUp.leave(LONG)).isTrue(); // the parents exist from here on
+        assertThat(warmUp.leave(LONG)).isTrue(); // creates the parent znodes
         client = bench.behindProxy();
         ours = client.doubleBarrier("race", 2);
     }
 
-    private static CompletableFuture<Optional<Attendance>> come(DDoubleBarrier barrier) {
+    private static CompletableFuture<Optional<Attendance>> enterAsync(DDoubleBarrier barrier) {
         return barrier.enterAsync(LONG).toCompletableFuture();
     }
 
-    /** The other has come and counted: whoever comes now counts, and not the other. */
-    private CompletableFuture<Optional<Attendance>> otherComes() throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
-        untilThereAre(1);
+    /** Enters the other member and waits until it has counted the members, so that the next one does the count. */
+    private CompletableFuture<Optional<Attendance>> enterOtherMember() throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
+        awaitNodeCount(1);
         assertThat(theirPause.enter(LONG)).as("behind its counting").isPresent();
         return other;
     }
@@ -67,7 +67,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
         return bench.server.children(NODE);
     }
 
-    private void untilThereAre(int nodes) throws Exception {
+    private void awaitNodeCount(int nodes) throws Exception {
         until(nodes + " nodes", () -> nodes().size() == nodes);
     }
 
@@ -82,11 +82,11 @@ class DoubleBarrierLossTest extends ClientTestBase {
     @ValueSource(ints = {FaultProxy.CREATE, FaultProxy.LIST, FaultProxy.EXISTS, FaultProxy.MULTI})
     @Tag("trap-01")
     @Tag("trap-39")
-    void who_comes_last_gets_in_once_whatever_is_lost(int opcode) throws Exception {
-        CompletableFuture<Optional<Attendance>> other = otherComes();
+    void last_member_enters_exactly_once_after_any_lost_response(int opcode) throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterOtherMember();
         bench.proxy.dropNextReplyTo(opcode);
         Attendance us = ours.enter(LONG).orElseThrow();
-        until("the reply is lost", bench.proxy::dropped); // that it is in may be seen before
+        until("the reply is lost", bench.proxy::dropped); // the entry may complete before the drop
         assertThat(nodes()).hasSize(3);
         leaveBoth(us, get(other).orElseThrow());
     }
@@ -95,8 +95,8 @@ class DoubleBarrierLossTest extends ClientTestBase {
     @ValueSource(ints = {FaultProxy.CREATE, FaultProxy.LIST, FaultProxy.MULTI})
     @Tag("trap-01")
     @Tag("trap-39")
-    void who_comes_last_gets_in_whatever_never_arrives(int opcode) throws Exception {
-        CompletableFuture<Optional<Attendance>> other = otherComes();
+    void last_member_enters_after_any_lost_request(int opcode) throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterOtherMember();
         bench.proxy.dropNextRequest(opcode);
         Attendance us = ours.enter(LONG).orElseThrow();
         assertThat(bench.proxy.dropped()).isTrue();
@@ -105,9 +105,9 @@ class DoubleBarrierLossTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void who_waits_is_let_in_also_if_that_happens_while_it_is_away() throws Exception {
-        CompletableFuture<Optional<Attendance>> us = come(ours);
-        untilThereAre(1);
+    void member_enters_if_the_barrier_opens_while_it_is_disconnected() throws Exception {
+        CompletableFuture<Optional<Attendance>> us = enterAsync(ours);
+        awaitNodeCount(1);
         bench.proxy.refuse();
         bench.proxy.cut();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
@@ -121,37 +121,37 @@ class DoubleBarrierLossTest extends ClientTestBase {
     @ValueSource(ints = {FaultProxy.SET_DATA, FaultProxy.DELETE})
     @Tag("trap-06")
     @Tag("trap-39")
-    void who_gives_up_leaves_no_node_whatever_is_lost(int opcode) throws Exception {
+    void timed_out_enter_leaves_no_znode_after_a_lost_response(int opcode) throws Exception {
         bench.proxy.dropNextReplyTo(opcode);
-        giveUp();
+        assertTimedOutEnterLeavesNoNode();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {FaultProxy.SET_DATA, FaultProxy.DELETE})
     @Tag("trap-06")
     @Tag("trap-39")
-    void who_gives_up_leaves_no_node_whatever_never_arrives(int opcode) throws Exception {
+    void timed_out_enter_leaves_no_znode_after_a_lost_request(int opcode) throws Exception {
         bench.proxy.dropNextRequest(opcode);
-        giveUp();
+        assertTimedOutEnterLeavesNoNode();
     }
 
-    private void giveUp() throws Exception {
+    private void assertTimedOutEnterLeavesNoNode() throws Exception {
         CompletableFuture<Optional<Attendance>> us = ours.enterAsync(SHORT).toCompletableFuture();
         until("it is lost", bench.proxy::dropped);
         try {
             assertThat(get(us)).isEmpty();
         } catch (ExecutionException e) {
-            assertThat(e).hasCauseInstanceOf(ServiceUnavailableException.class); // it took longer to be back
+            assertThat(e).hasCauseInstanceOf(ServiceUnavailableException.class); // reconnecting took too long
         }
-        untilThereAre(0);
+        awaitNodeCount(0);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {FaultProxy.SET_DATA, FaultProxy.DELETE, FaultProxy.MULTI, FaultProxy.LIST, FaultProxy.EXISTS})
     @Tag("trap-05")
     @Tag("trap-39")
-    void who_leaves_is_gone_whatever_is_lost(int opcode) throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
+    void leave_completes_after_any_lost_response(int opcode) throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         Attendance us = ours.enter(LONG).orElseThrow();
         Attendance them = get(other).orElseThrow();
         until("it watches its own node", () -> client.core.session().watchCount() == 1);
@@ -162,11 +162,11 @@ class DoubleBarrierLossTest extends ClientTestBase {
     @Test
     @Tag("trap-02")
     @Tag("trap-39")
-    void who_is_cancelled_or_interrupted_leaves_neither_node_nor_watch() throws Exception {
-        CompletableFuture<Optional<Attendance>> cancelled = come(ours);
-        untilThereAre(1);
+    void cancelled_or_interrupted_enter_leaves_no_znode_or_watch() throws Exception {
+        CompletableFuture<Optional<Attendance>> cancelled = enterAsync(ours);
+        awaitNodeCount(1);
         cancelled.cancel(true);
-        untilThereAre(0);
+        awaitNodeCount(0);
         CompletableFuture<Boolean> flagAfter = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
             try {
@@ -177,72 +177,74 @@ class DoubleBarrierLossTest extends ClientTestBase {
             }
         });
         thread.start();
-        untilThereAre(1);
+        awaitNodeCount(1);
         thread.interrupt();
         assertThat(get(flagAfter)).isFalse();
-        untilThereAre(0);
+        awaitNodeCount(0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
 
         bench.proxy.holdNextRequest(FaultProxy.CREATE);
-        CompletableFuture<Optional<Attendance>> early = come(ours);
+        CompletableFuture<Optional<Attendance>> early = enterAsync(ours);
         until("it is being made", bench.proxy::held);
         early.cancel(true);
         bench.proxy.heal();
-        Attendance behind = client.doubleBarrier("other", 1).enter(LONG).orElseThrow();
-        assertThat(behind.leave(LONG)).isTrue();
-        untilThereAre(0);
+        Attendance later = client.doubleBarrier("other", 1).enter(LONG).orElseThrow();
+        assertThat(later.leave(LONG)).isTrue();
+        awaitNodeCount(0);
     }
 
     @Test
     @Tag("trap-39")
-    void whoever_waits_for_others_to_leave_may_stop_and_is_gone() throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
+    void cancelled_leave_removes_the_member_znode_and_watch() throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         Attendance us = ours.enter(LONG).orElseThrow();
         CompletableFuture<Boolean> leaving = us.leaveAsync(LONG).toCompletableFuture();
         leaving.cancel(true);
         until("only the other is left", () -> nodes().size() == 2);
         assertThat(get(other).orElseThrow().leave(LONG)).isTrue();
-        untilThereAre(0);
+        awaitNodeCount(0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
     }
 
     @Test
     @Tag("trap-08")
     @Tag("trap-39")
-    void with_a_silent_server_deadlines_hold() throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
+    void enter_and_leave_time_out_on_an_unresponsive_server() throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         Attendance us = ours.enter(LONG).orElseThrow();
         assertThat(get(other)).isPresent();
         bench.proxy.blackhole();
         Duration wait = Duration.ofMillis(700);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         CompletableFuture<Boolean> leaving = us.leaveAsync(wait).toCompletableFuture();
         assertThatThrownBy(() -> ours.enter(wait)).isInstanceOf(ServiceUnavailableException.class);
         assertThatThrownBy(() -> get(leaving)).hasCauseInstanceOf(ServiceUnavailableException.class);
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isBetween(700L, TOO_LONG_MILLIS);
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .isBetween(700L, TOO_LONG_MILLIS);
         bench.proxy.heal();
         until("only the other is left", () -> nodes().size() == 2);
     }
 
     @Test
     @Tag("trap-08")
-    void without_servers_deadlines_hold() throws Exception {
+    void enter_times_out_when_no_server_is_running() throws Exception {
         bench.server.stop();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         assertThatThrownBy(() -> ours.enter(Duration.ofMillis(700))).isInstanceOf(ServiceUnavailableException.class);
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isBetween(700L, TOO_LONG_MILLIS);
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .isBetween(700L, TOO_LONG_MILLIS);
     }
 
     @Test
-    void who_is_in_hears_that_its_session_or_its_node_is_gone() throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
+    void member_is_notified_of_session_expiry_znode_removal_and_client_close() throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         Attendance us = ours.enter(LONG).orElseThrow();
         Attendance them = get(other).orElseThrow();
-        CompletableFuture<LossReason> heard = new CompletableFuture<>();
-        us.onLost(heard::complete, Runnable::run);
+        CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
+        us.onLost(lossReason::complete, Runnable::run);
         bench.server.expire(client.core.session().serverSession().id());
-        assertThat(get(heard)).isEqualTo(LossReason.SESSION_EXPIRED);
+        assertThat(get(lossReason)).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(us.isValid()).isFalse();
         assertThatThrownBy(() -> us.leave(LONG)).isInstanceOf(LeaseLostException.class);
         us.close();
@@ -256,8 +258,8 @@ class DoubleBarrierLossTest extends ClientTestBase {
         assertThatThrownBy(() -> get(them.leaveAsync(LONG))).hasCauseInstanceOf(LeaseLostException.class);
 
         Attendance alone = client.doubleBarrier("alone", 1).enter(LONG).orElseThrow();
-        CompletableFuture<Optional<Attendance>> waiting = come(ours);
-        untilThereAre(1);
+        CompletableFuture<Optional<Attendance>> waiting = enterAsync(ours);
+        awaitNodeCount(1);
         client.close();
         assertThat(get(alone.lost())).isEqualTo(LossReason.CLIENT_CLOSED);
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(ServiceUnavailableException.class);
@@ -266,7 +268,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
 
     @Test
     @Tag("trap-19")
-    void who_was_stopped_for_long_knows_that_it_is_not_inside_before_it_can_leave() throws Exception {
+    void attendance_is_invalid_and_leave_fails_after_a_long_process_pause() throws Exception {
         Attendance us = client.doubleBarrier("race", 1).enter(LONG).orElseThrow();
         bench.clock.jump(Duration.ofMinutes(1));
         assertThat(us.isValid()).isFalse();
@@ -276,11 +278,11 @@ class DoubleBarrierLossTest extends ClientTestBase {
 
     @Test
     @Tag("trap-18")
-    void who_waits_to_enter_fails_with_its_session() throws Exception {
-        // longer than the test would wait: it fails at once
+    void pending_enter_fails_on_session_expiry() throws Exception {
+        // longer than the test's timeout, so the call must fail immediately
         CompletableFuture<Optional<Attendance>> us =
                 ours.enterAsync(Duration.ofHours(1)).toCompletableFuture();
-        untilThereAre(1);
+        awaitNodeCount(1);
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
                 .as("behind its counting")
                 .isPresent();
@@ -288,13 +290,13 @@ class DoubleBarrierLossTest extends ClientTestBase {
         assertThatThrownBy(() -> get(us))
                 .hasCauseInstanceOf(ServiceUnavailableException.class)
                 .hasMessageContaining("session expired");
-        untilThereAre(0);
+        awaitNodeCount(0);
     }
 
     @Test
-    void who_waits_for_others_to_leave_goes_on_in_the_next_session() throws Exception {
-        CompletableFuture<Optional<Attendance>> other = come(others);
-        untilThereAre(1);
+    void pending_leave_continues_in_the_next_session() throws Exception {
+        CompletableFuture<Optional<Attendance>> other = enterAsync(others);
+        awaitNodeCount(1);
         List<String> notOurs = List.of(nodes().get(0), "ready");
         Attendance us = ours.enter(LONG).orElseThrow();
         Attendance them = get(other).orElseThrow();
@@ -316,7 +318,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
     }
 
     @Test
-    void whatever_is_lost_at_whatever_moment_nothing_is_left() throws Exception {
+    void random_message_loss_and_cancellation_leave_no_znode_or_watch() throws Exception {
         int[] kinds = {FaultProxy.CREATE, FaultProxy.EXISTS, FaultProxy.LIST, FaultProxy.MULTI, FaultProxy.SET_DATA};
         Random random = new Random(39);
         for (int round = 0; round < ROUNDS; round++) {
@@ -325,20 +327,20 @@ class DoubleBarrierLossTest extends ClientTestBase {
             } else {
                 bench.proxy.dropNextRequest(kinds[random.nextInt(kinds.length)]);
             }
-            List<CompletableFuture<Optional<Attendance>>> coming = new ArrayList<>();
+            List<CompletableFuture<Optional<Attendance>>> entering = new ArrayList<>();
             for (DDoubleBarrier each : List.of(ours, others, ours)) {
                 Duration wait = Duration.ofMillis(random.nextInt(60));
-                coming.add(each.enterAsync(wait).toCompletableFuture());
+                entering.add(each.enterAsync(wait).toCompletableFuture());
             }
-            coming.get(random.nextInt(3)).cancel(true);
-            for (CompletableFuture<Optional<Attendance>> each : coming) {
-                var unused = each.thenAccept(in -> in.ifPresent(Attendance::close));
+            entering.get(random.nextInt(3)).cancel(true);
+            for (CompletableFuture<Optional<Attendance>> each : entering) {
+                var unused = each.thenAccept(entered -> entered.ifPresent(Attendance::close));
             }
-            for (CompletableFuture<Optional<Attendance>> each : coming) {
+            for (CompletableFuture<Optional<Attendance>> each : entering) {
                 until("it has ended", each::isDone);
             }
         }
-        untilThereAre(0);
+        awaitNodeCount(0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
     }
 

@@ -28,26 +28,26 @@ class DoubleBarrierTest extends ClientTestBase {
     private static final Duration SHORT = Duration.ofMillis(200);
     private static final String NODE = "/locks/_double_barriers/race";
 
-    private static CompletableFuture<Optional<Attendance>> come(DDoubleBarrier barrier) {
+    private static CompletableFuture<Optional<Attendance>> enterAsync(DDoubleBarrier barrier) {
         return barrier.enterAsync(LONG).toCompletableFuture();
     }
 
-    /** Again if that took so long, on a busy machine, that nobody can say. */
+    /** Retries if a busy machine was too slow for the outcome to be determined. */
     private static Optional<Attendance> tryToEnter(DDoubleBarrier barrier, Duration wait) throws Exception {
         while (true) {
             try {
                 return barrier.enter(wait);
             } catch (ServiceUnavailableException e) {
-                Thread.yield(); // as it asks for
+                Thread.yield(); // the exception asks for a retry
             }
         }
     }
 
-    private static CompletableFuture<Boolean> go(Attendance attendance) {
+    private static CompletableFuture<Boolean> leaveAsync(Attendance attendance) {
         return attendance.leaveAsync(LONG).toCompletableFuture();
     }
 
-    private static Attendance in(CompletableFuture<Optional<Attendance>> entering) throws Exception {
+    private static Attendance awaitEntered(CompletableFuture<Optional<Attendance>> entering) throws Exception {
         return get(entering).orElseThrow();
     }
 
@@ -59,7 +59,7 @@ class DoubleBarrierTest extends ClientTestBase {
         return nodes().stream().filter(each -> !each.equals("ready")).toList();
     }
 
-    private void untilThereAre(int members) throws Exception {
+    private void awaitMemberCount(int members) throws Exception {
         until(members + " members", () -> memberNodes().size() == members);
     }
 
@@ -75,15 +75,15 @@ class DoubleBarrierTest extends ClientTestBase {
     void members_enter_together_and_leave_together() throws Exception {
         LockClient client = bench.direct();
         DDoubleBarrier barrier = client.doubleBarrier("race", 3);
-        DDoubleBarrier elsewhere = bench.direct().doubleBarrier("race", 3);
-        CompletableFuture<Optional<Attendance>> first = come(barrier);
-        CompletableFuture<Optional<Attendance>> second = come(elsewhere);
-        untilThereAre(2);
-        assertThat(elsewhere.enter(LONG)).isNotEmpty();
-        Attendance one = in(first);
-        Attendance two = in(second);
+        DDoubleBarrier otherBarrier = bench.direct().doubleBarrier("race", 3);
+        CompletableFuture<Optional<Attendance>> first = enterAsync(barrier);
+        CompletableFuture<Optional<Attendance>> second = enterAsync(otherBarrier);
+        awaitMemberCount(2);
+        assertThat(otherBarrier.enter(LONG)).isNotEmpty();
+        Attendance one = awaitEntered(first);
+        Attendance two = awaitEntered(second);
         assertThat(one.isValid()).isTrue();
-        CompletableFuture<Boolean> oneLeaves = go(one);
+        CompletableFuture<Boolean> oneLeaves = leaveAsync(one);
         assertThat(one.isValid()).isFalse();
         assertThat(two.leave(Duration.ofSeconds(1))).isFalse();
         assertThat(oneLeaves).isNotDone();
@@ -91,16 +91,17 @@ class DoubleBarrierTest extends ClientTestBase {
     }
 
     @Test
-    void the_last_to_leave_removes_everything() throws Exception {
+    void last_member_to_leave_removes_all_znodes() throws Exception {
         LockClient client = bench.direct();
         DDoubleBarrier barrier = client.doubleBarrier("race", 3);
-        List<CompletableFuture<Optional<Attendance>>> coming = List.of(come(barrier), come(barrier), come(barrier));
-        List<CompletableFuture<Boolean>> going = new ArrayList<>();
-        for (CompletableFuture<Optional<Attendance>> each : coming) {
-            assertThat(going).allMatch(leaving -> !leaving.isDone());
-            going.add(go(in(each)));
+        List<CompletableFuture<Optional<Attendance>>> entering =
+                List.of(enterAsync(barrier), enterAsync(barrier), enterAsync(barrier));
+        List<CompletableFuture<Boolean>> departures = new ArrayList<>();
+        for (CompletableFuture<Optional<Attendance>> each : entering) {
+            assertThat(departures).allMatch(leaving -> !leaving.isDone());
+            departures.add(leaveAsync(awaitEntered(each)));
         }
-        for (CompletableFuture<Boolean> each : going) {
+        for (CompletableFuture<Boolean> each : departures) {
             assertThat(get(each)).isTrue();
         }
         assertThat(nodes()).isEmpty();
@@ -108,22 +109,22 @@ class DoubleBarrierTest extends ClientTestBase {
     }
 
     @Test
-    void who_comes_while_enough_are_in_is_let_in() throws Exception {
+    void extra_member_enters_an_open_barrier_and_is_awaited_on_leave() throws Exception {
         DDoubleBarrier barrier = bench.direct().doubleBarrier("race", 2);
-        CompletableFuture<Optional<Attendance>> first = come(barrier);
-        Attendance second = in(come(barrier));
+        CompletableFuture<Optional<Attendance>> first = enterAsync(barrier);
+        Attendance second = awaitEntered(enterAsync(barrier));
         Attendance third = barrier.enter(LONG).orElseThrow();
-        CompletableFuture<Boolean> secondLeaves = go(second);
-        CompletableFuture<Boolean> firstLeaves = go(in(first));
+        CompletableFuture<Boolean> secondLeaves = leaveAsync(second);
+        CompletableFuture<Boolean> firstLeaves = leaveAsync(awaitEntered(first));
         assertThat(firstLeaves).isNotDone();
-        assertThat(get(go(third))).isTrue();
+        assertThat(get(leaveAsync(third))).isTrue();
         assertThat(get(firstLeaves)).isTrue();
         assertThat(get(secondLeaves)).isTrue();
         assertThat(nodes()).isEmpty();
     }
 
     @Test
-    void wrong_arguments_are_told() throws Exception {
+    void invalid_arguments_are_rejected() throws Exception {
         LockClient client = bench.direct();
         assertThatThrownBy(() -> client.doubleBarrier("race", 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.doubleBarrier("race", 1_001)).isInstanceOf(IllegalArgumentException.class);
@@ -139,25 +140,25 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void what_members_that_died_have_left_lets_nobody_in() throws Exception {
+    void stale_ready_znode_and_foreign_children_do_not_open_the_barrier() throws Exception {
         DDoubleBarrier barrier = bench.direct().doubleBarrier("race", 2);
-        Attendance before = in(come(bench.direct().doubleBarrier("race", 1)));
-        CompletableFuture<Boolean> left = go(before);
+        Attendance before = awaitEntered(enterAsync(bench.direct().doubleBarrier("race", 1)));
+        CompletableFuture<Boolean> left = leaveAsync(before);
         assertThat(get(left)).isTrue();
         ZooKeeper zk = zooKeeper();
         create(zk, NODE + "/ready", CreateMode.PERSISTENT);
-        CompletableFuture<Optional<Attendance>> alone = come(barrier);
+        CompletableFuture<Optional<Attendance>> alone = enterAsync(barrier);
         until("the first who comes removes it", () -> nodes().size() == 1 && !nodes().contains("ready"));
         assertThat(alone).isNotDone();
         alone.cancel(false);
-        untilThereAre(0);
+        awaitMemberCount(0);
         create(zk, NODE + "/ready", CreateMode.PERSISTENT);
         create(zk, NODE + "/sub", CreateMode.PERSISTENT);
         assertThat(tryToEnter(barrier, SHORT)).as("a node that is no member").isEmpty();
-        CompletableFuture<Optional<Attendance>> first = come(barrier);
-        untilThereAre(2);
+        CompletableFuture<Optional<Attendance>> first = enterAsync(barrier);
+        awaitMemberCount(2);
         Attendance second = barrier.enter(LONG).orElseThrow();
-        CompletableFuture<Boolean> leaving = go(in(first));
+        CompletableFuture<Boolean> leaving = leaveAsync(awaitEntered(first));
         assertThat(second.leave(LONG)).isTrue();
         assertThat(get(leaving)).isTrue();
         assertThat(nodes()).containsExactly("sub");
@@ -165,10 +166,10 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void neither_lost_connections_nor_foreign_events_let_anybody_in() throws Exception {
+    void reconnects_and_unrelated_watch_events_do_not_open_the_barrier() throws Exception {
         LockClient client = bench.behindProxy();
-        CompletableFuture<Optional<Attendance>> waiting = come(client.doubleBarrier("race", 2));
-        untilThereAre(1);
+        CompletableFuture<Optional<Attendance>> waiting = enterAsync(client.doubleBarrier("race", 2));
+        awaitMemberCount(1);
         ZooKeeper zk = zooKeeper();
         for (int i = 0; i < 3; i++) {
             bench.proxy.refuse();
@@ -188,7 +189,7 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void nobody_counts_who_gives_up() throws Exception {
+    void withdrawing_member_is_not_counted() throws Exception {
         DDoubleBarrier barrier = bench.direct().doubleBarrier("race", 2);
         assertThat(tryToEnter(barrier, Duration.ZERO)).isEmpty();
         ZooKeeper zk = zooKeeper();
@@ -201,20 +202,20 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void who_was_counted_and_goes_before_the_others_are_let_in_holds_them_back() throws Exception {
+    void barrier_stays_closed_if_a_counted_member_withdraws_before_it_opens() throws Exception {
         LockClient theirs = bench.direct();
         DDoubleBarrier direct = theirs.doubleBarrier("race", 2);
-        CompletableFuture<Optional<Attendance>> quitter = come(direct);
-        untilThereAre(1);
+        CompletableFuture<Optional<Attendance>> quitter = enterAsync(direct);
+        awaitMemberCount(1);
         assertThat(theirs.doubleBarrier("other", 1).enter(LONG))
                 .as("behind its counting")
                 .isPresent();
         LockClient client = bench.behindProxy();
         bench.proxy.holdNextRequest(FaultProxy.MULTI);
-        CompletableFuture<Optional<Attendance>> last = come(client.doubleBarrier("race", 2));
+        CompletableFuture<Optional<Attendance>> last = enterAsync(client.doubleBarrier("race", 2));
         until("it has counted two", bench.proxy::held);
         quitter.cancel(true);
-        untilThereAre(1);
+        awaitMemberCount(1);
         bench.proxy.heal();
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
                 .as("behind all that")
@@ -227,34 +228,34 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void who_is_leaving_is_not_counted_and_who_comes_then_is_not_waited_for() throws Exception {
+    void leaving_member_is_not_counted_and_leave_does_not_wait_for_newcomers() throws Exception {
         DDoubleBarrier barrier = bench.direct().doubleBarrier("race", 3);
-        CompletableFuture<Optional<Attendance>> first = come(barrier);
-        CompletableFuture<Optional<Attendance>> second = come(barrier);
-        Attendance third = in(come(barrier));
+        CompletableFuture<Optional<Attendance>> first = enterAsync(barrier);
+        CompletableFuture<Optional<Attendance>> second = enterAsync(barrier);
+        Attendance third = awaitEntered(enterAsync(barrier));
         third.close();
-        untilThereAre(2);
-        Attendance firstIn = in(first);
-        CompletableFuture<Boolean> firstLeaves = go(firstIn);
+        awaitMemberCount(2);
+        Attendance firstIn = awaitEntered(first);
+        CompletableFuture<Boolean> firstLeaves = leaveAsync(firstIn);
         assertThat(tryToEnter(barrier, SHORT)).as("one of the two is leaving").isEmpty();
         int before = memberNodes().size();
-        CompletableFuture<Optional<Attendance>> next = come(barrier);
-        untilThereAre(before + 1);
+        CompletableFuture<Optional<Attendance>> next = enterAsync(barrier);
+        awaitMemberCount(before + 1);
         assertThat(firstLeaves).isNotDone();
-        Attendance secondIn = in(second);
+        Attendance secondIn = awaitEntered(second);
         assertThat(secondIn.leave(LONG)).isTrue();
         assertThat(get(firstLeaves)).isTrue();
         assertThat(next).isNotDone();
         assertThat(nodes()).isEqualTo(memberNodes()).hasSize(1);
-        CompletableFuture<Optional<Attendance>> another = come(barrier);
-        assertThat(in(come(barrier)).isValid()).isTrue();
+        CompletableFuture<Optional<Attendance>> another = enterAsync(barrier);
+        assertThat(awaitEntered(enterAsync(barrier)).isValid()).isTrue();
         assertThat(get(next)).isPresent();
         assertThat(get(another)).isPresent();
     }
 
     @Test
     @Tag("trap-39")
-    void a_timed_out_enter_leaves_neither_node_nor_watch() throws Exception {
+    void timed_out_enter_leaves_no_znode_or_watch() throws Exception {
         LockClient client = bench.behindProxy();
         DDoubleBarrier barrier = client.doubleBarrier("race", 2);
         assertThat(tryToEnter(barrier, SHORT)).isEmpty();
@@ -273,44 +274,45 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void who_was_counted_before_it_gave_up_is_in() throws Exception {
+    void member_counted_before_its_timeout_has_entered() throws Exception {
         LockClient client = bench.behindProxy();
-        LockClient other = bench.direct(); // connected now, since the first waits for the second some seconds only
+        LockClient other = bench.direct(); // connect now: the first member waits only a few seconds
         bench.proxy.swallowEvents();
         CompletableFuture<Optional<Attendance>> first = client.doubleBarrier("race", 2)
                 .enterAsync(Duration.ofSeconds(12))
                 .toCompletableFuture();
-        untilThereAre(1);
+        awaitMemberCount(1);
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
                 .as("behind its counting")
                 .isPresent();
         Attendance second = other.doubleBarrier("race", 2).enter(LONG).orElseThrow();
-        Attendance afterAll = in(first);
-        assertThat(afterAll.isValid()).isTrue();
-        CompletableFuture<Boolean> leaving = go(second);
-        afterAll.close();
+        Attendance lateAttendance = awaitEntered(first);
+        assertThat(lateAttendance.isValid()).isTrue();
+        CompletableFuture<Boolean> leaving = leaveAsync(second);
+        lateAttendance.close();
         assertThat(get(leaving)).isTrue();
         assertThat(nodes()).isEmpty();
     }
 
     @Test
     @Tag("trap-39")
-    void a_timed_leave_ends_in_time_without_spinning_and_without_a_node() throws Exception {
+    void timed_out_leave_removes_its_znode_without_busy_polling() throws Exception {
         LockClient client = bench.behindProxy();
         DDoubleBarrier direct = bench.direct().doubleBarrier("race", 3);
-        CompletableFuture<Optional<Attendance>> slow = come(direct);
-        CompletableFuture<Optional<Attendance>> slower = come(direct);
+        CompletableFuture<Optional<Attendance>> slow = enterAsync(direct);
+        CompletableFuture<Optional<Attendance>> slower = enterAsync(direct);
         Attendance leaves = client.doubleBarrier("race", 3).enter(LONG).orElseThrow();
         int before = bench.proxy.requests();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         assertThat(leaves.leave(Duration.ofMillis(700))).isFalse();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isGreaterThanOrEqualTo(700L);
-        // some 20 to look who is there, as others come; who spins makes hundreds
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .isGreaterThanOrEqualTo(700L);
+        // about 20 requests list the members as others arrive; a busy loop would send hundreds
         assertThat(bench.proxy.requests() - before).isLessThan(60);
         assertThat(memberNodes()).hasSize(2);
         assertThat(nodes()).contains("ready");
-        CompletableFuture<Boolean> others = go(in(slow));
-        assertThat(get(go(in(slower)))).isTrue();
+        CompletableFuture<Boolean> others = leaveAsync(awaitEntered(slow));
+        assertThat(get(leaveAsync(awaitEntered(slower)))).isTrue();
         assertThat(get(others)).isTrue();
         assertThat(nodes()).isEmpty();
         until("no watch is left", () -> client.core.session().watchCount() == 0);
@@ -318,7 +320,7 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void rounds_do_not_mix() throws Exception {
+    void consecutive_rounds_do_not_overlap() throws Exception {
         int members = 6;
         int rounds = 20;
         AtomicInteger[] arrived = new AtomicInteger[rounds + 1];
@@ -336,7 +338,7 @@ class DoubleBarrierTest extends ClientTestBase {
                     () -> {
                         for (int round = 0; round < rounds; round++) {
                             arrived[round].incrementAndGet();
-                            takePart(barrier, arrived[round], arrived[round + 1], members);
+                            enterAndLeave(barrier, arrived[round], arrived[round + 1], members);
                         }
                     },
                     task -> new Thread(task).start()));
@@ -345,7 +347,7 @@ class DoubleBarrierTest extends ClientTestBase {
         assertThat(nodes()).isEmpty();
     }
 
-    private static void takePart(DDoubleBarrier barrier, AtomicInteger now, AtomicInteger next, int members) {
+    private static void enterAndLeave(DDoubleBarrier barrier, AtomicInteger now, AtomicInteger next, int members) {
         try {
             Attendance attendance = barrier.enter(LONG).orElseThrow();
             assertThat(now).as("all have come").hasValue(members);
@@ -357,34 +359,34 @@ class DoubleBarrierTest extends ClientTestBase {
     }
 
     @Test
-    void it_is_curators_double_barrier() throws Exception {
+    void double_barrier_interoperates_with_curator() throws Exception {
         CuratorFramework curator = bench.curator();
         DDoubleBarrier ours = bench.direct().doubleBarrier("race", 3);
         for (int round = 0; round < 3; round++) {
             DistributedDoubleBarrier one = new DistributedDoubleBarrier(curator, NODE, 3);
             DistributedDoubleBarrier two = new DistributedDoubleBarrier(curator, NODE, 3);
-            CompletableFuture<Boolean> oneIn = theirs(() -> one.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
-            untilThereAre(1);
+            CompletableFuture<Boolean> oneIn = runCuratorStep(() -> one.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
+            awaitMemberCount(1);
             CompletableFuture<Boolean> twoIn;
             CompletableFuture<Optional<Attendance>> usIn;
-            if (round == 1) { // they come last, and let us in
-                usIn = come(ours);
-                untilThereAre(2);
-                twoIn = theirs(() -> two.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
+            if (round == 1) { // a Curator member arrives last and opens the barrier
+                usIn = enterAsync(ours);
+                awaitMemberCount(2);
+                twoIn = runCuratorStep(() -> two.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
             } else {
-                twoIn = theirs(() -> two.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
-                untilThereAre(2);
+                twoIn = runCuratorStep(() -> two.enter(LONG.toMillis(), TimeUnit.MILLISECONDS));
+                awaitMemberCount(2);
                 assertThat(oneIn.isDone() || twoIn.isDone()).isFalse();
-                usIn = come(ours);
+                usIn = enterAsync(ours);
             }
-            Attendance us = in(usIn);
+            Attendance us = awaitEntered(usIn);
             assertThat(get(oneIn)).isTrue();
             assertThat(get(twoIn)).isTrue();
-            CompletableFuture<Boolean> oneOut = theirs(() -> one.leave(LONG.toMillis(), TimeUnit.MILLISECONDS));
-            CompletableFuture<Boolean> usOut = go(us);
+            CompletableFuture<Boolean> oneOut = runCuratorStep(() -> one.leave(LONG.toMillis(), TimeUnit.MILLISECONDS));
+            CompletableFuture<Boolean> usOut = leaveAsync(us);
             assertThat(us.isValid()).isFalse();
             assertThat(usOut.isDone() || oneOut.isDone()).isFalse();
-            assertThat(get(theirs(() -> two.leave(LONG.toMillis(), TimeUnit.MILLISECONDS))))
+            assertThat(get(runCuratorStep(() -> two.leave(LONG.toMillis(), TimeUnit.MILLISECONDS))))
                     .isTrue();
             assertThat(get(oneOut)).isTrue();
             assertThat(get(usOut)).isTrue();
@@ -392,12 +394,12 @@ class DoubleBarrierTest extends ClientTestBase {
         }
     }
 
-    /** What Curator's members do. */
+    /** A blocking call by a Curator member. */
     private interface Step {
         boolean run() throws Exception;
     }
 
-    private static CompletableFuture<Boolean> theirs(Step step) {
+    private static CompletableFuture<Boolean> runCuratorStep(Step step) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

@@ -35,15 +35,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Candidates, terms, and what becomes of them. */
+/** Tests candidates, leadership terms and their loss. */
 class ElectionTest extends ClientTestBase {
-    /** The request that makes an entry. */
+    /** Returns the opcode of the request that creates an entry. */
     int makesEntry() {
         return FaultProxy.CREATE;
     }
 
-    /** Writes down what it hears. */
-    private static class Diary implements LeadershipListener {
+    /** Records the callbacks that it receives. */
+    private static class RecordingListener implements LeadershipListener {
         private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         private final BlockingQueue<Leadership> terms = new LinkedBlockingQueue<>();
 
@@ -64,7 +64,7 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void terms_follow_one_another_with_rising_epochs() throws Exception {
+    void successive_terms_have_increasing_epochs() throws Exception {
         LeaderElection first = bench.direct().election("captain");
         LeaderElection second = bench.direct().election("captain");
         Leadership term = get(first.campaign());
@@ -83,33 +83,33 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void a_candidate_that_joined_stands_again_after_a_loss() throws Exception {
+    void joined_candidate_rejoins_after_losing_leadership() throws Exception {
         LockClient client = bench.behindProxy();
         LeaderElection election = client.election("captain");
-        Diary diary = new Diary();
-        election.join(diary, ForkJoinPool.commonPool());
-        assertThat(diary.next()).isEqualTo("elected");
-        Leadership term = diary.terms.take();
+        RecordingListener listener = new RecordingListener();
+        election.join(listener, ForkJoinPool.commonPool());
+        assertThat(listener.next()).isEqualTo("elected");
+        Leadership term = listener.terms.take();
         bench.server.expire(client.core.session().serverSession().id());
-        // the server may still tell that the entry went before it closes the connection of the session that ended
-        assertThat(diary.next()).isIn("lost SESSION_EXPIRED", "lost ENTRY_REMOVED");
+        // the server may report the entry's deletion before it closes the expired session's connection
+        assertThat(listener.next()).isIn("lost SESSION_EXPIRED", "lost ENTRY_REMOVED");
         assertThat(term.isValid()).isFalse();
-        assertThat(diary.next()).isEqualTo("elected");
-        Leadership second = diary.terms.take();
+        assertThat(listener.next()).isEqualTo("elected");
+        Leadership second = listener.terms.take();
         assertThat(second.epoch()).isGreaterThan(term.epoch());
-        // a term given back ends too, and the candidate stands again
+        // resigning also ends the term, and the candidate rejoins
         assertThat(get(second.resign())).isTrue();
-        assertThat(diary.next()).isEqualTo("lost RESIGNED");
-        assertThat(diary.next()).isEqualTo("elected");
+        assertThat(listener.next()).isEqualTo("lost RESIGNED");
+        assertThat(listener.next()).isEqualTo("elected");
         election.close();
-        assertThat(diary.next()).isEqualTo("lost RESIGNED");
+        assertThat(listener.next()).isEqualTo("lost RESIGNED");
         until("no candidate", () -> bench.server.children("/elections/captain").isEmpty());
         assertThat(election.state()).isEqualTo(LeaderElection.State.CLOSED);
-        assertThat(diary.lines).isEmpty();
+        assertThat(listener.lines).isEmpty();
     }
 
     @Test
-    void a_resource_tells_an_election_from_a_lock_of_the_same_name() throws Exception {
+    void fenced_resource_distinguishes_an_election_from_a_lock_of_the_same_name() throws Exception {
         LockClient client = bench.direct();
         Leadership term = get(client.election("billing").campaign());
         FencedResource<String> ledger = new FencedResource<>("/elections/billing", "ledger");
@@ -124,31 +124,31 @@ class ElectionTest extends ClientTestBase {
                 .isEqualTo(term.epoch());
     }
 
-    /** The natural thing to do with a leadership is to lead, right there. */
+    /** Applications naturally do the leader's work inside the callback. */
     @Test
-    void closing_resigns_while_the_callback_of_the_elected_still_runs() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
+    void close_resigns_while_the_elected_callback_is_still_running() throws Exception {
+        CountDownLatch unblock = new CountDownLatch(1);
         LockClient client = bench.direct();
         LeaderElection campaigning = client.election("one");
         LeaderElection joined = client.election("two");
         BlockingQueue<Leadership> leading = new LinkedBlockingQueue<>();
         Consumer<Leadership> lead = term -> {
             leading.add(term);
-            awaitUninterruptibly(end);
+            awaitUninterruptibly(unblock);
         };
         Leadership before = get(bench.direct().election("one").campaign());
-        var unused = campaigning.campaign().thenAccept(lead); // by who elects it, not by this thread
+        var unused = campaigning.campaign().thenAccept(lead); // runs on the electing thread, not on this one
         before.close();
-        Diary diary = new Diary() {
+        RecordingListener listener = new RecordingListener() {
             @Override
             public void onElected(Leadership term) {
                 lead.accept(term);
             }
         };
-        joined.join(diary, Runnable::run);
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        client.election("one").observe(leader -> awaitUninterruptibly(end), Runnable::run);
-        client.election("one").observe(leader -> heard.add(text(leader)), Runnable::run);
+        joined.join(listener, Runnable::run);
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        client.election("one").observe(leader -> awaitUninterruptibly(unblock), Runnable::run);
+        client.election("one").observe(leader -> received.add(text(leader)), Runnable::run);
         for (LeaderElection election : List.of(campaigning, joined)) {
             assertThat(take(leading)).isNotNull();
             assertThat(get(client.election(election.name()).leader())).isPresent();
@@ -159,9 +159,9 @@ class ElectionTest extends ClientTestBase {
         Leadership next = get(bench.direct().election("one").campaign());
         until(
                 "an observer beside one that blocks hears",
-                () -> heard.contains(String.valueOf(next.epoch().zxid())));
-        end.countDown();
-        assertThat(diary.next()).isEqualTo("lost RESIGNED");
+                () -> received.contains(String.valueOf(next.epoch().zxid())));
+        unblock.countDown();
+        assertThat(listener.next()).isEqualTo("lost RESIGNED");
     }
 
     /** Works until interrupted, then blocks in {@code onLost} until the test lets it return. */
@@ -252,7 +252,7 @@ class ElectionTest extends ClientTestBase {
         LeaderElection election = client.election("captain").withStopTimeout(Duration.ofDays(1));
         CompletableFuture<Void> returned = new CompletableFuture<>();
         election.join(
-                new Diary() {
+                new RecordingListener() {
                     @Override
                     public void onElected(Leadership term) {
                         switch (ending) {
@@ -314,7 +314,7 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void a_withdrawn_candidate_leaves_nothing() throws Exception {
+    void withdrawn_candidate_removes_its_entry() throws Exception {
         Leadership term = get(bench.direct().election("captain").campaign());
         LeaderElection other = bench.direct().election("captain");
         CompletableFuture<Leadership> waiting = other.campaign().toCompletableFuture();
@@ -325,7 +325,7 @@ class ElectionTest extends ClientTestBase {
         until("one candidate", () -> bench.server.children("/elections/captain").size() == 1);
         until("it may stand again", () -> other.state() == LeaderElection.State.IDLE);
         LeaderElection third = bench.direct().election("captain");
-        third.join(new Diary(), ForkJoinPool.commonPool());
+        third.join(new RecordingListener(), ForkJoinPool.commonPool());
         until(
                 "two candidates again",
                 () -> bench.server.children("/elections/captain").size() == 2);
@@ -347,56 +347,56 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void others_see_who_leads_and_what_it_proclaims() throws Exception {
-        LockClient watching = bench.direct();
-        LeaderElection seen = watching.election("captain");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        Registration registration = seen.observe(leader -> heard.add(text(leader)), ForkJoinPool.commonPool());
-        assertThat(take(heard)).isEqualTo("nobody");
+    void observers_see_the_leader_and_its_proclaimed_value() throws Exception {
+        LockClient observer = bench.direct();
+        LeaderElection observed = observer.election("captain");
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        Registration registration = observed.observe(leader -> received.add(text(leader)), ForkJoinPool.commonPool());
+        assertThat(take(received)).isEqualTo("nobody");
         LeaderElection first = bench.direct().election("captain");
         Leadership term = get(first.campaign());
         String epoch = String.valueOf(term.epoch().zxid());
-        assertThat(take(heard)).isEqualTo(epoch);
+        assertThat(take(received)).isEqualTo(epoch);
         get(term.proclaim(bytes("ship:1")));
-        assertThat(take(heard)).isEqualTo(epoch + " ship:1");
+        assertThat(take(received)).isEqualTo(epoch + " ship:1");
         get(term.proclaim(bytes("ship:2")));
-        assertThat(take(heard)).isEqualTo(epoch + " ship:2");
-        assertThat(text(get(seen.current()))).isEqualTo(epoch + " ship:2");
+        assertThat(take(received)).isEqualTo(epoch + " ship:2");
+        assertThat(text(get(observed.current()))).isEqualTo(epoch + " ship:2");
         assertThatThrownBy(() -> term.proclaim(new byte[1_000_001])).isInstanceOf(IllegalArgumentException.class);
-        assertThat(seen.state()).isEqualTo(LeaderElection.State.IDLE);
+        assertThat(observed.state()).isEqualTo(LeaderElection.State.IDLE);
         get(term.resign());
-        assertThat(take(heard)).isEqualTo("nobody");
+        assertThat(take(received)).isEqualTo("nobody");
         assertThatThrownBy(() -> get(term.proclaim(bytes("ship:3")))).hasCauseInstanceOf(LeaseLostException.class);
-        // what the one before has proclaimed is not the next one's
+        // the new leader does not inherit the previous leader's value
         Leadership next = get(first.campaign());
-        assertThat(take(heard)).isEqualTo(String.valueOf(next.epoch().zxid()));
+        assertThat(take(received)).isEqualTo(String.valueOf(next.epoch().zxid()));
         registration.close();
-        until("no watch is left", () -> watching.core.session().watchCount() == 0);
+        until("no watch is left", () -> observer.core.session().watchCount() == 0);
         get(next.proclaim(bytes("ship:4")));
-        assertThat(text(get(seen.current()))).endsWith("ship:4");
-        assertThat(heard).isEmpty();
+        assertThat(text(get(observed.current()))).endsWith("ship:4");
+        assertThat(received).isEmpty();
     }
 
     @Test
     @Tag("trap-46")
-    void an_observer_that_was_away_sees_the_leader_of_now() throws Exception {
-        LockClient watching = bench.behindProxy();
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        watching.election("captain").observe(leader -> heard.add(text(leader)), ForkJoinPool.commonPool());
-        assertThat(take(heard)).isEqualTo("nobody");
+    void observer_sees_the_current_leader_after_reconnect() throws Exception {
+        LockClient observer = bench.behindProxy();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        observer.election("captain").observe(leader -> received.add(text(leader)), ForkJoinPool.commonPool());
+        assertThat(take(received)).isEqualTo("nobody");
         bench.proxy.refuse();
         bench.proxy.cut();
         Leadership term = get(bench.direct().election("captain").campaign());
         get(term.proclaim(bytes("x")));
         bench.proxy.heal();
-        assertThat(take(heard)).isEqualTo(term.epoch().zxid() + " x");
-        bench.server.expire(watching.core.session().serverSession().id());
+        assertThat(take(received)).isEqualTo(term.epoch().zxid() + " x");
+        bench.server.expire(observer.core.session().serverSession().id());
         term.close();
-        assertThat(take(heard)).isEqualTo("nobody");
+        assertThat(take(received)).isEqualTo("nobody");
     }
 
     @Test
-    void a_proclamation_whose_answer_is_lost_is_made_all_the_same() throws Exception {
+    void proclaim_survives_a_lost_response_but_fails_after_session_expiry() throws Exception {
         LockClient client = bench.behindProxy();
         LeaderElection election = client.election("captain");
         Leadership term = get(election.campaign());
@@ -407,7 +407,7 @@ class ElectionTest extends ClientTestBase {
         get(second);
         assertThat(bench.proxy.dropped()).isTrue();
         assertThat(text(get(election.current()))).endsWith("second");
-        // a leader whose entry is gone proclaims nothing, though it does not know yet
+        // a leader whose entry is gone cannot proclaim, even before it notices the loss
         bench.proxy.refuse();
         bench.proxy.cut();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
@@ -419,16 +419,16 @@ class ElectionTest extends ClientTestBase {
 
     @Test
     @Tag("trap-40")
-    void after_a_reconnect_there_is_one_leader_and_its_entry_is_its_own() throws Exception {
+    void leader_that_reconnects_after_session_expiry_rejoins_as_a_candidate() throws Exception {
         LockClient client = bench.behindProxy();
-        Diary diary = new Diary();
-        client.election("captain").join(diary, ForkJoinPool.commonPool());
-        assertThat(diary.next()).isEqualTo("elected");
-        Leadership old = diary.terms.take();
+        RecordingListener listener = new RecordingListener();
+        client.election("captain").join(listener, ForkJoinPool.commonPool());
+        assertThat(listener.next()).isEqualTo("elected");
+        Leadership old = listener.terms.take();
         bench.proxy.refuse();
         bench.proxy.cut();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
-        Diary others = new Diary();
+        RecordingListener others = new RecordingListener();
         bench.direct().election("captain").join(others, ForkJoinPool.commonPool());
         until(
                 "two candidates",
@@ -436,22 +436,22 @@ class ElectionTest extends ClientTestBase {
         bench.server.expire(client.core.session().serverSession().id());
         bench.proxy.heal();
         assertThat(others.next()).isEqualTo("elected");
-        assertThat(diary.next()).startsWith("lost ");
+        assertThat(listener.next()).startsWith("lost ");
         assertThat(old.isValid()).isFalse();
         until(
                 "it stands again",
                 () -> bench.server.children("/elections/captain").size() == 2);
-        assertThat(diary.lines).isEmpty();
+        assertThat(listener.lines).isEmpty();
         get(others.terms.take().resign());
-        assertThat(diary.next()).isEqualTo("elected");
-        assertThat(diary.terms.take().epoch()).isGreaterThan(old.epoch());
+        assertThat(listener.next()).isEqualTo("elected");
+        assertThat(listener.terms.take().epoch()).isGreaterThan(old.epoch());
     }
 
     @Test
     @Tag("trap-41")
-    void two_candidates_whose_creates_are_lost_in_turn_do_not_push_each_other_away() throws Exception {
-        Diary first = new Diary();
-        Diary second = new Diary();
+    void lost_create_responses_do_not_displace_or_duplicate_candidates() throws Exception {
+        RecordingListener first = new RecordingListener();
+        RecordingListener second = new RecordingListener();
         LockClient one = bench.behindProxy();
         LockClient two = bench.behindProxy();
         bench.proxy.dropNextReplyTo(makesEntry());
@@ -464,8 +464,8 @@ class ElectionTest extends ClientTestBase {
                 () -> bench.server.children("/elections/captain").size() == 2);
         until("the answer was lost", bench.proxy::dropped);
         bench.proxy.cut();
-        LeaderElection seen = bench.direct().election("captain");
-        assertThat(get(seen.current()).orElseThrow().epoch())
+        LeaderElection observed = bench.direct().election("captain");
+        assertThat(get(observed.current()).orElseThrow().epoch())
                 .isEqualTo(first.terms.take().epoch());
         assertThat(bench.server.children("/elections/captain")).hasSize(2);
         assertThat(first.lines).isEmpty();
@@ -474,17 +474,18 @@ class ElectionTest extends ClientTestBase {
 
     @Test
     @Tag("trap-42")
-    void a_candidate_whose_entry_or_session_goes_says_so_and_stands_again() throws Exception {
+    void candidate_rejoins_after_entry_removal_or_session_expiry() throws Exception {
         Leadership term = get(bench.direct().election("captain").campaign());
         LockClient client = bench.behindProxy();
         LeaderElection joined = client.election("captain");
-        joined.join(new Failing(), ForkJoinPool.commonPool());
-        String own = bench.server.children("/elections/captain").size() < 2 ? awaitSecond(term) : second(term);
+        joined.join(new ThrowingListener(), ForkJoinPool.commonPool());
+        String own =
+                bench.server.children("/elections/captain").size() < 2 ? awaitSecondEntry(term) : secondEntry(term);
         bench.server.remove("/elections/captain/" + own);
-        term.close(); // on Apache ZooKeeper a candidate looks when the one before it goes
+        term.close(); // on Apache ZooKeeper a candidate rechecks only when its predecessor leaves
         until("it has failed", () -> joined.state() == LeaderElection.State.FAILED);
         assertThat(joined.failure()).isPresent();
-        // its listener throws, and it leads all the same, and stands again afterwards
+        // although its listener throws, the candidate leads and later rejoins
         until("it leads", () -> joined.state() == LeaderElection.State.LEADER);
         assertThat(joined.failure()).isEmpty();
         FencingToken before = get(joined.current()).orElseThrow().epoch();
@@ -494,17 +495,17 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void a_candidate_that_tries_for_long_says_why_once() throws Exception {
+    void repeated_join_failures_are_logged_once() throws Exception {
         ZooKeeper owner = bench.zooKeeper();
-        int mayNotAdd = ZooDefs.Perms.READ | ZooDefs.Perms.ADMIN;
+        int noCreate = ZooDefs.Perms.READ | ZooDefs.Perms.ADMIN;
         owner.create(
                 "/elections",
                 null,
-                Collections.singletonList(new ACL(mayNotAdd, ZooDefs.Ids.ANYONE_ID_UNSAFE)),
+                Collections.singletonList(new ACL(noCreate, ZooDefs.Ids.ANYONE_ID_UNSAFE)),
                 CreateMode.PERSISTENT);
         LeaderElection joined = bench.direct().election("captain");
         try (LogCapture log = new LogCapture(QueueElection.class)) {
-            joined.join(new Diary(), ForkJoinPool.commonPool());
+            joined.join(new RecordingListener(), ForkJoinPool.commonPool());
             Set<Throwable> failures = Collections.newSetFromMap(new IdentityHashMap<>());
             until("it has failed three times", () -> {
                 joined.failure().ifPresent(failures::add);
@@ -537,22 +538,22 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void a_candidate_whose_client_is_closed_is_none_any_more() throws Exception {
+    void candidate_fails_when_its_client_is_closed() throws Exception {
         LockClient client = bench.direct();
         LeaderElection joined = client.election("captain");
-        Diary diary = new Diary();
-        joined.join(diary, ForkJoinPool.commonPool());
-        assertThat(diary.next()).isEqualTo("elected");
+        RecordingListener listener = new RecordingListener();
+        joined.join(listener, ForkJoinPool.commonPool());
+        assertThat(listener.next()).isEqualTo("elected");
         client.close();
         until("it has failed", () -> joined.state() == LeaderElection.State.FAILED);
         assertThat(joined.failure().orElseThrow()).hasMessageContaining("the client has been closed");
     }
 
     @Test
-    @SuppressWarnings("NullAway") // as an application does that has forgotten to make one
-    void nobody_leads_without_a_listener_and_its_executor() {
+    @SuppressWarnings("NullAway") // simulates an application that passes null
+    void join_rejects_a_null_listener_or_executor() {
         LeaderElection election = bench.direct().election("captain");
-        assertThatThrownBy(() -> election.join(new Diary(), null)).hasMessage("executor");
+        assertThatThrownBy(() -> election.join(new RecordingListener(), null)).hasMessage("executor");
         assertThatThrownBy(() -> election.join(null, Runnable::run)).hasMessage("listener");
         assertThat(election.state()).isEqualTo(LeaderElection.State.IDLE);
     }
@@ -566,22 +567,22 @@ class ElectionTest extends ClientTestBase {
         }
     }
 
-    private String awaitSecond(Leadership term) throws Exception {
+    private String awaitSecondEntry(Leadership term) throws Exception {
         until(
                 "two candidates",
                 () -> bench.server.children("/elections/captain").size() == 2);
-        return second(term);
+        return secondEntry(term);
     }
 
-    private String second(Leadership term) {
+    private String secondEntry(Leadership term) {
         return bench.server.children("/elections/captain").stream()
                 .filter(name -> !term.guard().path().endsWith(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** An application with a fault of its own. */
-    private static final class Failing implements LeadershipListener {
+    /** A listener with a bug. */
+    private static final class ThrowingListener implements LeadershipListener {
         @Override
         public void onElected(Leadership leadership) {
             throw new IllegalStateException("meant to fail");
@@ -595,14 +596,14 @@ class ElectionTest extends ClientTestBase {
 
     @Test
     @Tag("trap-43")
-    void every_term_ends_once_and_before_the_next_begins() throws Exception {
+    void each_term_is_reported_lost_once_before_the_next_starts() throws Exception {
         LeaderElection election = bench.direct().election("captain");
-        Diary diary = new Diary();
-        election.join(diary, ForkJoinPool.commonPool());
+        RecordingListener listener = new RecordingListener();
+        election.join(listener, ForkJoinPool.commonPool());
         long before = 0;
         for (int i = 0; i < 50; i++) {
-            assertThat(diary.next()).isEqualTo("elected");
-            Leadership term = diary.terms.take();
+            assertThat(listener.next()).isEqualTo("elected");
+            Leadership term = listener.terms.take();
             assertThat(term.epoch().zxid()).isGreaterThan(before);
             before = term.epoch().zxid();
             if (i % 2 == 0) {
@@ -610,16 +611,16 @@ class ElectionTest extends ClientTestBase {
             } else {
                 term.close();
             }
-            assertThat(diary.next()).isEqualTo(i % 2 == 0 ? "lost ENTRY_REMOVED" : "lost RESIGNED");
+            assertThat(listener.next()).isEqualTo(i % 2 == 0 ? "lost ENTRY_REMOVED" : "lost RESIGNED");
             get(term.resign());
         }
-        assertThat(diary.next()).isEqualTo("elected");
-        assertThat(diary.lines).isEmpty();
+        assertThat(listener.next()).isEqualTo("elected");
+        assertThat(listener.lines).isEmpty();
     }
 
     @Test
     @Tag("trap-44")
-    void a_campaign_that_fails_leaves_no_ghost() throws Exception {
+    void campaign_cancelled_after_a_lost_create_response_leaves_no_entry() throws Exception {
         LockClient client = bench.behindProxy();
         LeaderElection election = client.election("captain");
         get(election.campaign()).close();

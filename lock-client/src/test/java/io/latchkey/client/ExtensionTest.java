@@ -10,21 +10,19 @@ import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** Apache ZooKeeper passes over the wish for our own requests, and the client does without. */
+/** Apache ZooKeeper ignores the request for the protocol extension, and the client falls back to standard requests. */
 class ExtensionTest extends ClientTestBase {
     private static final int CONNECT_BYTES = 45;
     private static final int REPLY_BYTES = 37;
     private static final int PING_XID = -2;
     private static final int PING = 11;
 
-    /**
-     * Length of the answer to a connect request with so many bytes behind it, on a connection that works afterwards.
-     */
-    private int answerTo(int... more) throws IOException {
+    /** Sends a connect request with extra integers, checks that a ping works, and returns the response's length. */
+    private int connectResponseLength(int... extraInts) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), bench.server.port())) {
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            out.writeInt(CONNECT_BYTES + Integer.BYTES * more.length);
+            out.writeInt(CONNECT_BYTES + Integer.BYTES * extraInts.length);
             out.writeInt(0);
             out.writeLong(0);
             out.writeInt(4_000);
@@ -32,12 +30,12 @@ class ExtensionTest extends ClientTestBase {
             out.writeInt(16);
             out.write(new byte[16]);
             out.writeBoolean(false);
-            for (int value : more) {
+            for (int value : extraInts) {
                 out.writeInt(value);
             }
             int length = in.readInt();
-            byte[] answer = in.readNBytes(length);
-            assertThat(answer).hasSize(length);
+            byte[] response = in.readNBytes(length);
+            assertThat(response).hasSize(length);
             out.writeInt(2 * Integer.BYTES);
             out.writeInt(PING_XID);
             out.writeInt(PING);
@@ -48,13 +46,13 @@ class ExtensionTest extends ClientTestBase {
     }
 
     @Test
-    void zookeeper_answers_as_ever() throws IOException {
-        assertThat(answerTo()).isEqualTo(REPLY_BYTES);
-        assertThat(answerTo(0x4c4b4559, 1)).isEqualTo(REPLY_BYTES);
+    void zookeeper_ignores_the_extension_in_the_connect_request() throws IOException {
+        assertThat(connectResponseLength()).isEqualTo(REPLY_BYTES);
+        assertThat(connectResponseLength(0x4c4b4559, 1)).isEqualTo(REPLY_BYTES);
     }
 
     @Test
-    void the_client_knows_that_and_uses_locks_as_zookeeper_has_them() throws Exception {
+    void client_falls_back_to_the_standard_lock_recipe_on_zookeeper() throws Exception {
         LockClient client = bench.direct();
         assertThat(client.core.session().maySupportExtension()).isFalse();
         LockLease lease = client.lock("door").acquire();

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An event loop that the application has given, and may do what it likes with. */
+/** The client runs on an event loop that the application provides and may block or stop. */
 class ExternalEventLoopTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
@@ -22,7 +22,7 @@ class ExternalEventLoopTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void a_renewal_that_finds_no_time_to_run_leaves_no_lease_valid() throws Exception {
+    void lease_becomes_invalid_while_a_blocked_event_loop_prevents_renewal() throws Exception {
         Vertx vertx = Vertx.vertx();
         NetworkLoop loop = NetworkLoop.on(vertx);
         CountDownLatch release = new CountDownLatch(1);
@@ -32,21 +32,21 @@ class ExternalEventLoopTest extends ClientTestBase {
                     .loop(loop));
             long session = client.core.session().serverSession().id();
             LockLease lease = client.lock("door").acquire();
-            CompletableFuture<LossReason> told = new CompletableFuture<>();
-            lease.onLost(told::complete, Runnable::run);
+            CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
+            lease.onLost(lossReason::complete, Runnable::run);
             CompletableFuture<LockLease> next =
                     bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
             until("two in the queue", () -> bench.queued("door") == 2);
-            loop.execute(() -> awaitUninterruptibly(release)); // the application's own code is stuck there
-            clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // no server lets a session expire so early
+            loop.execute(() -> awaitUninterruptibly(release)); // application code blocks the loop
+            clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
             assertThat(lease.isValid()).as("while the entry is there").isFalse();
             assertThat(bench.queued("door")).isEqualTo(2);
             bench.server.expire(session);
             get(next).close();
             assertThat(lease.isValid()).isFalse();
             release.countDown();
-            // what had come in meanwhile may be looked at before the clock
-            assertThat(get(told)).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
+            // events that arrived during the stall may be processed before the clock is checked
+            assertThat(get(lossReason)).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
             client.close();
         } finally {
             release.countDown();
@@ -56,7 +56,7 @@ class ExternalEventLoopTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void where_the_application_stops_the_loop_the_lease_ends_by_the_clock() throws Exception {
+    void lease_expires_by_the_clock_after_the_application_stops_the_event_loop() throws Exception {
         Vertx vertx = Vertx.vertx();
         LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.STEADY)
                 .clock(clock)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FairnessTest extends ClientTestBase {
     private static final int TURNS = 100;
 
-    /** What a waiter asks when it is granted: one listing, and one watch on its own entry. */
+    /** Returns the number of requests that a waiter sends on a grant: one listing, and one watch on its own entry. */
     int requestsOfHandOver() {
         return 2;
     }
@@ -44,17 +44,17 @@ class FairnessTest extends ClientTestBase {
     @Test
     @Tag("trap-26")
     void trap_26_no_wake_up_is_lost_in_hundreds_of_handoffs() throws Exception {
-        handOver(200);
+        runHandoffs(200);
     }
 
     @Test
     @Tag("long")
     @Tag("trap-26")
     void trap_26_no_wake_up_is_lost_in_thousands_of_handoffs() throws Exception {
-        handOver(1_000);
+        runHandoffs(1_000);
     }
 
-    private void handOver(int handoffsEach) throws Exception {
+    private void runHandoffs(int handoffsEach) throws Exception {
         Relay relay = new Relay(3);
         for (int i = 0; i < 3; i++) {
             relay.pass(bench.direct().lock("baton"), handoffsEach);
@@ -64,7 +64,7 @@ class FairnessTest extends ClientTestBase {
         assertThat(relay.tokens).hasSize(3 * handoffsEach).isSorted().doesNotHaveDuplicates();
     }
 
-    /** Takes and gives back a lock again and again without a thread. The list is guarded by the lock itself. */
+    /** Repeatedly acquires and releases a lock without a dedicated thread. The lock itself guards the list. */
     private static final class Relay {
         final AtomicInteger inside = new AtomicInteger();
         final AtomicInteger overlaps = new AtomicInteger();
@@ -104,12 +104,12 @@ class FairnessTest extends ClientTestBase {
                     .toCompletableFuture());
         }
         until("all in the queue", () -> bench.queued("door") == 51);
-        get(client.lock("door").inspectAsync()); // behind it, every waiter has set its watch
+        get(client.lock("door").inspectAsync()); // after this, every waiter has set its watch
         int before = bench.proxy.requests();
         holder.close();
         LockLease next = get(waiting.get(0));
         get(next.verify());
-        // and the two requests of verify
+        // plus the two requests that verify() sends
         assertThat(bench.proxy.requests() - before).isEqualTo(requestsOfHandOver() + 2);
         assertThat(waiting.subList(1, 50)).allMatch(future -> !future.isDone());
     }
@@ -139,14 +139,14 @@ class FairnessTest extends ClientTestBase {
         DLock lock = client.lock("crowd");
         LockLease holder = lock.acquire();
         List<CompletableFuture<LockLease>> waiting = new ArrayList<>();
-        queueUp(lock, TURNS, waiting); // until here, the client begins its own threads
+        queueUp(lock, TURNS, waiting); // warm-up: the client starts its own threads
         int threadsBefore = CurrentTestClass.threadsStarted();
         queueUp(lock, 1_000, waiting);
         assertThat(CurrentTestClass.threadsStarted() - threadsBefore)
                 .as("threads")
                 .isLessThanOrEqualTo(4);
         for (int i = waiting.size() - 1; i >= TURNS; i--) {
-            waiting.get(i).cancel(false); // the last first, for whom nobody waits
+            waiting.get(i).cancel(false); // from the tail, so that no successor is woken
         }
         List<CompletableFuture<LockLease>> turns = waiting.subList(0, TURNS);
         turns.forEach(future -> future.thenAccept(LockLease::close));
@@ -157,16 +157,16 @@ class FairnessTest extends ClientTestBase {
         until("no entry is followed", () -> client.core.session().subscribedEntryCount() == 0);
     }
 
-    /** Lets so many wait in all, behind the holder. */
-    private void queueUp(DLock crowd, int inAll, List<CompletableFuture<LockLease>> waiting) throws TimeoutException {
-        while (waiting.size() < inAll) {
+    /** Adds waiters until {@code total} are queued after the holder. */
+    private void queueUp(DLock crowd, int total, List<CompletableFuture<LockLease>> waiting) throws TimeoutException {
+        while (waiting.size() < total) {
             waiting.add(crowd.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture());
         }
-        until("all in the queue", () -> bench.queued("crowd") == inAll + 1);
+        until("all in the queue", () -> bench.queued("crowd") == total + 1);
     }
 
     @Test
-    void whoever_ends_the_future_by_himself_leaves_the_queue() throws Exception {
+    void completing_the_acquire_future_externally_leaves_the_queue() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         CompletableFuture<LockLease> waiting = bench.direct()
                 .lock("door")

@@ -16,7 +16,7 @@ class FencedResourceTest {
     }
 
     @Test
-    void a_former_holder_is_refused_and_told_why() {
+    void stale_token_is_rejected_with_both_tokens_in_the_message() {
         journal.use(token(5), list -> list.add("first"));
         journal.use(token(5), list -> list.add("first again"));
         journal.use(token(9), list -> list.add("second"));
@@ -30,14 +30,14 @@ class FencedResourceTest {
     }
 
     @Test
-    void a_token_of_another_lock_is_a_mistake() {
+    void token_of_another_lock_is_rejected() {
         assertThatExceptionOfType(IllegalArgumentException.class)
                 .isThrownBy(() -> journal.use(new FencingToken("orders/43", 7), list -> list.add("wrong")))
                 .withMessageContaining("orders/43");
     }
 
     @Test
-    void what_the_action_throws_gets_out_and_the_token_counts() {
+    void action_exception_propagates_and_the_token_is_still_recorded() {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> journal.use(token(3), list -> {
                     throw new IOException("disk");

@@ -17,21 +17,21 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Members that come, change and go, and what others see of them. */
+/** Tests how group views observe members that join, update their data and leave. */
 class GroupTest extends ClientTestBase {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Map<String, String> seen(GroupView view) {
+    private static Map<String, String> memberData(GroupView view) {
         return view.snapshot().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> new String(each.getValue(), StandardCharsets.UTF_8)));
     }
 
-    /** Writes down what it hears. */
-    private static final class Diary implements GroupListener {
+    /** Records the callbacks that it receives. */
+    private static final class RecordingListener implements GroupListener {
         private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
         @Override
@@ -55,38 +55,38 @@ class GroupTest extends ClientTestBase {
     }
 
     @Test
-    void members_come_change_and_go() throws Exception {
-        LockClient watching = bench.direct();
-        Diary diary = new Diary();
-        GroupView view = watching.group("web/eu").members(diary, ForkJoinPool.commonPool());
+    void view_reports_added_updated_and_removed_members() throws Exception {
+        LockClient observer = bench.direct();
+        RecordingListener listener = new RecordingListener();
+        GroupView view = observer.group("web/eu").members(listener, ForkJoinPool.commonPool());
         get(view.ready());
         assertThat(view.snapshot()).isEmpty();
         Membership first = bench.direct().group("web/eu").join(bytes("a"));
         assertThat(first.state()).isEqualTo(Membership.State.JOINED);
-        assertThat(diary.next()).isEqualTo("added a");
+        assertThat(listener.next()).isEqualTo("added a");
         get(first.setData(bytes("b")));
-        assertThat(diary.next()).isEqualTo("updated b");
+        assertThat(listener.next()).isEqualTo("updated b");
         LockClient leaving = bench.direct();
         leaving.group("web/eu").join(bytes("c"));
-        assertThat(diary.next()).isEqualTo("added c");
+        assertThat(listener.next()).isEqualTo("added c");
         leaving.close();
-        assertThat(diary.next()).isEqualTo("removed");
-        assertThat(seen(view)).isEqualTo(Map.of(first.id(), "b"));
+        assertThat(listener.next()).isEqualTo("removed");
+        assertThat(memberData(view)).isEqualTo(Map.of(first.id(), "b"));
         get(first.leave());
         assertThat(first.state()).isEqualTo(Membership.State.LEFT);
-        assertThat(diary.next()).isEqualTo("removed");
+        assertThat(listener.next()).isEqualTo("removed");
         assertThatThrownBy(() -> get(first.setData(bytes("d")))).hasCauseInstanceOf(LatchkeyException.class);
         view.close();
-        until("no watch is left", () -> watching.core.session().watchCount() == 0);
-        assertThatThrownBy(() -> watching.group("x").join(new byte[1_000_001]))
+        until("no watch is left", () -> observer.core.session().watchCount() == 0);
+        assertThatThrownBy(() -> observer.group("x").join(new byte[1_000_001]))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> watching.group("")).isInstanceOf(IllegalArgumentException.class);
-        assertThat(diary.lines).isEmpty();
+        assertThatThrownBy(() -> observer.group("")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(listener.lines).isEmpty();
     }
 
     @Test
     @Tag("trap-01")
-    void lost_answers_neither_double_a_member_nor_lose_one() throws Exception {
+    void lost_responses_neither_duplicate_nor_drop_a_member() throws Exception {
         LockClient client = bench.behindProxy();
         Membership warm = client.group("web").join(bytes("warm"));
         bench.proxy.dropNextReplyTo(FaultProxy.CREATE);
@@ -101,54 +101,54 @@ class GroupTest extends ClientTestBase {
         get(member.setData(bytes("b")));
         GroupView view = catchUp(bench.direct()).group("web").members();
         get(view.ready());
-        assertThat(seen(view)).isEqualTo(Map.of(member.id(), "b"));
+        assertThat(memberData(view)).isEqualTo(Map.of(member.id(), "b"));
     }
 
     @Test
-    void a_member_joins_again_in_the_next_session_if_it_shall() throws Exception {
+    void member_rejoins_after_session_expiry_unless_it_joined_once() throws Exception {
         LockClient client = bench.behindProxy();
-        Membership stays = client.group("web").join(bytes("stays"));
+        Membership staying = client.group("web").join(bytes("stays"));
         Membership once = client.group("web").joinOnce(bytes("once"));
         BlockingQueue<Membership.State> states = new LinkedBlockingQueue<>();
-        stays.onState(states::add, Runnable::run);
-        get(stays.setData(bytes("newer")));
+        staying.onState(states::add, Runnable::run);
+        get(staying.setData(bytes("newer")));
         bench.server.expire(client.core.session().serverSession().id());
         assertThat(take(states)).isEqualTo(Membership.State.REJOINING);
         assertThat(take(states)).isEqualTo(Membership.State.JOINED);
         assertThat(once.state()).isEqualTo(Membership.State.LEFT);
         GroupView view = catchUp(bench.direct()).group("web").members();
         get(view.ready());
-        assertThat(seen(view)).isEqualTo(Map.of(stays.id(), "newer"));
-        get(stays.leave());
+        assertThat(memberData(view)).isEqualTo(Map.of(staying.id(), "newer"));
+        get(staying.leave());
         until("nobody is left", () -> view.snapshot().isEmpty());
     }
 
     @Test
     @Tag("trap-46")
-    void a_view_that_was_away_long_sees_the_group_of_now() throws Exception {
+    void view_catches_up_with_the_group_after_session_expiry() throws Exception {
         ShiftedClock clock = new ShiftedClock();
-        LockClient watching = bench.behindProxy(clock);
-        Diary diary = new Diary();
+        LockClient observer = bench.behindProxy(clock);
+        RecordingListener listener = new RecordingListener();
         DGroup group = bench.direct().group("web");
-        Membership goes = group.join(bytes("goes"));
-        GroupView view = watching.group("web").members(diary, ForkJoinPool.commonPool());
-        assertThat(diary.next()).isEqualTo("added goes");
-        Membership stays = group.join(bytes("stays"));
-        assertThat(diary.next()).isEqualTo("added stays");
-        long before = watching.core.session().serverSession().id();
+        Membership departing = group.join(bytes("goes"));
+        GroupView view = observer.group("web").members(listener, ForkJoinPool.commonPool());
+        assertThat(listener.next()).isEqualTo("added goes");
+        Membership staying = group.join(bytes("stays"));
+        assertThat(listener.next()).isEqualTo("added stays");
+        long before = observer.core.session().serverSession().id();
         bench.proxy.refuse();
         bench.proxy.cut();
-        clock.flyUntil("its session is over", () -> watching.core.session().serverSession() == null);
+        clock.flyUntil("its session is over", () -> observer.core.session().serverSession() == null);
         assertThat(view.isLive()).isFalse();
         assertThat(view.snapshot()).hasSize(2);
-        get(goes.leave());
-        get(stays.setData(bytes("changed")));
+        get(departing.leave());
+        get(staying.setData(bytes("changed")));
         bench.proxy.heal();
-        assertThat(diary.next()).isEqualTo("removed");
-        assertThat(diary.next()).isEqualTo("updated changed");
+        assertThat(listener.next()).isEqualTo("removed");
+        assertThat(listener.next()).isEqualTo("updated changed");
         until("it is live again", view::isLive);
-        assertThat(watching.core.session().serverSession().id()).isNotEqualTo(before);
+        assertThat(observer.core.session().serverSession().id()).isNotEqualTo(before);
         group.join(bytes("comes"));
-        assertThat(diary.next()).isEqualTo("added comes");
+        assertThat(listener.next()).isEqualTo("added comes");
     }
 }

@@ -22,16 +22,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Writes that the servers themselves refuse once the lock is gone. */
+/** Guarded writes, which the server rejects once the lock is lost. */
 class GuardTest extends ClientTestBase {
     private ConfigClient config;
-    private ZooKeeper stock;
+    private ZooKeeper zooKeeper;
 
     @BeforeEach
     void start() throws Exception {
         config = ConfigClient.connect(
                 bench.options(bench.server.address(), ClientTestBed.STEADY).build());
-        stock = bench.zooKeeper();
+        zooKeeper = bench.zooKeeper();
     }
 
     @AfterEach
@@ -40,8 +40,8 @@ class GuardTest extends ClientTestBase {
     }
 
     private String stored(String key) throws Exception {
-        catchUp(stock);
-        return new String(stock.getData("/config/" + key, false, null), StandardCharsets.UTF_8);
+        catchUp(zooKeeper);
+        return new String(zooKeeper.getData("/config/" + key, false, null), StandardCharsets.UTF_8);
     }
 
     private String entry(LockLease lease) {
@@ -49,7 +49,7 @@ class GuardTest extends ClientTestBase {
     }
 
     @Test
-    void whoever_holds_the_lock_writes_as_ever() throws Exception {
+    void guarded_writes_succeed_while_the_lock_is_held() throws Exception {
         LockLease lease = bench.direct().lock("orders/42").acquire();
         assertThat(lease.guard().lock()).isEqualTo("orders/42");
         int version = get(config.publish("orders/deep/key", "first", lease.guard()));
@@ -65,34 +65,34 @@ class GuardTest extends ClientTestBase {
                 .isEqualTo(1);
         assertThat(get(config.remove("orders/deep", lease.guard()))).isTrue();
         assertThat(stored("orders/deep/key")).isEqualTo("second");
-        assertThat(stock.getData("/config/orders/deep", false, null)).isNull();
+        assertThat(zooKeeper.getData("/config/orders/deep", false, null)).isNull();
     }
 
     @Test
-    void a_holder_whose_session_is_gone_writes_nothing() throws Exception {
+    void guarded_writes_are_rejected_after_session_expiry() throws Exception {
         get(config.publish("orders/kept", "as it was"));
         LockClient client = bench.behindProxy();
         LockLease lease = client.lock("door").acquire();
         ServerSession session = client.core.session().serverSession();
-        bench.proxy.blackhole(); // the holder hears of nothing
+        bench.proxy.blackhole(); // the holder receives no notification
         bench.server.expire(session.id());
         until("the entry is gone", () -> bench.queued("door") == 0);
         assertThat(lease.isValid()).isTrue();
-        assertRefused(lease.guard());
+        assertRejected(lease.guard());
     }
 
     @Test
-    void a_holder_whose_entry_was_removed_writes_nothing() throws Exception {
+    void guarded_writes_are_rejected_after_the_entry_is_removed() throws Exception {
         get(config.publish("orders/kept", "as it was"));
         LockLease lease = bench.direct().lock("door").acquire();
         bench.server.remove(entry(lease));
         LockLease next = bench.direct().lock("door").acquire();
-        assertRefused(lease.guard());
+        assertRejected(lease.guard());
         get(config.publish("orders/kept", "by the next", next.guard()));
         assertThat(stored("orders/kept")).isEqualTo("by the next");
     }
 
-    private void assertRefused(LockGuard guard) throws Exception {
+    private void assertRejected(LockGuard guard) throws Exception {
         List<CompletableFuture<?>> writes = List.of(
                 config.publish("orders/kept", "too late", guard).toCompletableFuture(),
                 config.publish("orders/kept", "too late", 0, guard).toCompletableFuture(),
@@ -102,16 +102,16 @@ class GuardTest extends ClientTestBase {
         for (CompletableFuture<?> write : writes) {
             assertThatThrownBy(() -> get(write)).hasCauseInstanceOf(LeaseLostException.class);
         }
-        assertThatThrownBy(() -> stock.multi(List.of(
+        assertThatThrownBy(() -> zooKeeper.multi(List.of(
                         Op.check(guard.path(), guard.version()), Op.setData("/config/orders/kept", new byte[1], -1))))
                 .isInstanceOf(KeeperException.NoNodeException.class);
         assertThat(stored("orders/kept")).isEqualTo("as it was");
-        assertThat(stock.getChildren("/config/orders", false)).containsExactly("kept");
-        assertThat(stock.exists("/config/elsewhere", false)).isNull();
+        assertThat(zooKeeper.getChildren("/config/orders", false)).containsExactly("kept");
+        assertThat(zooKeeper.exists("/config/elsewhere", false)).isNull();
     }
 
     @Test
-    void an_election_has_one_too() throws Exception {
+    void leadership_guard_rejects_writes_after_resignation() throws Exception {
         LeaderElection election = bench.direct().election("boss");
         Leadership leadership = get(election.campaign());
         get(config.publish("orders/kept", "by the leader", leadership.guard()));
@@ -123,23 +123,23 @@ class GuardTest extends ClientTestBase {
     }
 
     @Test
-    void stock_clients_use_it_by_path_and_version() throws Exception {
+    void zookeeper_client_can_use_the_guard_in_a_multi_check() throws Exception {
         LockLease lease = bench.direct().lock("door").acquire();
         LockGuard guard = lease.guard();
-        stock.create("/data", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        stock.setData(guard.path(), new byte[] {1}, -1); // what is in the entry does not matter
-        stock.multi(List.of(Op.check(guard.path(), guard.version()), Op.setData("/data", new byte[] {7}, -1)));
-        assertThat(stock.getData("/data", false, null)).containsExactly(7);
+        zooKeeper.create("/data", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zooKeeper.setData(guard.path(), new byte[] {1}, -1); // the entry's data is irrelevant
+        zooKeeper.multi(List.of(Op.check(guard.path(), guard.version()), Op.setData("/data", new byte[] {7}, -1)));
+        assertThat(zooKeeper.getData("/data", false, null)).containsExactly(7);
         get(lease.releaseAsync());
-        assertThatThrownBy(() -> stock.multi(
+        assertThatThrownBy(() -> zooKeeper.multi(
                         List.of(Op.check(guard.path(), guard.version()), Op.setData("/data", new byte[] {8}, -1))))
                 .isInstanceOf(KeeperException.NoNodeException.class);
-        assertThat(stock.getData("/data", false, null)).containsExactly(7);
+        assertThat(zooKeeper.getData("/data", false, null)).containsExactly(7);
     }
 
     @Test
     @Tag("trap-19")
-    void of_writes_that_race_with_the_loss_none_comes_after_it() throws Exception {
+    void guarded_writes_racing_with_lock_loss_never_commit_after_it() throws Exception {
         get(config.publish("orders/raced", "first"));
         DLock lock = bench.direct().lock("door");
         for (int round = 0; round < 20; round++) {
@@ -149,25 +149,26 @@ class GuardTest extends ClientTestBase {
                 writes.add(config.publish("orders/raced", "write " + i, lease.guard())
                         .toCompletableFuture());
             }
-            get(writes.get(round * 5)); // it is under way
+            get(writes.get(round * 5)); // the remaining writes are in flight
             bench.server.remove(entry(lease));
-            catchUp(stock);
-            long lost = stock.exists("/locks/door", false).getPzxid();
+            catchUp(zooKeeper);
+            long lost = zooKeeper.exists("/locks/door", false).getPzxid();
             int last = -1;
             for (int i = 0; i < writes.size(); i++) {
-                if (happened(writes.get(i))) {
+                if (succeeded(writes.get(i))) {
                     assertThat(last).as("nothing is refused before the loss").isEqualTo(i - 1);
                     last = i;
                 }
             }
             assertThat(last).isBetween(round * 5, writes.size());
-            catchUp(stock);
-            assertThat(stock.exists("/config/orders/raced", false).getMzxid()).isLessThan(lost);
+            catchUp(zooKeeper);
+            assertThat(zooKeeper.exists("/config/orders/raced", false).getMzxid())
+                    .isLessThan(lost);
             assertThat(stored("orders/raced")).isEqualTo("write " + last);
         }
     }
 
-    private static boolean happened(CompletableFuture<Integer> write) throws Exception {
+    private static boolean succeeded(CompletableFuture<Integer> write) throws Exception {
         try {
             get(write);
             return true;

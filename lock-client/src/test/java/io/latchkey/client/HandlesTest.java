@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What handles, threads and options make of a hold: the client's own affair, whatever server it has. */
+/** Tests leases, thread ownership and acquire options, which are client-side and independent of the server. */
 class HandlesTest extends ClientTestBase {
     private static final Duration LONG = Duration.ofSeconds(4);
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
@@ -62,7 +62,7 @@ class HandlesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-23")
-    void a_shared_hold_ends_with_its_last_lease() throws Exception {
+    void reentered_lock_is_released_with_its_last_lease() throws Exception {
         LockClient client = bench.direct();
         LockLease outer = client.lock("door").acquire();
         LockLease inner = outer.reenter();
@@ -78,17 +78,17 @@ class HandlesTest extends ClientTestBase {
     }
 
     @Test
-    void the_thread_view_counts_holds() throws Exception {
+    void lock_view_is_reentrant_and_owned_by_one_thread() throws Exception {
         LockClient client = bench.direct();
         Lock lock = client.lock("door").asLock();
         lock.lock();
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();
         assertThat(bench.queued("door")).isEqualTo(1);
-        CompletableFuture<Boolean> elsewhere = CompletableFuture.supplyAsync(lock::tryLock);
-        assertThat(get(elsewhere)).isFalse();
-        CompletableFuture<Void> stranger = CompletableFuture.runAsync(lock::unlock);
-        assertThatThrownBy(() -> get(stranger)).hasCauseInstanceOf(IllegalMonitorStateException.class);
+        CompletableFuture<Boolean> otherThread = CompletableFuture.supplyAsync(lock::tryLock);
+        assertThat(get(otherThread)).isFalse();
+        CompletableFuture<Void> foreignUnlock = CompletableFuture.runAsync(lock::unlock);
+        assertThatThrownBy(() -> get(foreignUnlock)).hasCauseInstanceOf(IllegalMonitorStateException.class);
         lock.unlock();
         until("it is free", () -> bench.queued("door") == 0);
         assertThatThrownBy(lock::newCondition).isInstanceOf(UnsupportedOperationException.class);
@@ -96,7 +96,7 @@ class HandlesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-36")
-    void trap_36_a_thread_that_reads_and_wants_to_write_is_told_at_once() throws Exception {
+    void trap_36_read_to_write_upgrade_fails_immediately_as_a_self_deadlock() throws Exception {
         ReadWriteLock lock = bench.direct().readWriteLock("door").asReadWriteLock();
         lock.readLock().lock();
         lock.readLock().lock();
@@ -115,7 +115,7 @@ class HandlesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-35")
-    void a_thread_that_writes_may_read_and_then_stop_writing() throws Exception {
+    void write_lock_view_can_be_downgraded_to_a_read_lock() throws Exception {
         DReadWriteLock source = bench.direct().readWriteLock("door");
         DReadWriteLock other = bench.direct().readWriteLock("door");
         ReadWriteLock lock = source.asReadWriteLock();
@@ -135,7 +135,7 @@ class HandlesTest extends ClientTestBase {
     }
 
     @Test
-    void it_is_invalid_by_the_clock_before_anything_is_told_or_removed() throws Exception {
+    void lease_is_invalid_after_max_hold_even_before_its_entry_is_removed() throws Exception {
         LockClient client = bench.direct();
         LockLease limited = client.lock("door")
                 .tryAcquire(FOREVER.withMaxHold(Duration.ofMinutes(1)))
@@ -157,7 +157,7 @@ class HandlesTest extends ClientTestBase {
     }
 
     @Test
-    void a_name_is_no_path() {
+    void names_with_a_leading_slash_are_rejected() {
         LockClient client = bench.direct();
         ConfigClient config = ConfigClient.sharing(client);
         assertThatIllegalArgumentException()
@@ -175,7 +175,7 @@ class HandlesTest extends ClientTestBase {
     }
 
     @Test
-    void options_have_bounds() {
+    void acquire_options_reject_out_of_range_durations() {
         assertThatIllegalArgumentException().isThrownBy(() -> FOREVER.withMaxHold(Duration.ZERO));
         assertThatIllegalArgumentException().isThrownBy(() -> FOREVER.withMaxHold(Duration.ofMillis(-1)));
         assertThatIllegalArgumentException().isThrownBy(() -> FOREVER.withMaxHold(Duration.ofDays(3651)));

@@ -21,9 +21,9 @@ import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Holds that end by themselves, and holds that are asked back. */
+/** Tests the maximum hold time and revocable leases. */
 class HoldOptionsTest extends ClientTestBase {
-    private static final Duration LONG_ENOUGH_TO_ASK = Duration.ofSeconds(2);
+    private static final Duration MAX_HOLD_TIME = Duration.ofSeconds(2);
     private static final Duration LONG = Duration.ofSeconds(4);
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
@@ -35,8 +35,8 @@ class HoldOptionsTest extends ClientTestBase {
 
     @Test
     @Tag("trap-23")
-    void a_hold_ends_when_its_time_is_over() throws Exception {
-        Duration maxHold = LONG_ENOUGH_TO_ASK;
+    void lease_is_lost_and_handed_off_when_max_hold_elapses() throws Exception {
+        Duration maxHold = MAX_HOLD_TIME;
         DLock lock = bench.direct().lock("door");
         LockLease lease = acquire(lock, FOREVER.withMaxHold(maxHold));
         LockLease shared = lease.reenter();
@@ -62,12 +62,12 @@ class HoldOptionsTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void a_hold_that_is_given_back_in_time_is_not_lost() throws Exception {
+    void lease_released_before_max_hold_is_not_reported_lost() throws Exception {
         DLock lock = bench.direct().lock("door");
-        LockLease first = acquire(lock, FOREVER.withMaxHold(LONG_ENOUGH_TO_ASK));
+        LockLease first = acquire(lock, FOREVER.withMaxHold(MAX_HOLD_TIME));
         assertThat(get(first.releaseAsync())).isTrue();
         LockLease second = acquire(lock, FOREVER);
-        LockLease timekeeper = acquire(bench.direct().lock("gate"), FOREVER.withMaxHold(LONG_ENOUGH_TO_ASK));
+        LockLease timekeeper = acquire(bench.direct().lock("gate"), FOREVER.withMaxHold(MAX_HOLD_TIME));
         get(timekeeper.lost());
         assertThat(first.lost().toCompletableFuture()).isNotDone();
         assertThat(second.isValid()).isTrue();
@@ -77,24 +77,24 @@ class HoldOptionsTest extends ClientTestBase {
     // ---- revocable
 
     @Test
-    void a_revocable_holder_is_asked_and_decides() throws Exception {
+    void revocable_holder_is_notified_once_and_keeps_the_lock_until_it_releases() throws Exception {
         DLock lock = bench.direct().lock("door");
         DLock other = bench.direct().lock("door");
         assertThat(other.requestRelease()).as("nobody holds it").isFalse();
         LockLease lease = acquire(lock, FOREVER.withRevocable(true));
-        List<String> asked = new CopyOnWriteArrayList<>();
-        CompletableFuture<String> heard = new CompletableFuture<>();
+        List<String> callbacks = new CopyOnWriteArrayList<>();
+        CompletableFuture<String> revoked = new CompletableFuture<>();
         lease.onRevoke(
                 () -> {
-                    asked.add("first");
-                    heard.complete("asked");
+                    callbacks.add("first");
+                    revoked.complete("asked");
                 },
                 Runnable::run);
         CompletableFuture<LockLease> next = other.acquireAsync(FOREVER).toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         assertThat(other.requestRelease()).isTrue();
         assertThat(get(other.requestReleaseAsync())).isTrue();
-        get(heard);
+        get(revoked);
         assertThat(lease.isValid()).isTrue();
         assertThat(next).isNotDone();
         CompletableFuture<String> late = new CompletableFuture<>();
@@ -104,13 +104,13 @@ class HoldOptionsTest extends ClientTestBase {
         get(lease.releaseAsync());
         LockLease ours = get(next);
         assertThat(lock.requestRelease()).as("the next one is not revocable").isFalse();
-        assertThat(asked).containsExactly("first");
+        assertThat(callbacks).containsExactly("first");
         assertThat(get(ours.releaseAsync())).isTrue();
         assertThat(other.requestRelease()).isFalse();
     }
 
     @Test
-    void one_that_is_not_revocable_is_left_alone() throws Exception {
+    void request_release_does_not_affect_a_non_revocable_holder() throws Exception {
         DLock lock = bench.direct().lock("door");
         LockLease lease = acquire(lock, FOREVER.withOwnerInfo("the owner"));
         assertThat(catchUp(bench.direct()).lock("door").requestRelease()).isFalse();
@@ -120,57 +120,57 @@ class HoldOptionsTest extends ClientTestBase {
     }
 
     @Test
-    void whoever_was_cut_off_hears_it_afterwards() throws Exception {
+    void disconnected_holder_receives_the_release_request_after_reconnect() throws Exception {
         LockLease lease = acquire(bench.behindProxy().lock("door"), FOREVER.withRevocable(true));
-        CompletableFuture<String> heard = new CompletableFuture<>();
-        lease.onRevoke(() -> heard.complete("asked"), Runnable::run);
+        CompletableFuture<String> revoked = new CompletableFuture<>();
+        lease.onRevoke(() -> revoked.complete("asked"), Runnable::run);
         bench.proxy.refuse();
         bench.proxy.cut();
         assertThat(catchUp(bench.direct()).lock("door").requestRelease()).isTrue();
-        assertThat(heard).isNotDone();
+        assertThat(revoked).isNotDone();
         bench.proxy.heal();
-        get(heard);
+        get(revoked);
         assertThat(lease.isValid()).isTrue();
     }
 
     @Test
-    void a_revocable_entry_that_somebody_removes_is_a_loss() throws Exception {
+    void removing_a_revocable_entry_reports_the_lease_lost() throws Exception {
         LockLease lease = acquire(bench.direct().lock("door"), FOREVER.withRevocable(true));
         bench.server.remove(lease.guard().path());
         assertThat(get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
     }
 
     @Test
-    void of_several_readers_all_that_listen_are_asked() throws Exception {
+    void request_release_notifies_every_revocable_reader() throws Exception {
         DReadWriteLock door = bench.direct().readWriteLock("door");
         DReadWriteLock other = bench.direct().readWriteLock("door");
-        List<CompletableFuture<String>> heard = new ArrayList<>();
-        LockLease stepsDown = door.downgrade(acquire(door.writeLock(), FOREVER.withRevocable(true)));
-        LockLease deaf = acquire(door.readLock(), FOREVER);
+        List<CompletableFuture<String>> revoked = new ArrayList<>();
+        LockLease downgraded = door.downgrade(acquire(door.writeLock(), FOREVER.withRevocable(true)));
+        LockLease nonRevocable = acquire(door.readLock(), FOREVER);
         for (LockLease reader : List.of(
-                stepsDown,
+                downgraded,
                 acquire(door.readLock(), FOREVER.withRevocable(true)),
                 acquire(other.readLock(), FOREVER.withRevocable(true)))) {
-            CompletableFuture<String> asked = new CompletableFuture<>();
-            heard.add(asked);
-            reader.onRevoke(() -> asked.complete("asked"), Runnable::run);
+            CompletableFuture<String> notified = new CompletableFuture<>();
+            revoked.add(notified);
+            reader.onRevoke(() -> notified.complete("asked"), Runnable::run);
         }
         CompletableFuture<LockLease> writer =
                 other.writeLock().acquireAsync(FOREVER.withRevocable(true)).toCompletableFuture();
         until("all in the queue", () -> bench.queued("door") == 5);
         assertThat(catchUp(bench.direct()).lock("door").requestRelease()).isTrue();
-        for (CompletableFuture<String> asked : heard) {
-            assertThat(get(asked)).isEqualTo("asked");
+        for (CompletableFuture<String> notified : revoked) {
+            assertThat(get(notified)).isEqualTo("asked");
         }
-        assertThat(deaf.isValid()).isTrue();
+        assertThat(nonRevocable.isValid()).isTrue();
         assertThat(writer).isNotDone();
     }
 
-    // ---- releases that servers refuse
+    // ---- releases that the server rejects
 
     @Test
     @Tag("trap-05")
-    void a_release_that_is_refused_is_told_and_repeated() throws Exception {
+    void rejected_release_is_reported_and_retried() throws Exception {
         ZooKeeper operator = bench.zooKeeper();
         LockClient client = bench.direct();
         LockLease lease = client.lock("door").acquire();

@@ -20,18 +20,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against a real database, in memory. */
+/** Runs against an in-memory H2 database. */
 class JdbcFenceTest {
     private final JdbcFence fence = new JdbcFence();
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=300000";
-    private Connection keeper;
+    private Connection mainConnection;
 
     @BeforeEach
-    void makeTables() throws SQLException {
-        keeper = DriverManager.getConnection(url);
-        fence.createTable(keeper);
-        fence.createTable(keeper); // a second time does nothing
-        try (Statement statement = keeper.createStatement()) {
+    void createTables() throws SQLException {
+        mainConnection = DriverManager.getConnection(url);
+        fence.createTable(mainConnection);
+        fence.createTable(mainConnection); // idempotent
+        try (Statement statement = mainConnection.createStatement()) {
             statement.execute("CREATE TABLE account (balance INT)");
             statement.execute("INSERT INTO account VALUES (0)");
         }
@@ -39,7 +39,7 @@ class JdbcFenceTest {
 
     @AfterEach
     void drop() throws SQLException {
-        try (Statement statement = keeper.createStatement()) {
+        try (Statement statement = mainConnection.createStatement()) {
             statement.execute("SHUTDOWN");
         }
     }
@@ -62,7 +62,7 @@ class JdbcFenceTest {
     }
 
     private int balance() throws SQLException {
-        try (Statement statement = keeper.createStatement();
+        try (Statement statement = mainConnection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT balance FROM account")) {
             row.next();
             return row.getInt(1);
@@ -70,7 +70,7 @@ class JdbcFenceTest {
     }
 
     @Test
-    void a_former_holder_is_refused_and_told_why() throws SQLException {
+    void stale_token_is_rejected_with_both_tokens_in_the_message() throws SQLException {
         try (Connection a = open();
                 Connection b = open()) {
             add(a, token(5), 1);
@@ -89,7 +89,7 @@ class JdbcFenceTest {
     }
 
     @Test
-    void locks_do_not_disturb_one_another() throws SQLException {
+    void tokens_of_different_locks_are_independent() throws SQLException {
         try (Connection a = open()) {
             add(a, token(9), 1);
             add(a, new FencingToken("orders/43", 2), 1);
@@ -99,7 +99,7 @@ class JdbcFenceTest {
     }
 
     @Test
-    void what_was_rolled_back_fences_nobody() throws SQLException {
+    void token_of_a_rolled_back_transaction_is_not_recorded() throws SQLException {
         try (Connection a = open()) {
             add(a, token(9), 1);
             a.rollback();
@@ -110,22 +110,22 @@ class JdbcFenceTest {
     }
 
     @Test
-    void a_write_under_way_is_waited_for() throws Exception {
+    void stale_holder_waits_for_an_open_transaction_and_is_then_rejected() throws Exception {
         ExecutorService other = Executors.newSingleThreadExecutor();
         try (Connection later = open();
                 Connection former = open()) {
-            fence.admit(keeperInTransaction(), token(1));
-            keeper.commit();
+            fence.admit(mainConnectionInTransaction(), token(1));
+            mainConnection.commit();
             add(later, token(9), 1);
-            CountDownLatch asking = new CountDownLatch(1);
-            Future<?> refused = other.submit(() -> {
-                asking.countDown();
+            CountDownLatch started = new CountDownLatch(1);
+            Future<?> rejected = other.submit(() -> {
+                started.countDown();
                 add(former, token(5), 100);
                 return null;
             });
-            assertThat(asking.await(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(started.await(5, TimeUnit.MINUTES)).isTrue();
             later.commit();
-            assertThat(refused)
+            assertThat(rejected)
                     .failsWithin(5, TimeUnit.MINUTES)
                     .withThrowableThat()
                     .withCauseInstanceOf(StaleTokenException.class);
@@ -136,13 +136,13 @@ class JdbcFenceTest {
         assertThat(balance()).isEqualTo(1);
     }
 
-    private Connection keeperInTransaction() throws SQLException {
-        keeper.setAutoCommit(false);
-        return keeper;
+    private Connection mainConnectionInTransaction() throws SQLException {
+        mainConnection.setAutoCommit(false);
+        return mainConnection;
     }
 
     @Test
-    void of_first_holders_who_come_at_once_only_rising_ones_are_admitted() throws Exception {
+    void concurrent_first_holders_are_admitted_or_fenced_and_the_highest_succeeds() throws Exception {
         int holders = 8;
         ExecutorService pool = Executors.newFixedThreadPool(holders);
         try {
@@ -174,14 +174,14 @@ class JdbcFenceTest {
     }
 
     @Test
-    void without_a_transaction_it_says_what_is_missing() {
+    void admit_outside_a_transaction_is_rejected() {
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> fence.admit(keeper, token(1)))
+                .isThrownBy(() -> fence.admit(mainConnection, token(1)))
                 .withMessageContaining("setAutoCommit(false)");
     }
 
     @Test
-    void a_table_has_a_plain_name() {
+    void table_name_must_be_a_plain_identifier() {
         assertThatExceptionOfType(IllegalArgumentException.class)
                 .isThrownBy(() -> new JdbcFence("fence; DROP TABLE account"))
                 .withMessageContaining("letters");

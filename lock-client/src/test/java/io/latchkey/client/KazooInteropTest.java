@@ -15,12 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who shares a queue with kazoo, which does not wait for others by itself, is told so once. */
+/** By default kazoo ignores other clients' entries, so a client that shares a queue with it logs one warning. */
 class KazooInteropTest extends ClientTestBase {
     private LogCapture log;
     private ZooKeeper kazoo;
 
-    /** Whether the servers also tell a client that holds the lock, and looks at nothing more. */
+    /** Returns whether the server also notifies a lock holder, which no longer lists the queue. */
     boolean holdersAreTold() {
         return false;
     }
@@ -36,24 +36,24 @@ class KazooInteropTest extends ClientTestBase {
         log.close();
     }
 
-    /** Makes an entry with the name, the kind and the data that kazoo gives it. */
-    private String enter(String queue, String mark) throws Exception {
+    /** Creates an entry with the name, mode and data that kazoo uses. */
+    private String createKazooEntry(String queue, String marker) throws Exception {
         String id = UUID.randomUUID().toString().replace("-", "");
         return kazoo.create(
-                queue + "/" + id + mark,
+                queue + "/" + id + marker,
                 "worker-1".getBytes(StandardCharsets.UTF_8),
                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                 CreateMode.EPHEMERAL_SEQUENTIAL);
     }
 
     @Test
-    void who_waits_behind_kazoo_is_told_once_for_each_queue() throws Exception {
+    void waiter_behind_a_kazoo_entry_warns_once_per_queue() throws Exception {
         LockClient client = bench.direct();
         client.lock("alone").acquire().close();
-        client.lock("shared").acquire().close(); // makes the nodes above
+        client.lock("shared").acquire().close(); // creates the parent znodes
         assertThat(log.messages()).isEmpty();
         for (int i = 0; i < 2; i++) {
-            String held = enter("/locks/shared", "__lock__");
+            String held = createKazooEntry("/locks/shared", "__lock__");
             CompletableFuture<LockLease> waiting = client.lock("shared")
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture();
@@ -68,17 +68,17 @@ class KazooInteropTest extends ClientTestBase {
     }
 
     @Test
-    void who_holds_the_lock_or_leads_is_told_when_kazoo_comes() throws Exception {
+    void holder_and_leader_warn_about_a_kazoo_entry_if_the_server_notifies_them() throws Exception {
         LockClient client = bench.direct();
         LockLease held = client.lock("held").acquire();
-        Leadership leads = get(client.election("scheduler").campaign());
-        enter("/locks/held", "__rlock__");
-        enter("/elections/scheduler", "__lock__");
+        Leadership leadership = get(client.election("scheduler").campaign());
+        createKazooEntry("/locks/held", "__rlock__");
+        createKazooEntry("/elections/scheduler", "__lock__");
         if (holdersAreTold()) {
             until("both are told", () -> log.messages().size() == 2);
             assertThat(log.messages().get(1)).contains("/elections/scheduler");
         }
         assertThat(held.isValid()).isTrue();
-        get(leads.resign());
+        get(leadership.resign());
     }
 }

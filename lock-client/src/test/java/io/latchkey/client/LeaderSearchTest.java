@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that takes locks looks for the leader, as long as it has the time. */
+/** A lock client prefers to connect to the leader, as long as its session has enough time left. */
 class LeaderSearchTest {
     private static final int TIMEOUT_MS = 600_000;
     private static final int MAGIC = 0x4c4b4559;
@@ -34,20 +34,22 @@ class LeaderSearchTest {
 
     @AfterEach
     void stop() throws IOException {
-        servers.forEach(server -> server.silent = false);
+        servers.forEach(server -> server.unresponsive = false);
         client.close();
         for (Server server : servers) {
             server.socket.close();
         }
     }
 
-    /** Opens sessions, answers what has no body, and sends away who seeks the leader unless it is one. */
+    /**
+     * A fake server that opens sessions and sends empty responses. A follower redirects clients that seek the leader.
+     */
     private static final class Server {
         final ServerSocket socket;
         final boolean leads;
-        final List<Integer> wishes = new CopyOnWriteArrayList<>();
-        final AtomicInteger heard = new AtomicInteger();
-        volatile boolean silent;
+        final List<Integer> preferences = new CopyOnWriteArrayList<>();
+        final AtomicInteger requestCount = new AtomicInteger();
+        volatile boolean unresponsive;
 
         Server(boolean leads) {
             this.leads = leads;
@@ -68,23 +70,23 @@ class LeaderSearchTest {
         private void accept() {
             while (!socket.isClosed()) {
                 try {
-                    Socket one = socket.accept();
-                    daemon(() -> serve(one));
+                    Socket connection = socket.accept();
+                    daemon(() -> serve(connection));
                 } catch (IOException e) {
-                    return; // the test is over
+                    return; // the test has finished
                 }
             }
         }
 
-        private void serve(Socket one) {
-            try (one) {
-                DataInputStream in = new DataInputStream(one.getInputStream());
-                DataOutputStream out = new DataOutputStream(one.getOutputStream());
+        private void serve(Socket connection) {
+            try (connection) {
+                DataInputStream in = new DataInputStream(connection.getInputStream());
+                DataOutputStream out = new DataOutputStream(connection.getOutputStream());
                 if (open(in, out)) {
-                    answer(in, out);
+                    respond(in, out);
                 }
             } catch (IOException e) {
-                Thread.yield(); // the client has left
+                Thread.yield(); // the client has disconnected
             }
         }
 
@@ -93,27 +95,27 @@ class LeaderSearchTest {
             in.readNBytes(STOCK_HANDSHAKE_BYTES);
             assertThat(in.readInt()).isEqualTo(MAGIC);
             assertThat(in.readInt()).isEqualTo(4);
-            int wish = in.readInt();
-            wishes.add(wish);
-            boolean away = wish == 1 && !leads;
+            int preference = in.readInt();
+            preferences.add(preference);
+            boolean redirect = preference == 1 && !leads;
             out.writeInt(49);
             out.writeInt(0);
-            out.writeInt(away ? 0 : TIMEOUT_MS);
-            out.writeLong(away ? 0 : 1);
+            out.writeInt(redirect ? 0 : TIMEOUT_MS);
+            out.writeLong(redirect ? 0 : 1);
             out.writeInt(16);
             out.write(new byte[16]);
             out.writeBoolean(false);
             out.writeInt(MAGIC);
             out.writeInt(2);
-            out.writeInt(away ? 1 : 0);
-            return !away;
+            out.writeInt(redirect ? 1 : 0);
+            return !redirect;
         }
 
-        private void answer(DataInputStream in, DataOutputStream out) throws IOException {
+        private void respond(DataInputStream in, DataOutputStream out) throws IOException {
             while (true) {
                 DataInputStream frame = new DataInputStream(new ByteArrayInputStream(in.readNBytes(in.readInt())));
-                heard.incrementAndGet();
-                if (!silent) {
+                requestCount.incrementAndGet();
+                if (!unresponsive) {
                     out.writeInt(16);
                     out.writeInt(frame.readInt());
                     out.writeLong(1);
@@ -137,38 +139,38 @@ class LeaderSearchTest {
     }
 
     @Test
-    void it_passes_over_each_of_the_others_once_at_most() {
+    void client_tries_each_follower_at_most_once_before_reaching_the_leader() {
         connect(false, false, true, false, false);
-        assertThat(servers.get(2).wishes).hasSize(1);
-        assertThat(servers).allSatisfy(server -> assertThat(server.wishes).hasSizeLessThanOrEqualTo(1));
+        assertThat(servers.get(2).preferences).hasSize(1);
+        assertThat(servers).allSatisfy(server -> assertThat(server.preferences).hasSizeLessThanOrEqualTo(1));
     }
 
     @Test
-    void it_takes_any_server_when_none_of_them_leads() {
+    void client_accepts_any_server_if_none_is_the_leader() {
         connect(false, false, false);
-        assertThat(servers.stream().flatMap(server -> server.wishes.stream()))
+        assertThat(servers.stream().flatMap(server -> server.preferences.stream()))
                 .as("two rounds, in which one of three could lead")
                 .containsExactlyInAnyOrder(1, 1, 1, 1, 0);
     }
 
     @Test
-    void one_server_alone_is_not_asked_whether_it_leads() {
+    void client_with_a_single_server_does_not_ask_for_the_leader() {
         connect(false);
-        assertThat(servers.get(0).wishes).containsExactly(0);
+        assertThat(servers.get(0).preferences).containsExactly(0);
     }
 
     @Test
-    void a_session_that_may_end_soon_is_taken_to_the_first_server_that_serves() throws Exception {
+    void session_close_to_expiry_reconnects_to_any_available_server() throws Exception {
         connect(true, false);
         Server leader = servers.get(0);
         Server other = servers.get(1);
-        leader.silent = true;
-        int before = leader.heard.get();
+        leader.unresponsive = true;
+        int before = leader.requestCount.get();
         clock.jump(Duration.ofMillis(TIMEOUT_MS / 3 + 1));
-        until("it asks whether the leader lives", () -> leader.heard.get() > before);
+        until("it asks whether the leader lives", () -> leader.requestCount.get() > before);
         clock.jump(Duration.ofMillis(TIMEOUT_MS / 3 + 1));
-        until("it turns to the other one", () -> other.wishes.contains(0));
+        until("it turns to the other one", () -> other.preferences.contains(0));
         until("it is connected", () -> client.state() == ConnectionState.CONNECTED);
-        assertThat(leader.wishes).hasSize(1);
+        assertThat(leader.preferences).hasSize(1);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lock as one uses it, against Apache ZooKeeper. */
+/** Tests the basic lock API against Apache ZooKeeper. */
 class LockTest {
     @TempDir
     Path dir;
@@ -36,7 +36,7 @@ class LockTest {
     }
 
     @Test
-    void one_at_a_time_with_rising_tokens() throws Exception {
+    void lock_is_exclusive_and_fencing_tokens_increase() throws Exception {
         DLock lock = client.lock("orders/42");
         FencingToken first;
         try (LockLease lease = lock.acquire()) {
@@ -55,15 +55,15 @@ class LockTest {
     }
 
     @Test
-    void a_lock_delay_is_refused_since_nobody_would_keep_it() throws Exception {
+    void lock_delay_is_rejected_on_zookeeper() throws Exception {
         DLock lock = client.lock("door");
         AcquireOptions delayed = AcquireOptions.waitForever().withLockDelay(Duration.ofSeconds(1));
         assertThatThrownBy(() -> lock.tryAcquire(delayed))
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("lock-delay");
         LockLease holder = lock.acquire();
-        AcquireOptions atOnce = AcquireOptions.within(Duration.ZERO).withLockDelay(Duration.ofMillis(1));
-        assertThatThrownBy(() -> lock.tryAcquire(atOnce)).isInstanceOf(LockUnavailableException.class);
+        AcquireOptions noWait = AcquireOptions.within(Duration.ZERO).withLockDelay(Duration.ofMillis(1));
+        assertThatThrownBy(() -> lock.tryAcquire(noWait)).isInstanceOf(LockUnavailableException.class);
         assertThat(server.children("/locks/door")).hasSize(1);
         assertThat(lock.tryAcquire(AcquireOptions.within(Duration.ZERO).withLockDelay(Duration.ZERO)))
                 .isEmpty();
@@ -71,7 +71,7 @@ class LockTest {
     }
 
     @Test
-    void waiters_are_served_in_order() throws Exception {
+    void waiters_are_served_in_fifo_order() throws Exception {
         DLock lock = client.lock("queue");
         LockLease holder = lock.acquire();
         CompletableFuture<LockLease> second =

@@ -44,7 +44,7 @@ class LockViewTest extends ClientTestBase {
     }
 
     @Test
-    void the_wait_for_a_confirmation_is_bounded() throws Exception {
+    void release_times_out_if_the_server_does_not_confirm() throws Exception {
         LockClient client = bench.open(
                 bench.options(bench.proxy.address(), ClientTestBed.STEADY).requestTimeout(Duration.ofMillis(300)));
         LockLease lease = client.lock("door").throughOutages().acquire();
@@ -105,7 +105,7 @@ class LockViewTest extends ClientTestBase {
     }
 
     @Test
-    void the_shortest_wait_acquires_what_is_free_and_gives_up_on_what_is_held() throws Exception {
+    void minimal_timeout_acquires_a_free_lock_and_fails_on_a_held_one() throws Exception {
         LockClient client = bench.direct();
         for (int i = 0; i < 5; i++) {
             assertThat(client.lock("lock" + i).asLock().tryLock(1, TimeUnit.NANOSECONDS))

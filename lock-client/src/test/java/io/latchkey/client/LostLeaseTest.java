@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a handle says and does once its lock may be in other hands. */
+/** Tests how a lease behaves once another client may hold its lock. */
 class LostLeaseTest extends ClientTestBase {
-    /** Of sessions that end by themselves, when the servers' clock and ours say so. */
+    /** Timeout of the sessions that are left to expire in real time, on both the server and the client. */
     private static final Duration SHORT = Duration.ofSeconds(4);
 
     private static final int PAIRS = 4;
@@ -27,7 +27,7 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-12")
-    void the_last_moment_of_the_one_holder_is_before_the_first_of_the_next() throws Exception {
+    void partitioned_lease_becomes_invalid_before_the_next_holder_is_granted() throws Exception {
         List<CompletableFuture<Long>> last = new ArrayList<>();
         List<CompletableFuture<Long>> first = new ArrayList<>();
         for (int i = 0; i < PAIRS; i++) {
@@ -47,11 +47,11 @@ class LostLeaseTest extends ClientTestBase {
         }
     }
 
-    /** One at which it was valid, and a millisecond before the last of those at most. */
+    /** Returns a time at which the lease was valid, at most a millisecond before it became invalid. */
     static long lastMoment(LockLease lease) {
         long last = System.nanoTime();
         long before = last;
-        while (lease.isValid()) { // at some moment after "before"
+        while (lease.isValid()) { // valid at some time after "before"
             last = before;
             LockSupport.parkNanos(1_000_000);
             before = System.nanoTime();
@@ -61,14 +61,14 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-13")
-    void acquiring_again_after_the_expiry_gives_a_new_lease_and_the_old_one_stays_lost() throws Exception {
+    void reacquire_after_session_expiry_returns_a_new_lease_and_the_old_stays_lost() throws Exception {
         LockClient client = bench.behindProxy();
         DLock lock = client.lock("door");
         LockLease old = lock.acquire();
         LockLease shared = old.reenter();
         ServerSession session = client.core.session().serverSession();
         bench.server.expire(session.id());
-        // the server may still tell that the entry has gone before it closes the connection
+        // the server may report the entry's deletion before it closes the connection
         assertThat(get(old.lost())).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
         LockLease now = lock.acquire();
         assertThat(now.token()).isGreaterThan(old.token());
@@ -86,7 +86,7 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-16")
-    void a_client_that_comes_back_after_the_loss_is_as_good_as_new() throws Exception {
+    void client_that_reconnects_after_a_loss_can_acquire_again() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         for (int round = 0; round < 3; round++) {
@@ -94,7 +94,7 @@ class LostLeaseTest extends ClientTestBase {
             CompletableFuture<String> healed = new CompletableFuture<>();
             lease.onLost(
                     reason -> {
-                        bench.proxy.heal(); // in the middle of it
+                        bench.proxy.heal(); // during the loss notification
                         healed.complete("healed");
                     },
                     Runnable::run);
@@ -111,13 +111,13 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-17")
-    void a_waiter_whose_session_ended_unnoticed_is_never_granted() throws Exception {
+    void waiter_whose_session_expired_unnoticed_is_never_granted() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
-        LockClient away = bench.behindProxy();
+        LockClient partitioned = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
-                away.lock("door").acquireAsync(FOREVER).toCompletableFuture();
+                partitioned.lock("door").acquireAsync(FOREVER).toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
-        ServerSession session = away.core.session().serverSession();
+        ServerSession session = partitioned.core.session().serverSession();
         bench.proxy.blackhole();
         bench.server.expire(session.id());
         until("it has no place any more", () -> bench.queued("door") == 1);
@@ -134,10 +134,10 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-25")
-    void an_interrupt_at_the_moment_of_the_grant_is_either_a_lease_or_an_error() throws Exception {
+    void interrupt_racing_with_the_grant_returns_a_lease_or_leaves_no_entry() throws Exception {
         DLock theirs = bench.direct().lock("door");
         DLock ours = bench.direct().lock("door");
-        long handOverNanos = 0;
+        long handoffNanos = 0;
         for (int round = 0; round <= ROUNDS; round++) {
             LockLease holder = theirs.acquire();
             CompletableFuture<Optional<LockLease>> outcome = new CompletableFuture<>();
@@ -150,13 +150,13 @@ class LostLeaseTest extends ClientTestBase {
             });
             waiter.start();
             until("two in the queue", () -> bench.queued("door") == 2);
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             holder.close();
-            if (round == 0) { // how long a grant takes here, so that the interrupts come before, with and after it
+            if (round == 0) { // time a handoff, to spread the interrupts before, during and after it
                 get(outcome);
-                handOverNanos = System.nanoTime() - begun;
+                handoffNanos = System.nanoTime() - startNanos;
             }
-            LockSupport.parkNanos(2 * handOverNanos * round / ROUNDS);
+            LockSupport.parkNanos(2 * handoffNanos * round / ROUNDS);
             waiter.interrupt();
             Optional<LockLease> lease = get(outcome);
             if (lease.isPresent()) {

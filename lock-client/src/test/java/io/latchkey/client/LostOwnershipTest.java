@@ -20,48 +20,49 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How ownership ends without being given up, and that the holder is the first to know. */
+/** Tests involuntary loss of a lock, which the holder must detect before any other client. */
 class LostOwnershipTest extends ClientTestBase {
-    /** A try that waits for more than its own time waits for its session, or for ever. */
+    /** An attempt that overruns its own timeout would wait for the session timeout or indefinitely. */
     private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
 
     @Test
     @Tag("trap-08")
-    void trap_8_with_all_servers_down_the_deadline_holds() throws Exception {
+    void trap_8_try_acquire_times_out_when_all_servers_are_down() throws Exception {
         LockClient client = bench.behindProxy();
         bench.server.stop();
         until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         assertThatThrownBy(() -> client.lock("door").tryAcquire(Duration.ofMillis(700)))
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("timed out while disconnected");
-        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        assertThat(tookMillis).isBetween(700L, TOO_LONG_MILLIS);
+        long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        assertThat(elapsedMillis).isBetween(700L, TOO_LONG_MILLIS);
     }
 
     @Test
     @Tag("trap-08")
-    void trap_8_with_a_silent_server_the_deadline_holds() throws Exception {
+    void trap_8_try_acquire_times_out_on_an_unresponsive_server() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.blackhole();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         assertThat(client.lock("door").tryAcquire(Duration.ofMillis(700))).isEmpty();
-        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        assertThat(tookMillis).isBetween(700L, TOO_LONG_MILLIS);
+        long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        assertThat(elapsedMillis).isBetween(700L, TOO_LONG_MILLIS);
     }
 
     @Test
     @Tag("trap-08")
-    void trap_8_a_release_that_no_server_confirms_ends_with_the_session() throws Exception {
+    void trap_8_unconfirmed_release_returns_false_when_the_session_expires() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         LockLease lease = client.lock("door").acquire();
         LockLease other = client.lock("gate").acquire();
         bench.server.stop();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         CompletableFuture<Boolean> released = lease.releaseAsync().toCompletableFuture();
-        other.close(); // waits for nothing
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isLessThan(TOO_LONG_MILLIS);
+        other.close(); // does not block
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .isLessThan(TOO_LONG_MILLIS);
         assertThat(lease.isValid() || other.isValid()).isFalse();
         assertThat(released).isNotDone();
         clock.jump(ClientTestBed.STEADY);
@@ -70,7 +71,7 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-12")
-    void trap_12_a_partitioned_holder_knows_before_the_servers_grant_to_the_next() throws Exception {
+    void trap_12_partitioned_holder_is_notified_before_the_next_grant() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         long session = client.core.session().serverSession().id();
@@ -83,7 +84,7 @@ class LostOwnershipTest extends ClientTestBase {
                 .toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
-        clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // no server lets a session expire so early
+        clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
         assertThat(lease.isValid()).isFalse();
         assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door"))
@@ -98,7 +99,7 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-13")
-    void trap_13_entering_again_after_the_loss_says_so() throws Exception {
+    void trap_13_reentering_a_lost_lock_throws_lease_lost() throws Exception {
         LockClient client = bench.behindProxy();
         Lock lock = client.lock("door").asLock();
         lock.lock();
@@ -117,7 +118,7 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-18")
-    void trap_18_a_waiter_whose_session_is_gone_fails_at_once() throws Exception {
+    void trap_18_waiter_fails_when_its_session_expires() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
@@ -132,7 +133,7 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-19")
-    void trap_19_a_process_that_was_stopped_knows_before_it_can_do_anything() throws Exception {
+    void trap_19_lease_is_invalid_immediately_after_a_process_pause() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease lease = client.lock("door").acquire();
         BlockingQueue<LossReason> losses = new LinkedBlockingQueue<>();
@@ -144,7 +145,7 @@ class LostOwnershipTest extends ClientTestBase {
         assertThatThrownBy(lease::reenter).isInstanceOf(LeaseLostException.class);
         assertThatThrownBy(() -> get(lease.verify())).hasCauseInstanceOf(LeaseLostException.class);
         assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
-        // the servers have not noticed anything: the old session is closed, not waited for
+        // the old session is still alive on the server, so the client closes it instead of waiting for its expiry
         LockLease next = client.lock("door").acquire();
         assertThat(next.token()).isGreaterThan(lease.token());
         assertThat(bench.queued("door")).isEqualTo(1);
@@ -153,18 +154,18 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-19")
-    void who_gives_back_what_was_lost_while_the_process_stood_still_is_told_of_the_loss() throws Exception {
+    void release_after_a_process_pause_reports_the_lost_lock() throws Exception {
         LockClient client = bench.behindProxy();
         BlockingQueue<LossReason> losses = new LinkedBlockingQueue<>();
         LockLease lease = client.lock("door").acquire();
         lease.onLost(losses::add, Runnable::run);
-        MultiLease several = client.all("a", "b").acquire();
-        several.onLost(losses::add, Runnable::run);
+        MultiLease multiLease = client.all("a", "b").acquire();
+        multiLease.onLost(losses::add, Runnable::run);
         Leadership term = get(client.election("chair").campaign());
         term.onLost(losses::add, Runnable::run);
         bench.clock.jump(Duration.ofMinutes(1));
         assertThat(get(lease.releaseAsync())).isFalse();
-        assertThat(get(several.releaseAsync())).isFalse();
+        assertThat(get(multiLease.releaseAsync())).isFalse();
         assertThat(get(term.resign())).isFalse();
         for (int i = 0; i < 3; i++) {
             assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
@@ -178,7 +179,7 @@ class LostOwnershipTest extends ClientTestBase {
 
     @Test
     @Tag("trap-11")
-    void trap_11_tokens_rise_across_deletion_of_the_lock() throws Exception {
+    void trap_11_fencing_tokens_increase_across_deletion_of_the_lock_znode() throws Exception {
         LockClient client = bench.direct();
         FencingToken last = new FencingToken("door", 0);
         for (int i = 0; i < 3; i++) {
@@ -191,7 +192,7 @@ class LostOwnershipTest extends ClientTestBase {
     }
 
     @Test
-    void an_entry_that_somebody_removes_is_a_loss() throws Exception {
+    void external_removal_of_the_entry_reports_the_lease_lost() throws Exception {
         LockClient client = bench.direct();
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting =
@@ -207,7 +208,7 @@ class LostOwnershipTest extends ClientTestBase {
     }
 
     @Test
-    void closing_the_client_ends_everything() throws Exception {
+    void client_close_ends_leases_and_waits_and_rejects_new_calls() throws Exception {
         LockClient client = bench.direct();
         LockClient other = bench.direct();
         LockLease lease = client.lock("door").acquire();
@@ -229,7 +230,7 @@ class LostOwnershipTest extends ClientTestBase {
     }
 
     @Test
-    void a_server_that_restarts_within_the_timeout_costs_nothing() throws Exception {
+    void lease_survives_a_server_restart_within_the_session_timeout() throws Exception {
         LockClient client = bench.direct();
         LockLease lease = client.lock("door").acquire();
         bench.server.stop();

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent may have happened although nobody said so: traps of creating, withdrawing and releasing. */
+/** A request may be applied although its response is lost. Covers creating, withdrawing and releasing entries. */
 class LostRepliesTest extends ClientTestBase {
-    private static final Duration LONG_ENOUGH_TO_ASK = Duration.ofSeconds(2);
+    private static final Duration ENQUEUE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The request that makes an entry. */
+    /** Returns the opcode of the request that creates an entry. */
     int makesEntry() {
         return FaultProxy.CREATE;
     }
@@ -28,7 +28,7 @@ class LostRepliesTest extends ClientTestBase {
     void start() {
         try (LockClient warmUp = bench.direct();
                 LockLease lease = acquire(warmUp, "door")) {
-            lease.ensureValid(); // the lock's parents exist from here on
+            lease.ensureValid(); // creates the lock's parent znodes
         }
     }
 
@@ -42,7 +42,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-01")
-    void trap_1_a_create_whose_reply_is_lost_makes_one_entry() throws Exception {
+    void trap_1_lost_create_response_does_not_duplicate_the_entry() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.dropNextReplyTo(makesEntry());
         LockLease lease = client.lock("door").acquire();
@@ -55,7 +55,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-01")
-    void trap_1_a_create_that_never_arrived_is_made_again() throws Exception {
+    void trap_1_lost_create_request_is_retried() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.dropNextRequest(makesEntry());
         LockLease lease = client.lock("door").acquire();
@@ -66,20 +66,20 @@ class LostRepliesTest extends ClientTestBase {
 
     @ParameterizedTest
     @ValueSource(ints = {FaultProxy.LIST, FaultProxy.GET_DATA})
-    void a_look_at_a_queue_whose_reply_is_lost_is_taken_again(int request) throws Exception {
+    void inspect_is_retried_after_a_lost_response(int request) throws Exception {
         LockClient client = bench.behindProxy();
         try (LockLease lease = client.lock("door").acquire()) {
             bench.proxy.dropNextReplyTo(request);
-            LockInfo seen = client.lock("door").inspect();
+            LockInfo info = client.lock("door").inspect();
             assertThat(bench.proxy.dropped()).isTrue();
-            assertThat(seen.queue()).hasSize(1);
-            assertThat(seen.holder().orElseThrow().token()).isEqualTo(lease.token());
+            assertThat(info.queue()).hasSize(1);
+            assertThat(info.holder().orElseThrow().token()).isEqualTo(lease.token());
         }
     }
 
     @Test
     @Tag("trap-02")
-    void trap_2_an_interrupted_create_leaves_nothing() throws Exception {
+    void trap_2_interrupted_create_leaves_no_entry() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.blackhole();
         CompletableFuture<Boolean> flagAfter = new CompletableFuture<>();
@@ -95,7 +95,7 @@ class LostRepliesTest extends ClientTestBase {
         waiter.interrupt();
         assertThat(get(flagAfter)).isFalse();
         bench.proxy.heal();
-        // behind everything the interrupted attempt had sent, on the same session
+        // ordered after the interrupted attempt's requests, because it uses the same session
         LockLease lease = client.lock("door").acquire();
         until("only the new entry", () -> bench.queued("door") == 1);
         lease.close();
@@ -103,7 +103,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-02")
-    void trap_2_a_cancelled_create_whose_reply_is_lost_leaves_nothing() throws Exception {
+    void trap_2_cancelled_create_with_a_lost_response_leaves_no_entry() throws Exception {
         LockClient client = bench.behindProxy();
         LockClient other = bench.direct();
         LockLease holder = other.lock("door").acquire();
@@ -118,7 +118,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-03")
-    void trap_3_an_entry_of_an_expired_session_is_never_taken_for_ones_own() throws Exception {
+    void trap_3_entry_of_an_expired_session_is_never_adopted() throws Exception {
         LockClient client = bench.behindProxy();
         long session = sessionOf(client);
         bench.proxy.refuse();
@@ -135,7 +135,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-03")
-    void trap_3_a_client_that_gave_its_session_up_is_granted_by_an_entry_of_the_next_one() throws Exception {
+    void trap_3_client_that_abandoned_its_session_acquires_with_a_new_entry() throws Exception {
         LockClient client = bench.behindProxy();
         long session = sessionOf(client);
         bench.proxy.dropNextReplyTo(makesEntry());
@@ -143,7 +143,7 @@ class LostRepliesTest extends ClientTestBase {
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         until("the reply is lost", bench.proxy::dropped);
-        // for the servers that session lives on, and the entry with it
+        // on the server, the session and its entry are still alive
         bench.clock.jump(Duration.ofMinutes(1));
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
         assertThat(bench.queued("door")).isEqualTo(1);
@@ -162,7 +162,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-04")
-    void trap_4_a_short_disconnect_neither_loses_nor_doubles_an_entry() throws Exception {
+    void trap_4_short_disconnect_neither_loses_nor_duplicates_an_entry() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease holder = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting =
@@ -170,7 +170,7 @@ class LostRepliesTest extends ClientTestBase {
         until("two in the queue", () -> bench.queued("door") == 2);
         for (int i = 0; i < 3; i++) {
             bench.proxy.cut();
-            get(holder.verify()); // waits for the connection to be back
+            get(holder.verify()); // waits for the reconnect
             assertThat(holder.isValid()).isTrue();
             assertThat(bench.queued("door")).isEqualTo(2);
         }
@@ -182,7 +182,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-04")
-    void trap_4_a_verification_whose_answer_is_lost_asks_again() throws Exception {
+    void trap_4_verify_is_retried_after_a_lost_request_or_response() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease holder = client.lock("door").acquire();
         bench.proxy.dropNextReplyTo(FaultProxy.EXISTS);
@@ -195,7 +195,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-04")
-    void trap_4_a_release_that_happens_while_a_waiter_is_away_wakes_it() throws Exception {
+    void trap_4_waiter_is_granted_after_a_release_during_its_disconnection() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
@@ -212,7 +212,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-05")
-    void trap_5_a_release_is_repeated_until_confirmed() throws Exception {
+    void trap_5_release_is_retried_until_confirmed() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease lease = client.lock("door").acquire();
         bench.proxy.dropNextReplyTo(FaultProxy.DELETE);
@@ -229,11 +229,11 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-06")
-    void trap_6_a_try_that_fails_while_the_connection_is_gone_leaves_nothing() throws Exception {
+    void trap_6_timeout_while_disconnected_removes_the_entry_after_reconnect() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting = client.lock("door")
-                .acquireAsync(AcquireOptions.within(LONG_ENOUGH_TO_ASK))
+                .acquireAsync(AcquireOptions.within(ENQUEUE_TIMEOUT))
                 .toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         bench.proxy.refuse();
@@ -246,11 +246,11 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-06")
-    void trap_6_what_a_client_that_never_comes_back_has_asked_for_goes_with_its_session() throws Exception {
+    void trap_6_entry_of_a_partitioned_waiter_is_removed_on_session_expiry() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting = client.lock("door")
-                .acquireAsync(AcquireOptions.within(LONG_ENOUGH_TO_ASK))
+                .acquireAsync(AcquireOptions.within(ENQUEUE_TIMEOUT))
                 .toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
@@ -264,7 +264,7 @@ class LostRepliesTest extends ClientTestBase {
 
     @Test
     @Tag("trap-20")
-    void trap_20_a_repeated_release_never_frees_a_newer_hold() throws Exception {
+    void trap_20_repeated_release_never_frees_a_newer_lease() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease old = client.lock("door").acquire();
         bench.proxy.dropNextReplyTo(FaultProxy.DELETE);

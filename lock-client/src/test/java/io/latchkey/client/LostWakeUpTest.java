@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A connection that breaks between two events of one transaction: the second must come by the next connection. */
+/** If the connection breaks between two watch events of one transaction, the second must arrive after the reconnect. */
 class LostWakeUpTest extends ClientTestBase {
     private static final List<String> POOLS = List.of("one", "two");
-    /** Of each pool: its permits, how many there are, and the place in the queue. */
+    /** Three watches per semaphore: its leases, its maximum and the waiter's queue entry. */
     private static final int WATCHES = 3 * POOLS.size();
 
     @Test
-    void permits_that_one_transaction_frees_wake_all_who_wait() throws Exception {
+    void disconnect_between_events_of_one_transaction_loses_no_wake_up() throws Exception {
         LockClient holder = bench.direct();
         LockClient waiter = bench.open(
                 bench.options(bench.proxy.address(), ClientTestBed.STEADY).stockProtocol(true));

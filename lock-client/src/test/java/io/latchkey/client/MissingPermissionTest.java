@@ -12,34 +12,34 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that may not make anything below {@code /locks}, and where the nodes between do not exist yet. */
+/** The client lacks create permission under {@code /locks}, and the intermediate znodes do not exist yet. */
 class MissingPermissionTest extends ClientTestBase {
     @BeforeEach
-    void forbid() throws Exception {
+    void denyCreate() throws Exception {
         ZooKeeper owner = bench.zooKeeper();
         ACL read = new ACL(ZooDefs.Perms.READ, ZooDefs.Ids.ANYONE_ID_UNSAFE);
         owner.create("/locks", null, Collections.singletonList(read), CreateMode.PERSISTENT);
     }
 
     @Test
-    void everything_says_that_a_permission_is_missing() {
+    void recipes_report_no_auth_without_create_permission() {
         LockClient client = bench.direct();
-        isToldWhy(() -> client.lock("orders/42").acquire());
-        isToldWhy(() -> client.all("orders/42", "orders/43").acquire());
-        isToldWhy(() -> client.semaphore("pool", 2).acquire());
-        isToldWhy(() -> client.semaphore("pool", 2).setMax(3));
-        isToldWhy(() -> client.counter("hits").increment());
-        isToldWhy(() -> client.latch("ready").trySetCount(2));
-        isToldWhy(() -> client.barrier("gate").set());
+        assertPermissionDenied(() -> client.lock("orders/42").acquire());
+        assertPermissionDenied(() -> client.all("orders/42", "orders/43").acquire());
+        assertPermissionDenied(() -> client.semaphore("pool", 2).acquire());
+        assertPermissionDenied(() -> client.semaphore("pool", 2).setMax(3));
+        assertPermissionDenied(() -> client.counter("hits").increment());
+        assertPermissionDenied(() -> client.latch("ready").trySetCount(2));
+        assertPermissionDenied(() -> client.barrier("gate").set());
     }
 
-    /** It went on trying, as fast as the server answered. */
+    /** Regression test: the join used to retry in a tight loop. */
     @Test
-    void a_member_that_may_not_join_is_told() {
-        isToldWhy(() -> get(bench.direct().group("crew").joinAsync(new byte[0])));
+    void group_join_reports_no_auth_without_create_permission() {
+        assertPermissionDenied(() -> get(bench.direct().group("crew").joinAsync(new byte[0])));
     }
 
-    private static void isToldWhy(ThrowingCallable call) {
+    private static void assertPermissionDenied(ThrowingCallable call) {
         assertThatThrownBy(call).hasMessageEndingWith(": the server returned NO_AUTH (permission denied)");
     }
 }

@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Several locks at once. */
+/** Tests {@link MultiLock}, which acquires several locks together. */
 class MultiLockTest extends ClientTestBase {
 
-    /** The request that makes the entries. */
+    /** Returns the opcode of the request that creates the entries. */
     int makesEntries() {
         return FaultProxy.MULTI;
     }
@@ -39,7 +39,7 @@ class MultiLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-38")
-    void trap_38_all_are_taken_and_given_back_together() throws Exception {
+    void trap_38_all_locks_are_acquired_and_released_together() throws Exception {
         LockClient client = bench.direct();
         MultiLease lease = client.all("b", "a/x", "c").acquire();
         assertThat(lease.tokens()).extracting(FencingToken::lock).containsExactly("b", "a/x", "c");
@@ -65,7 +65,7 @@ class MultiLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-38")
-    void trap_38_while_one_is_held_the_others_are_reserved_and_time_is_counted_once() throws Exception {
+    void trap_38_waiter_reserves_free_locks_and_withdraws_on_timeout_or_cancel() throws Exception {
         LockClient other = bench.direct();
         LockLease b = other.lock("b").acquire();
         LockClient client = bench.direct();
@@ -92,19 +92,19 @@ class MultiLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-38")
-    void trap_38_opposite_orders_never_wait_for_each_other() throws Exception {
+    void trap_38_opposite_lock_orders_do_not_deadlock() throws Exception {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
         CountDownLatch done = new CountDownLatch(4);
         String[][] orders = {{"a", "b", "c"}, {"c", "b", "a"}, {"b", "a"}, {"b", "c"}};
         for (String[] order : orders) {
-            pass(bench.direct().all(order), 100, inside, overlaps, done);
+            acquireRepeatedly(bench.direct().all(order), 100, inside, overlaps, done);
         }
         until("all have had their turns", () -> done.getCount() == 0);
         assertThat(overlaps).as("all of them need b").hasValue(0);
     }
 
-    private static void pass(
+    private static void acquireRepeatedly(
             MultiLock locks, int left, AtomicInteger inside, AtomicInteger overlaps, CountDownLatch done) {
         if (left == 0) {
             done.countDown();
@@ -116,16 +116,16 @@ class MultiLockTest extends ClientTestBase {
             }
             inside.decrementAndGet();
             lease.close();
-            pass(locks, left - 1, inside, overlaps, done);
+            acquireRepeatedly(locks, left - 1, inside, overlaps, done);
         });
     }
 
     @Test
-    void an_answer_or_a_request_that_is_lost_leaves_one_entry_each() throws Exception {
+    void lost_request_or_response_leaves_exactly_one_entry_per_lock() throws Exception {
         LockClient client = bench.behindProxy();
         for (int i = 0; i < 3; i++) {
             if (i < 2) {
-                client.all("a", "b").acquire().close(); // makes the nodes, the first time by more requests
+                client.all("a", "b").acquire().close(); // creates the parent znodes, which needs extra requests
                 awaitEmpty("a", "b");
             }
             if (i == 0) {
@@ -149,20 +149,20 @@ class MultiLockTest extends ClientTestBase {
     }
 
     @Test
-    void one_that_is_lost_takes_the_others_with_it() throws Exception {
+    void losing_one_lock_releases_the_others() throws Exception {
         LockClient client = bench.direct();
         MultiLease lease = client.all("a", "b", "c").acquire();
-        CompletableFuture<LossReason> told = new CompletableFuture<>();
-        lease.onLost(told::complete, Runnable::run);
+        CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
+        lease.onLost(lossReason::complete, Runnable::run);
         bench.server.remove("/locks/b/" + bench.server.children("/locks/b").get(0));
-        assertThat(get(told)).isEqualTo(LossReason.ENTRY_REMOVED);
+        assertThat(get(lossReason)).isEqualTo(LossReason.ENTRY_REMOVED);
         assertThat(lease.isValid()).isFalse();
         assertThat(get(lease.releaseAsync())).isFalse();
         awaitEmpty("a", "b", "c");
     }
 
     @Test
-    void one_that_is_lost_while_others_are_waited_for_ends_the_wait() throws Exception {
+    void losing_one_entry_while_waiting_fails_the_acquisition() throws Exception {
         LockClient other = bench.direct();
         LockLease b = other.lock("b").acquire();
         CompletableFuture<MultiLease> waiting = queueUp(bench.direct().all("a", "b"));
@@ -175,7 +175,7 @@ class MultiLockTest extends ClientTestBase {
     }
 
     @Test
-    void they_expire_together() throws Exception {
+    void session_expiry_loses_all_locks_together() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         long session = client.core.session().serverSession().id();
@@ -191,7 +191,7 @@ class MultiLockTest extends ClientTestBase {
     }
 
     @Test
-    void only_1_to_128_different_names_of_locks_can_be_taken() throws Exception {
+    void multi_lock_requires_1_to_128_distinct_valid_names() throws Exception {
         LockClient client = bench.direct();
         assertThatThrownBy(() -> client.all("a", "b", "a"))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -200,9 +200,9 @@ class MultiLockTest extends ClientTestBase {
         assertThatThrownBy(() -> client.all("a", "/b")).isInstanceOf(IllegalArgumentException.class);
         List<String> names = new ArrayList<>();
         IntStream.range(0, 128).forEach(i -> names.add("many/" + i));
-        MultiLease most = client.all(names.toArray(String[]::new)).acquire();
-        get(most.verify());
-        assertThat(get(most.releaseAsync())).isTrue();
+        MultiLease largest = client.all(names.toArray(String[]::new)).acquire();
+        get(largest.verify());
+        assertThat(get(largest.releaseAsync())).isTrue();
         names.add("more");
         assertThatThrownBy(() -> client.all(names.toArray(String[]::new)))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -211,7 +211,7 @@ class MultiLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-23")
-    void the_time_of_a_hold_counts_from_when_all_are_granted() throws Exception {
+    void max_hold_starts_when_all_locks_are_granted() throws Exception {
         LockLease b = bench.direct().lock("b").acquire();
         LockClient client = bench.direct();
         Duration maxHold = Duration.ofMillis(400);
@@ -224,12 +224,12 @@ class MultiLockTest extends ClientTestBase {
                 .orElseThrow();
         assertThat(get(timekeeper.lost())).isEqualTo(LossReason.MAX_HOLD);
         assertThat(waiting).isNotDone();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         b.close();
         MultiLease lease = get(waiting);
         assertThat(lease.remaining()).isLessThanOrEqualTo(maxHold);
         assertThat(get(lease.lost())).isEqualTo(LossReason.MAX_HOLD);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(maxHold);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(maxHold);
         awaitEmpty("a", "b");
     }
 }

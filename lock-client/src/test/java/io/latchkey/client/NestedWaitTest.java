@@ -12,17 +12,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** A thread that asks for what it has. Leases are no thread's, so it may also wait for another one to give it back. */
+/**
+ * A thread requests a lock that it already holds. Leases are not bound to threads, so it may legitimately be waiting
+ * for another thread to release the lease.
+ */
 class NestedWaitTest extends ClientTestBase {
-    private <T> Future<T> begin(Callable<T> calls) {
+    private <T> Future<T> runOnNewThread(Callable<T> calls) {
         var thread = Executors.newSingleThreadExecutor();
         Future<T> result = thread.submit(calls);
         thread.shutdown();
         return result;
     }
 
-    private void assertEndsWithWords(Callable<?> nested) throws Exception {
-        Future<?> result = begin(nested);
+    private void assertSelfDeadlockDetected(Callable<?> nested) throws Exception {
+        Future<?> result = runOnNewThread(nested);
         bench.clock.flyUntil("it has ended", result::isDone);
         assertThatThrownBy(result::get)
                 .isInstanceOf(ExecutionException.class)
@@ -32,27 +35,27 @@ class NestedWaitTest extends ClientTestBase {
     }
 
     @Test
-    void a_thread_that_waits_for_itself_is_told_so() throws Exception {
+    void self_deadlock_is_detected_for_every_lock_type() throws Exception {
         LockClient client = bench.direct();
         DLock lock = client.lock("door");
-        assertEndsWithWords(() -> {
+        assertSelfDeadlockDetected(() -> {
             try (LockLease outer = lock.acquire()) {
                 return lock.acquire();
             }
         });
         DReadWriteLock shared = client.readWriteLock("shared");
-        assertEndsWithWords(() -> {
+        assertSelfDeadlockDetected(() -> {
             try (LockLease reader = shared.readLock().acquire()) {
                 return shared.writeLock().throughOutages().acquire();
             }
         });
-        assertEndsWithWords(() -> {
+        assertSelfDeadlockDetected(() -> {
             try (MultiLease both = client.all("account/7", "account/9").acquire()) {
                 return client.all("account/8", "account/9").acquire();
             }
         });
         DSemaphore permits = client.semaphore("permits", 3);
-        assertEndsWithWords(() -> {
+        assertSelfDeadlockDetected(() -> {
             try (LockLease two = permits.acquire(2)) {
                 return permits.acquire(2);
             }
@@ -62,42 +65,42 @@ class NestedWaitTest extends ClientTestBase {
     }
 
     @Test
-    void another_thread_may_give_it_back() throws Exception {
+    void waiting_for_a_lease_handed_to_another_thread_is_not_a_self_deadlock() throws Exception {
         DLock lock = bench.direct().lock("door");
         CompletableFuture<LockLease> handed = new CompletableFuture<>();
-        Future<LockLease> second = begin(() -> {
+        Future<LockLease> second = runOnNewThread(() -> {
             handed.complete(lock.acquire());
             return lock.acquire();
         });
         LockLease first = get(handed);
         until("two in the queue", () -> bench.queued("door") == 2);
         assertThat(first.isValid()).isTrue();
-        passLongWait(second);
+        assertStillWaitingAfterLongWait(second);
         first.close();
         second.get().close();
     }
 
-    private static LockLease take(DLock lock) throws InterruptedException {
+    private static LockLease acquireAndReturn(DLock lock) throws InterruptedException {
         return lock.acquire();
     }
 
-    /** As where one request begins to edit, and a later one ends it, whichever threads they get. */
+    /** For example, one request starts an edit and a later one finishes it, on arbitrary threads. */
     @Test
-    void a_lease_may_outlive_the_method_that_took_it() throws Exception {
+    void waiting_for_a_lease_that_outlived_its_method_is_not_a_self_deadlock() throws Exception {
         DLock lock = bench.direct().lock("door");
         CompletableFuture<LockLease> kept = new CompletableFuture<>();
-        Future<LockLease> second = begin(() -> {
-            kept.complete(take(lock));
+        Future<LockLease> second = runOnNewThread(() -> {
+            kept.complete(acquireAndReturn(lock));
             return lock.acquire();
         });
         LockLease first = get(kept);
         until("two in the queue", () -> bench.queued("door") == 2);
-        passLongWait(second);
+        assertStillWaitingAfterLongWait(second);
         first.close();
         second.get().close();
     }
 
-    private void passLongWait(Future<?> waiting) throws Exception {
+    private void assertStillWaitingAfterLongWait(Future<?> waiting) throws Exception {
         long end = bench.clock.nanos() + 40_000_000_000L;
         bench.clock.flyUntil("long enough", () -> bench.clock.nanos() > end);
         assertThat(waiting).isNotDone();

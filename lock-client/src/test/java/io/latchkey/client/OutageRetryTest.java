@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Who waits as long as it takes goes on waiting when a session ends, in a new place. */
+/** With {@code throughOutages()}, a waiter requeues with a new entry after its session expires. */
 class OutageRetryTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
     @Test
-    void locks_semaphores_and_several_locks_are_asked_for_again() throws Exception {
+    void lock_semaphore_and_multi_lock_waits_are_retried_after_session_expiry() throws Exception {
         LockClient holder = bench.direct();
         LockLease door = holder.lock("door").acquire();
         LockLease seat = holder.semaphore("seats", 1).acquire();
@@ -35,7 +35,7 @@ class OutageRetryTest extends ClientTestBase {
                 () -> bench.queued("door") == 3
                         && client.core.session().serverSession() != null
                         && client.core.session().serverSession().id() != first);
-        // whichever is granted first lets the next have it
+        // each lease is released when granted, so the grant order is irrelevant
         List<CompletionStage<Void>> done = List.of(
                 lock.thenAccept(LockLease::close),
                 permit.thenAccept(LockLease::close),
@@ -48,7 +48,7 @@ class OutageRetryTest extends ClientTestBase {
     }
 
     @Test
-    void whoever_gives_up_meanwhile_leaves_nothing_behind() throws Exception {
+    void cancelling_during_an_outage_leaves_no_entry() throws Exception {
         LockLease held = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
@@ -62,14 +62,14 @@ class OutageRetryTest extends ClientTestBase {
     }
 
     @Test
-    void the_time_to_wait_counts_once() throws Exception {
+    void wait_timeout_does_not_restart_with_a_new_session() throws Exception {
         LockLease held = bench.direct().lock("door").acquire();
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         CompletionStage<LockLease> waiting =
                 client.lock("door").throughOutages().acquireAsync(AcquireOptions.within(Duration.ofHours(1)));
         until("it waits", () -> bench.queued("door") == 2);
-        clock.jump(Duration.ofHours(2)); // the session is over, and the time too
+        clock.jump(Duration.ofHours(2)); // both the session and the wait time out
         assertThatThrownBy(() -> get(waiting))
                 .hasCauseInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("this process was paused for 7200");

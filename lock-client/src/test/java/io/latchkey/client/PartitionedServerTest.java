@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A server that its leader does not hear reads on, and answers nothing else. */
+/** A server that is partitioned from its leader still serves reads, but does not respond to pings. */
 class PartitionedServerTest {
     private static final int DELETE = 2;
     private static final int EXISTS = 3;
@@ -58,10 +58,12 @@ class PartitionedServerTest {
 
     private void serve() {
         while (!socket.isClosed()) {
-            try (Socket one = socket.accept()) {
-                serve(new DataInputStream(one.getInputStream()), new DataOutputStream(one.getOutputStream()));
+            try (Socket connection = socket.accept()) {
+                serve(
+                        new DataInputStream(connection.getInputStream()),
+                        new DataOutputStream(connection.getOutputStream()));
             } catch (EOFException | SocketException e) {
-                Thread.yield(); // the client has left, or the test is over
+                Thread.yield(); // the client has disconnected, or the test has finished
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
@@ -101,7 +103,7 @@ class PartitionedServerTest {
 
     @Test
     @Tag("trap-14")
-    void answers_to_reads_keep_no_session_alive() throws Exception {
+    void read_responses_do_not_renew_the_session() throws Exception {
         ZkSession session = client.core.session();
         until("a session is open", () -> session.serverSession() != null);
         ServerSession first = session.serverSession();
@@ -119,9 +121,9 @@ class PartitionedServerTest {
         });
     }
 
-    /** Refusals prove nothing, so they may not take the place of pings. */
+    /** Error responses do not prove that the session is alive, so they must not suppress pings. */
     @Test
-    void a_client_that_is_only_refused_sends_pings() throws Exception {
+    void client_that_receives_only_errors_still_sends_pings() throws Exception {
         ZkSession session = client.core.session();
         until("a session is open", () -> session.serverSession() != null);
         ServerSession first = session.serverSession();

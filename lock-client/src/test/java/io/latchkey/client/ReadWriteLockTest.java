@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Readers, writers, and how one becomes the other. */
+/** Tests read locks, write locks and downgrades. */
 class ReadWriteLockTest extends ClientTestBase {
 
     private CompletableFuture<LockLease> queueUp(DLock lock) throws Exception {
@@ -28,7 +28,7 @@ class ReadWriteLockTest extends ClientTestBase {
     @Test
     @Tag("trap-28")
     @Tag("trap-37")
-    void readers_share_and_writers_exclude_in_the_order_of_asking() throws Exception {
+    void readers_share_and_writers_exclude_in_fifo_order() throws Exception {
         DReadWriteLock lock = bench.direct().readWriteLock("door");
         DReadWriteLock other = bench.direct().readWriteLock("door");
         LockLease first = lock.readLock().acquire();
@@ -45,11 +45,11 @@ class ReadWriteLockTest extends ClientTestBase {
         get(second.verify());
         assertThat(writer).isNotDone();
         second.close();
-        LockLease written = get(writer);
+        LockLease writeLease = get(writer);
         assertThat(readers).noneMatch(CompletableFuture::isDone);
-        written.close();
+        writeLease.close();
         for (CompletableFuture<LockLease> reader : readers) {
-            assertThat(get(reader).token()).isGreaterThan(written.token());
+            assertThat(get(reader).token()).isGreaterThan(writeLease.token());
         }
         assertThat(mutex).isNotDone();
         for (CompletableFuture<LockLease> reader : readers) {
@@ -60,7 +60,7 @@ class ReadWriteLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-37")
-    void a_writer_that_gives_up_lets_the_readers_behind_it_in() throws Exception {
+    void cancelled_writer_unblocks_the_readers_queued_after_it() throws Exception {
         DReadWriteLock lock = bench.direct().readWriteLock("door");
         LockLease reader = lock.readLock().acquire();
         CompletableFuture<LockLease> writer = queueUp(lock.writeLock());
@@ -74,29 +74,29 @@ class ReadWriteLockTest extends ClientTestBase {
     @Test
     @Tag("trap-35")
     @Tag("trap-23")
-    void a_downgrade_lets_readers_in_but_no_writer_and_keeps_the_token() throws Exception {
+    void downgrade_admits_readers_blocks_writers_and_keeps_the_token() throws Exception {
         DReadWriteLock lock = bench.direct().readWriteLock("door");
         DReadWriteLock other = bench.direct().readWriteLock("door");
         LockLease writer = lock.writeLock().acquire();
         CompletableFuture<LockLease> reader = queueUp(other.readLock());
         CompletableFuture<LockLease> rival = queueUp(other.writeLock());
         CompletableFuture<LockLease> late = queueUp(other.readLock());
-        LockLease mine = lock.downgrade(writer);
+        LockLease downgraded = lock.downgrade(writer);
         assertThat(writer.isValid()).isFalse();
-        assertThat(mine.token()).isEqualTo(writer.token());
-        get(mine.verify());
+        assertThat(downgraded.token()).isEqualTo(writer.token());
+        get(downgraded.verify());
         assertThat(get(writer.releaseAsync())).as("it went on as another").isTrue();
-        LockLease beside = get(reader);
+        LockLease otherReader = get(reader);
         assertThat(rival).isNotDone();
-        assertThat(get(beside.releaseAsync())).isTrue();
-        for (int i = 0; i < 2; i++) { // behind it, the rival has looked where it stands
+        assertThat(get(otherReader.releaseAsync())).isTrue();
+        for (int i = 0; i < 2; i++) { // after this, the rival has rechecked its position
             get(other.readLock().inspectAsync());
         }
-        get(mine.verify());
+        get(downgraded.verify());
         assertThat(rival).isNotDone();
-        assertThat(get(mine.releaseAsync())).isTrue();
+        assertThat(get(downgraded.releaseAsync())).isTrue();
         LockLease next = get(rival);
-        assertThat(next.token()).isGreaterThan(mine.token());
+        assertThat(next.token()).isGreaterThan(downgraded.token());
         assertThat(late).isNotDone();
         next.close();
         get(late).close();
@@ -105,7 +105,7 @@ class ReadWriteLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-35")
-    void a_downgrade_whose_answer_or_request_is_lost_happens_once() throws Exception {
+    void downgrade_is_applied_once_after_a_lost_request_or_response() throws Exception {
         DReadWriteLock lock = bench.behindProxy().readWriteLock("door");
         for (int i = 0; i < 2; i++) {
             LockLease writer = lock.writeLock().acquire();
@@ -123,7 +123,7 @@ class ReadWriteLockTest extends ClientTestBase {
     }
 
     @Test
-    void a_downgraded_hold_is_lost_when_its_entry_is_removed() throws Exception {
+    void downgraded_lease_is_lost_when_its_entry_is_removed() throws Exception {
         DReadWriteLock lock = bench.direct().readWriteLock("door");
         LockLease reader = lock.downgrade(lock.writeLock().acquire());
         get(reader.verify());
@@ -137,7 +137,7 @@ class ReadWriteLockTest extends ClientTestBase {
     }
 
     @Test
-    void only_the_sole_valid_lease_of_a_writer_of_this_lock_is_downgraded() throws Exception {
+    void downgrade_requires_the_only_valid_write_lease_of_the_same_lock() throws Exception {
         LockClient client = bench.direct();
         DReadWriteLock lock = client.readWriteLock("door");
         LockLease reader = lock.readLock().acquire();
@@ -156,7 +156,7 @@ class ReadWriteLockTest extends ClientTestBase {
 
     @Test
     @Tag("trap-35")
-    void a_downgrade_that_nobody_waits_for_any_more_leaves_no_reader() throws Exception {
+    void abandoned_downgrade_leaves_no_read_entry() throws Exception {
         DReadWriteLock lock = bench.behindProxy().readWriteLock("door");
         DReadWriteLock other = bench.direct().readWriteLock("door");
         for (int i = 0; i < 3; i++) {
@@ -177,7 +177,7 @@ class ReadWriteLockTest extends ClientTestBase {
     }
 
     @Test
-    void a_downgrade_that_is_answered_while_the_client_closes_gives_no_reader() throws Exception {
+    void downgrade_completing_during_client_close_fails_with_lease_lost() throws Exception {
         LockClient client = bench.behindProxy();
         DReadWriteLock lock = client.readWriteLock("door");
         LockLease writer = lock.writeLock().acquire();

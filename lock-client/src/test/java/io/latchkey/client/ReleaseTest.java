@@ -11,10 +11,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache ZooKeeper knows neither authors nor versions of keys; several keys change together there too. */
+/** Apache ZooKeeper has no authors or key history, but a multi-key release is still atomic on it. */
 class ReleaseTest {
     @Test
-    void several_keys_change_together_on_a_stock_server(@TempDir Path dir) throws Exception {
+    void multi_key_release_is_atomic_on_zookeeper(@TempDir Path dir) throws Exception {
         StockServer server = new StockServer(dir, 2_000);
         try (server;
                 ConfigClient client = ConfigClient.connect(server.address());

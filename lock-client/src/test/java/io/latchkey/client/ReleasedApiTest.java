@@ -5,10 +5,10 @@ import io.latchkey.testing.api.PublicApi;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written for what was released go on working, compiled or from source. */
+/** Checks source and binary compatibility with the released API. */
 class ReleasedApiTest {
     @Test
-    void nothing_that_was_released_is_gone() {
+    void released_api_is_still_present() {
         ApiBaseline.check(
                 "lock-client",
                 PublicApi.of(

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What keeps a lock goes on exactly as long as somebody holds it, and when it fails that is told as a loss. */
+/** A lock is renewed exactly as long as it is held, and a failed renewal is reported as a loss. */
 class RenewalTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
@@ -24,7 +24,7 @@ class RenewalTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void a_hold_lasts_for_any_number_of_timeouts_and_no_longer_than_its_last_handle() throws Exception {
+    void lock_is_renewed_across_session_timeouts_until_its_last_lease_closes() throws Exception {
         DLock others = bench.direct().lock("door");
         LockClient client = bench.behindProxy(clock);
         LockLease lease = client.lock("door").acquire();
@@ -39,11 +39,11 @@ class RenewalTest extends ClientTestBase {
         others.acquire().close();
     }
 
-    /** The same by the clock of the server too. */
+    /** The same in real time, so that the server's clock advances too. */
     @Test
     @Tag("long")
     @Tag("trap-21")
-    void a_hold_lasts_for_a_minute() throws Exception {
+    void lock_is_renewed_for_three_session_timeouts_in_real_time() throws Exception {
         Duration timeout = Duration.ofSeconds(20);
         LockLease lease = bench.behindProxy(timeout).lock("door").acquire();
         long end = System.nanoTime() + 3 * timeout.toNanos();
@@ -54,7 +54,7 @@ class RenewalTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void what_was_given_back_or_given_up_is_kept_alive_by_nobody() throws Exception {
+    void released_or_abandoned_acquisitions_cause_no_background_requests() throws Exception {
         LockLease holder = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy(clock);
         AcquireOptions limited = FOREVER.withMaxHold(Duration.ofHours(1));
@@ -69,7 +69,7 @@ class RenewalTest extends ClientTestBase {
         until("only the holder is left", () -> bench.queued("door") == 1);
         get(holder.releaseAsync());
 
-        // all that it says from here on is that the session lives
+        // from here on, the client sends only pings
         get(client.lock("elsewhere").inspectAsync());
         int requests = bench.proxy.requests();
         int pings = bench.proxy.pings();
@@ -88,7 +88,7 @@ class RenewalTest extends ClientTestBase {
         pings = bench.proxy.pings();
         LockClient another = bench.open(
                 bench.options(bench.server.address(), ClientTestBed.STEADY).clock(clock));
-        pass(2, another, clock); // the one that is closed would have had to say so as well
+        pass(2, another, clock); // a closed client that still ran would ping in this time
         assertThat(bench.proxy.pings()).as("and then not even that").isEqualTo(pings);
     }
 
@@ -110,13 +110,13 @@ class RenewalTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void a_renewal_that_gets_no_answer_is_a_loss_told_once_to_each_handle() throws Exception {
+    void unanswered_renewal_notifies_each_lease_of_the_loss_once() throws Exception {
         assertLost(client -> bench.proxy.blackhole());
     }
 
     @Test
     @Tag("trap-21")
-    void a_renewal_that_has_no_connection_is_a_loss_told_once_to_each_handle() throws Exception {
+    void renewal_without_a_connection_notifies_each_lease_of_the_loss_once() throws Exception {
         assertLost(client -> {
             bench.proxy.refuse();
             bench.proxy.cut();
@@ -125,35 +125,35 @@ class RenewalTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
-    void a_renewal_that_is_refused_is_a_loss_told_once_to_each_handle() throws Exception {
+    void session_expiry_notifies_each_lease_of_the_loss_once() throws Exception {
         assertLost(client ->
                 bench.server.expire(client.core.session().serverSession().id()));
     }
 
-    private interface Blow {
-        void to(LockClient client);
+    private interface Fault {
+        void inject(LockClient client);
     }
 
-    private void assertLost(Blow blow) throws Exception {
+    private void assertLost(Fault fault) throws Exception {
         LockClient client = bench.behindProxy(clock);
         LockLease lease = client.lock("door").acquire();
         LockLease shared = lease.reenter();
-        BlockingQueue<String> told = new LinkedBlockingQueue<>();
-        lease.onLost(reason -> told.add("lease"), Runnable::run);
-        shared.onLost(reason -> told.add("shared"), Runnable::run);
+        BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
+        lease.onLost(reason -> notifications.add("lease"), Runnable::run);
+        shared.onLost(reason -> notifications.add("shared"), Runnable::run);
         ServerSession old = client.core.session().serverSession();
-        blow.to(client);
+        fault.inject(client);
         clock.flyUntil("it is lost", () -> !lease.isValid());
-        // a server that ends the session may still tell that the entry has gone before it closes the connection
+        // the server may report the entry's deletion before it closes the expired session's connection
         assertThat(get(lease.lost())).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
         assertThat(shared.isValid()).isFalse();
         assertThatThrownBy(shared::ensureValid).isInstanceOf(LeaseLostException.class);
-        assertThat(List.of(told.take(), told.take())).containsExactlyInAnyOrder("lease", "shared");
+        assertThat(List.of(notifications.take(), notifications.take())).containsExactlyInAnyOrder("lease", "shared");
         bench.proxy.heal();
-        // who has heard of the entry alone may not know yet that the session is over
+        // a client that saw only the entry's deletion may not have noticed the session expiry yet
         until("another session", () -> client.core.session().serverSession() != old);
         client.lock("door").acquire().close();
         assertThat(get(lease.releaseAsync())).isFalse();
-        assertThat(told).isEmpty();
+        assertThat(notifications).isEmpty();
     }
 }

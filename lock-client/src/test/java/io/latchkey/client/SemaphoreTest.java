@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Permits: in order, never too many, never lost, and together with Curator's. */
+/** Semaphore permits are granted in FIFO order, never exceed the maximum, never leak, and are shared with Curator. */
 class SemaphoreTest extends ClientTestBase {
     private static final int MULTI = 14;
 
@@ -55,21 +55,21 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void as_many_hold_as_there_are_permits_and_the_rest_waits_in_order() throws Exception {
+    void semaphore_grants_up_to_its_maximum_and_queues_the_rest_in_fifo_order() throws Exception {
         DSemaphore pool = pool(bench.direct(), 2);
         LockLease first = pool.acquire();
         DSemaphore theirs = pool(bench.direct(), 2);
         LockLease second = theirs.acquire();
         assertThat(second.token().zxid()).isGreaterThan(first.token().zxid());
-        assertThat(theirs.availablePermits()).isZero(); // another client may see a moment later what is left
+        assertThat(theirs.availablePermits()).isZero(); // another client's view may lag
         assertThat(pool.tryAcquire()).isEmpty();
         assertThat(pool.tryAcquire(Duration.ofMillis(50))).isEmpty();
         until("that has left the queue", () -> waiting() == 0);
         List<CompletableFuture<LockLease>> others = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            int place = i + 1;
+            int position = i + 1;
             others.add(queueUp(pool, 1));
-            until("it waits", () -> waiting() == place);
+            until("it waits", () -> waiting() == position);
         }
         LockLease holder = first;
         for (CompletableFuture<LockLease> next : others) {
@@ -86,7 +86,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void several_permits_come_and_go_together_and_are_not_overtaken() throws Exception {
+    void multi_permit_request_is_atomic_and_not_overtaken() throws Exception {
         DSemaphore pool = pool(bench.direct(), 3);
         LockLease two = pool.acquire(2);
         CompletableFuture<LockLease> three = queueUp(pool, 3);
@@ -108,7 +108,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-34")
-    void waiters_hear_of_a_raised_maximum_and_a_lowered_one_takes_nothing_away() throws Exception {
+    void raising_the_maximum_wakes_waiters_and_lowering_it_revokes_nothing() throws Exception {
         DSemaphore pool = pool(bench.direct(), 1);
         LockLease first = pool.acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool, 1);
@@ -134,7 +134,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-34")
-    void a_maximum_is_seen_on_both_sides() throws Exception {
+    void maximum_is_shared_with_curator_shared_count() throws Exception {
         DSemaphore pool = pool(bench.direct(), 1);
         pool.setMax(1);
         catchUp(curator);
@@ -153,7 +153,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-34")
-    void permits_are_freed_with_their_session() throws Exception {
+    void session_expiry_frees_its_permits() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease lost = pool(client, 2).acquire(2);
         CompletableFuture<LockLease> waiting = queueUp(pool(bench.direct(), 2), 2);
@@ -167,7 +167,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-09")
-    void foreign_nodes_count_for_nothing() throws Exception {
+    void foreign_znodes_are_ignored() throws Exception {
         curator.create().creatingParentsIfNeeded().forPath("/locks/pool/leases/readme");
         curator.create().creatingParentsIfNeeded().forPath("/locks/pool/locks/readme");
         pool(bench.direct(), 1).tryAcquire().orElseThrow().close();
@@ -175,7 +175,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void a_permit_that_is_taken_away_is_lost_with_those_beside_it() throws Exception {
+    void removing_one_permit_loses_the_whole_lease() throws Exception {
         LockLease lease = pool(bench.direct(), 2).acquire(2);
         get(lease.verify());
         bench.server.remove("/locks/pool/leases/"
@@ -185,7 +185,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void a_place_that_is_taken_away_ends_the_wait() throws Exception {
+    void removing_a_queue_entry_fails_its_waiter() throws Exception {
         DSemaphore pool = pool(bench.direct(), 1);
         LockLease lease = pool.acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool, 1);
@@ -198,7 +198,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void what_makes_no_sense_is_refused() throws Exception {
+    void invalid_arguments_and_a_corrupt_maximum_are_rejected() throws Exception {
         LockClient client = bench.direct();
         assertThatThrownBy(() -> client.semaphore("pool", -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.semaphore("", 1)).isInstanceOf(IllegalArgumentException.class);
@@ -212,10 +212,10 @@ class SemaphoreTest extends ClientTestBase {
         assertThatThrownBy(pool::acquire)
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("/locks/pool/max");
-        assertAllGone();
+        assertNoEntries();
     }
 
-    private void assertAllGone() throws Exception {
+    private void assertNoEntries() throws Exception {
         until("nobody holds or waits", () -> held() == 0 && waiting() == 0);
     }
 
@@ -224,7 +224,7 @@ class SemaphoreTest extends ClientTestBase {
     @ParameterizedTest
     @Tag("trap-07")
     @ValueSource(ints = {FaultProxy.TAKE_PERMITS, FaultProxy.CREATE, FaultProxy.GET_DATA, FaultProxy.LIST, MULTI})
-    void whichever_answer_is_lost_permits_are_taken_once(int request) throws Exception {
+    void permits_are_acquired_once_after_any_lost_response(int request) throws Exception {
         LockClient client = bench.behindProxy();
         pool(client, 2).acquire().close();
         assertAllFree(2);
@@ -242,7 +242,7 @@ class SemaphoreTest extends ClientTestBase {
     @ParameterizedTest
     @Tag("trap-07")
     @ValueSource(ints = {FaultProxy.TAKE_PERMITS, FaultProxy.CREATE, FaultProxy.GET_DATA, FaultProxy.LIST, MULTI})
-    void whichever_request_is_lost_permits_are_taken_once(int request) throws Exception {
+    void permits_are_acquired_once_after_any_lost_request(int request) throws Exception {
         LockClient client = bench.behindProxy();
         pool(client, 2).acquire().close();
         assertAllFree(2);
@@ -256,7 +256,7 @@ class SemaphoreTest extends ClientTestBase {
     @ParameterizedTest
     @Tag("trap-07")
     @ValueSource(ints = {FaultProxy.TAKE_PERMITS, FaultProxy.CREATE, FaultProxy.GET_DATA, FaultProxy.LIST, MULTI})
-    void who_is_cancelled_while_an_answer_is_lost_leaves_nothing(int request) throws Exception {
+    void cancellation_during_a_lost_response_leaks_no_permit(int request) throws Exception {
         LockClient client = bench.behindProxy();
         pool(client, 2).acquire().close();
         assertAllFree(2);
@@ -270,7 +270,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-07")
-    void who_is_interrupted_or_gives_up_leaves_nothing() throws Exception {
+    void interrupted_cancelled_or_timed_out_waiter_leaves_no_entry() throws Exception {
         LockClient client = bench.behindProxy();
         DSemaphore pool = pool(client, 1);
         LockLease holder = pool(bench.direct(), 1).acquire();
@@ -306,7 +306,7 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-07")
-    void who_expires_while_waiting_gets_nothing() throws Exception {
+    void waiter_whose_session_expires_gets_no_permit() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease holder = pool(bench.direct(), 1).acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool(client, 1), 1);
@@ -319,14 +319,14 @@ class SemaphoreTest extends ClientTestBase {
 
     @Test
     @Tag("trap-07")
-    void a_grant_that_comes_after_the_cancellation_is_given_back() throws Exception {
+    void grant_racing_with_cancellation_leaks_no_permit() throws Exception {
         DSemaphore ours = pool(bench.direct(), 1);
         DSemaphore other = pool(bench.direct(), 1);
         for (int i = 0; i < 100; i++) {
             LockLease holder = other.acquire();
             CompletableFuture<LockLease> waiting = queueUp(ours, 1);
             holder.close();
-            if (i % 2 == 1 || !waiting.cancel(false)) { // else it had come already, and is ours to give back
+            if (i % 2 == 1 || !waiting.cancel(false)) { // a failed cancel means already granted: release it
                 var unused = waiting.thenAccept(LockLease::close);
             }
         }
@@ -336,7 +336,7 @@ class SemaphoreTest extends ClientTestBase {
     // ---- with Curator
 
     @Test
-    void we_and_curator_wait_for_each_other() throws Exception {
+    void curator_and_latchkey_semaphores_wait_for_each_other() throws Exception {
         InterProcessSemaphoreV2 theirs = new InterProcessSemaphoreV2(curator, "/locks/pool", 2);
         DSemaphore ours = pool(bench.direct(), 2);
         var lease = theirs.acquire();
@@ -366,48 +366,48 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     @Test
-    void together_there_are_never_more_than_the_maximum() throws Exception {
+    void curator_and_latchkey_holders_never_exceed_the_maximum() throws Exception {
         AtomicInteger inside = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger peak = new AtomicInteger();
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            CompletableFuture<Void> end = new CompletableFuture<>();
-            all.add(end);
-            boolean curators = i % 2 == 0;
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            all.add(done);
+            boolean useCurator = i % 2 == 0;
             DSemaphore ours = pool(bench.direct(), 3);
             new Thread(() -> {
                         try {
                             for (int round = 0; round < 25; round++) {
-                                if (curators) {
-                                    curatorsTurn(inside, most);
+                                if (useCurator) {
+                                    acquireWithCurator(inside, peak);
                                 } else {
                                     LockLease lease = ours.acquire(1 + round % 2);
-                                    note(inside, most, 1 + round % 2);
+                                    recordUsage(inside, peak, 1 + round % 2);
                                     lease.close();
                                 }
                             }
-                            end.complete(null);
+                            done.complete(null);
                         } catch (Exception e) {
-                            end.completeExceptionally(e);
+                            done.completeExceptionally(e);
                         }
                     })
                     .start();
         }
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
-        assertThat(most.get()).isBetween(2, 3);
+        assertThat(peak.get()).isBetween(2, 3);
         assertAllFree(3);
     }
 
-    private void curatorsTurn(AtomicInteger inside, AtomicInteger most) throws Exception {
+    private void acquireWithCurator(AtomicInteger inside, AtomicInteger peak) throws Exception {
         InterProcessSemaphoreV2 theirs = new InterProcessSemaphoreV2(curator, "/locks/pool", 3);
         var lease = theirs.acquire();
-        note(inside, most, 1);
+        recordUsage(inside, peak, 1);
         theirs.returnLease(lease);
     }
 
-    private static void note(AtomicInteger inside, AtomicInteger most, int permits) {
+    private static void recordUsage(AtomicInteger inside, AtomicInteger peak, int permits) {
         int now = inside.addAndGet(permits);
-        most.accumulateAndGet(now, Math::max);
+        peak.accumulateAndGet(now, Math::max);
         Thread.yield();
         inside.addAndGet(-permits);
     }

@@ -8,25 +8,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** Who has no time to wait for a lock has none to wait for servers either. */
+/** A zero-wait attempt does not wait for a connection either. */
 class TryWithoutConnectionTest extends ClientTestBase {
     @Test
-    void a_try_without_a_time_does_not_wait_as_long_as_requests_may() {
+    void zero_wait_attempt_fails_without_waiting_for_the_request_timeout() {
         LockClient client = bench.open(
                 bench.options(bench.proxy.address(), Duration.ofMinutes(10)).requestTimeout(Duration.ofHours(1)));
         bench.proxy.refuse();
         bench.proxy.cut();
-        // it would take an hour
+        // the request timeout is an hour
         assertThatThrownBy(() -> client.lock("door").tryAcquire())
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("timed out while disconnected")
-                .hasStackTraceContaining("TryWithoutConnectionTest"); // who has called, not the library's own thread
+                .hasStackTraceContaining("TryWithoutConnectionTest"); // the caller's stack, not the library thread's
         bench.proxy.heal();
     }
 
-    /** Else nobody would do what one of all instances does, if the servers elect a leader at that moment. */
+    /** Otherwise no instance would run a singleton job that is due during a leader election. */
     @Test
-    void who_wants_to_get_through_outages_hears_whether_it_is_free() throws Exception {
+    void zero_wait_attempt_through_outages_gets_its_result_after_reconnect() throws Exception {
         LockClient client = bench.behindProxy();
         LockLease held = bench.direct().lock("held").acquire();
         bench.proxy.refuse();

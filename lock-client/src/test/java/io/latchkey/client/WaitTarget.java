@@ -4,7 +4,7 @@ import io.latchkey.client.testing.ClientTestBed;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What can be waited for. */
+/** The recipes that a client can wait for. */
 enum WaitTarget {
     LOCK,
     SEVERAL,
@@ -19,7 +19,7 @@ enum WaitTarget {
         };
     }
 
-    /** How many stand in queues or hold something below that name. */
+    /** Returns the number of waiters and holders under {@code name}. */
     int entries(ClientTestBed bench, String name) {
         return List.of("a", "b", "locks", "leases").stream()
                 .mapToInt(part -> bench.queued(name + "/" + part))

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applications that start while no server answers, and those that count on a file more than on servers. */
+/** Tests starting from a local snapshot while no server responds, and overriding keys with a failover file. */
 class WithoutServerTest {
     @TempDir
     Path dir;
@@ -35,7 +35,7 @@ class WithoutServerTest {
     }
 
     /** The keys in the snapshot of {@code orders}, with their values. */
-    private Map<String, String> kept() {
+    private Map<String, String> snapshotValues() {
         try {
             ConfigSnapshotFile.Contents contents =
                     new ConfigSnapshotFile(dir.resolve("snapshots"), "/config/orders").read();
@@ -50,7 +50,7 @@ class WithoutServerTest {
     }
 
     @Test
-    void an_application_starts_with_what_it_had_last(@TempDir Path data) throws Exception {
+    void client_starts_from_its_snapshot_while_the_server_is_down(@TempDir Path data) throws Exception {
         StockServer server = new StockServer(data, 2000);
         try (server) {
             try (ConfigClient client =
@@ -59,33 +59,33 @@ class WithoutServerTest {
                 get(client.publish("orders/max", "1"));
                 get(client.publish("orders/gone", "later"));
                 until("both are here", () -> view.keys().size() == 2);
-                until("both are kept", () -> kept().size() == 2);
+                until("both are kept", () -> snapshotValues().size() == 2);
                 assertThat(view.snapshotTime()).isEmpty();
             }
             server.stop();
-            ClientOptions hasty = options(server.address())
+            ClientOptions shortTimeout = options(server.address())
                     .connectTimeout(Duration.ofMillis(200))
                     .build();
-            try (ConfigClient client = ConfigClient.connect(hasty);
+            try (ConfigClient client = ConfigClient.connect(shortTimeout);
                     ConfigView view = client.view("orders").ready(Waiting.BOUND)) {
                 assertThat(view.snapshot()).isEqualTo(Map.of("max", "1", "gone", "later"));
                 assertThat(view.state()).isEqualTo(ConfigView.State.STALE);
                 assertThat(view.snapshotTime()).isPresent();
                 assertThatThrownBy(() -> client.view("other").ready(Duration.ofMillis(50)))
                         .isInstanceOf(ServiceUnavailableException.class);
-                BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-                view.onChange(change -> heard.add(change.key() + "=" + change.after()));
+                BlockingQueue<String> received = new LinkedBlockingQueue<>();
+                view.onChange(change -> received.add(change.key() + "=" + change.after()));
                 server.start();
                 until("a server has answered", () -> view.state() == ConfigView.State.LIVE);
                 assertThat(view.snapshotTime()).isEmpty();
                 get(client.publish("orders/max", "2"));
-                assertThat(take(heard)).isEqualTo("max=2");
+                assertThat(take(received)).isEqualTo("max=2");
             }
         }
     }
 
     @Test
-    void without_a_snapshot_it_needs_a_server() {
+    void connect_fails_without_a_server_or_snapshot() {
         ClientOptions options = options("127.0.0.1:" + Ports.free())
                 .connectTimeout(Duration.ofMillis(50))
                 .build();
@@ -93,7 +93,7 @@ class WithoutServerTest {
     }
 
     @Test
-    void a_failover_file_counts_more_than_the_servers(@TempDir Path data) throws Exception {
+    void failover_file_overrides_published_values(@TempDir Path data) throws Exception {
         Path file = Files.writeString(dir.resolve("failover.properties"), "orders/max=5\norders/new=x\n");
         try (StockServer server = new StockServer(data, 2000);
                 LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"));
@@ -108,18 +108,20 @@ class WithoutServerTest {
             assertThat(log.messages())
                     .containsExactly("orders: the failover file " + file
                             + " overrides [max, new]; published values of these keys are ignored");
-            BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-            view.onChange(change -> heard.add(change.key()));
+            BlockingQueue<String> received = new LinkedBlockingQueue<>();
+            view.onChange(change -> received.add(change.key()));
             get(client.publish("orders/max", "2"));
             get(client.publish("orders/other", "y"));
-            assertThat(take(heard)).isEqualTo("other");
+            assertThat(take(received)).isEqualTo("other");
             assertThat(view.getInt("max", 0)).isEqualTo(5);
-            until("the snapshot has what was published", () -> kept().equals(Map.of("max", "2", "other", "y")));
+            until(
+                    "the snapshot has what was published",
+                    () -> snapshotValues().equals(Map.of("max", "2", "other", "y")));
         }
     }
 
     @Test
-    void a_directory_that_cannot_be_written_harms_nobody(@TempDir Path data) throws Exception {
+    void unwritable_snapshot_directory_is_logged_and_reads_still_work(@TempDir Path data) throws Exception {
         Path file = Files.writeString(dir.resolve("snapshots"), "no directory");
         try (StockServer server = new StockServer(data, 2000);
                 LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.SnapshotPersister"));

@@ -12,14 +12,16 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.ZooKeeper;
 
-/** A server with sessions of 400 ms to a minute, a proxy before it, and clients that are closed at the end. */
+/**
+ * A server with session timeouts from 400 ms to a minute, a proxy in front of it, and clients that are closed with it.
+ */
 public final class ClientTestBed implements AutoCloseable {
-    /** Of servers that sessions of the wanted lengths are to be had from. */
+    /** A server tick that permits the required range of session timeouts. */
     public static final int TICK_MILLIS = 200;
 
     /**
-     * Of sessions that are to live: no machine stands still for a third of it, after which a client looks for another
-     * server. They end when the server is told to end them.
+     * Timeout of sessions that must not expire. No machine stalls for a third of it, after which a client would fail
+     * over. Tests expire these sessions explicitly on the server.
      */
     public static final Duration STEADY = Duration.ofSeconds(60);
 
@@ -30,40 +32,42 @@ public final class ClientTestBed implements AutoCloseable {
 
     private final boolean stockProtocol;
 
-    /** With Apache ZooKeeper. */
+    /** Uses Apache ZooKeeper. */
     public ClientTestBed(Path dir) {
         this(new StockServer(dir, TICK_MILLIS), false);
     }
 
-    /** @param stockProtocol whether clients speak ZooKeeper's protocol only */
+    /**
+     * @param stockProtocol whether clients use only the ZooKeeper protocol
+     */
     public ClientTestBed(TestServer server, boolean stockProtocol) {
         this.server = server;
         this.stockProtocol = stockProtocol;
         this.proxy = new FaultProxy(server.port());
     }
 
-    /** A client that talks to the server directly. */
+    /** Opens a client that connects directly to the server. */
     public LockClient direct() {
         return open(options(server.address(), STEADY));
     }
 
-    /** A client behind the proxy. */
+    /** Opens a client that connects through the proxy. */
     public LockClient behindProxy() {
         return behindProxy(STEADY);
     }
 
-    /** A client behind the proxy whose session may end by itself. */
+    /** Opens a proxied client whose session may time out. */
     public LockClient behindProxy(Duration sessionTimeout) {
         return open(options(proxy.address(), sessionTimeout));
     }
 
-    /** A client behind the proxy with a clock of its own: where that is pushed, time passes for this one alone. */
-    public LockClient behindProxy(ShiftedClock own) {
-        return open(options(proxy.address(), STEADY).clock(own));
+    /** Opens a proxied client with a dedicated clock, so that advancing the clock affects only this client. */
+    public LockClient behindProxy(ShiftedClock clientClock) {
+        return open(options(proxy.address(), STEADY).clock(clientClock));
     }
 
     public LockClient open(ClientOptions.Builder options) {
-        return closing(LockClient.connect(options.build()));
+        return register(LockClient.connect(options.build()));
     }
 
     public ClientOptions.Builder options(String address, Duration sessionTimeout) {
@@ -75,25 +79,25 @@ public final class ClientTestBed implements AutoCloseable {
                 .clock(clock);
     }
 
-    /** ZooKeeper's own client. */
+    /** Opens an Apache ZooKeeper client. */
     public ZooKeeper zooKeeper() throws IOException {
-        return closing(new ZooKeeper(server.address(), (int) STEADY.toMillis(), event -> {}));
+        return register(new ZooKeeper(server.address(), (int) STEADY.toMillis(), event -> {}));
     }
 
-    /** Curator's client. */
+    /** Opens a Curator client. */
     public CuratorFramework curator() {
-        CuratorFramework curator = closing(CuratorFrameworkFactory.newClient(
+        CuratorFramework curator = register(CuratorFrameworkFactory.newClient(
                 server.address(), (int) STEADY.toMillis(), (int) Waiting.BOUND.toMillis(), new RetryNTimes(10, 100)));
         curator.start();
         return curator;
     }
 
-    private <C extends AutoCloseable> C closing(C client) {
+    private <C extends AutoCloseable> C register(C client) {
         clients.push(client);
         return client;
     }
 
-    /** The entries of a lock's queue. */
+    /** Returns the number of entries in a lock's queue. */
     public int queued(String lock) {
         return server.children("/locks/" + lock).size();
     }

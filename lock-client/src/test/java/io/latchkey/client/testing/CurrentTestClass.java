@@ -13,20 +13,20 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Test classes run side by side in one process. Each thread knows for which of them it was started, and what it prints
- * goes into the file of that class, {@code target/test-output/CLASS.txt}.
+ * Test classes run concurrently in one JVM. Each thread inherits the test class that started it, and its output goes to
+ * that class's file, {@code target/test-output/CLASS.txt}.
  */
 public final class CurrentTestClass implements BeforeAllCallback {
     private static final Path DIR = Path.of("target", "test-output");
-    private static final String OF_SERVERS = "vert.x-";
+    private static final String SERVER_THREAD_PREFIX = "vert.x-";
 
     private static final InheritableThreadLocal<@Nullable Run> RUN = new InheritableThreadLocal<>() {
         @Override
-        protected @Nullable Run childValue(@Nullable Run parents) {
-            if (parents != null && !Thread.currentThread().getName().startsWith(OF_SERVERS)) {
-                parents.threads.incrementAndGet();
+        protected @Nullable Run childValue(@Nullable Run parentRun) {
+            if (parentRun != null && !Thread.currentThread().getName().startsWith(SERVER_THREAD_PREFIX)) {
+                parentRun.threads.incrementAndGet();
             }
-            return parents;
+            return parentRun;
         }
     };
 
@@ -36,15 +36,15 @@ public final class CurrentTestClass implements BeforeAllCallback {
         }
     }
 
-    /** The outermost class; null in a thread that no test has started. */
+    /** Returns the outermost test class, or null on a thread that no test started. */
     public static @Nullable String name() {
         Run run = RUN.get();
         return run == null ? null : run.name;
     }
 
     /**
-     * How many threads were started so far for the class, or nested class, by itself or by others of them. Those that a
-     * server starts in this process are not counted: it begins its workers when it has work for them.
+     * Returns the number of threads that the class or nested class has started so far, directly or indirectly. Threads
+     * of an in-process server are not counted, because it starts its workers on demand.
      */
     public static int threadsStarted() {
         Run run = RUN.get();
@@ -65,39 +65,39 @@ public final class CurrentTestClass implements BeforeAllCallback {
         RUN.set(new Run(name, run != null && run.name.equals(name) ? run.output : output(name)));
     }
 
-    /** The console, unless the build wants files. */
+    /** Returns the console, unless the build requests output files. */
     private static OutputStream output(String name) throws IOException {
         if (!Boolean.getBoolean("test.output.file")) {
             return System.out;
         }
-        directByThread();
+        routeOutputByThread();
         Files.createDirectories(DIR);
         return Files.newOutputStream(DIR.resolve(name + ".txt"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    private static synchronized void directByThread() {
-        if (!(System.out instanceof Directed)) {
-            System.setOut(new Directed(System.out));
-            System.setErr(new Directed(System.err));
+    private static synchronized void routeOutputByThread() {
+        if (!(System.out instanceof RoutingPrintStream)) {
+            System.setOut(new RoutingPrintStream(System.out));
+            System.setErr(new RoutingPrintStream(System.err));
         }
     }
 
-    private static final class Directed extends PrintStream {
-        Directed(PrintStream others) {
-            super(new ByThread(others), true, StandardCharsets.UTF_8);
+    private static final class RoutingPrintStream extends PrintStream {
+        RoutingPrintStream(PrintStream fallback) {
+            super(new PerThreadOutputStream(fallback), true, StandardCharsets.UTF_8);
         }
     }
 
-    private static final class ByThread extends OutputStream {
-        private final OutputStream others;
+    private static final class PerThreadOutputStream extends OutputStream {
+        private final OutputStream fallback;
 
-        ByThread(OutputStream others) {
-            this.others = others;
+        PerThreadOutputStream(OutputStream fallback) {
+            this.fallback = fallback;
         }
 
         private OutputStream output() {
             Run run = RUN.get();
-            return run == null ? others : run.output;
+            return run == null ? fallback : run.output;
         }
 
         @Override

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Sits between client and server, understands frames, and does what networks do. */
+/** A frame-aware TCP proxy that injects network faults between client and server. */
 public final class FaultProxy implements AutoCloseable {
     public static final int DELETE = 2;
     public static final int EXISTS = 3;
@@ -35,10 +35,10 @@ public final class FaultProxy implements AutoCloseable {
     public static final int THROTTLED = -127;
 
     private static final int NOTHING = Integer.MIN_VALUE;
-    /** Of a connect request as ZooKeeper knows it. */
+    /** Size of a standard ZooKeeper connect request. */
     private static final int CONNECT_BYTES = 45;
 
-    /** In place of a request's number. */
+    /** The xid of a watch event. */
     private static final int EVENT = -1;
 
     private static final int PING = -2;
@@ -55,14 +55,14 @@ public final class FaultProxy implements AutoCloseable {
     private final AtomicInteger dropReplyTo = new AtomicInteger(NOTHING);
     private final AtomicInteger dropsLeft = new AtomicInteger();
     private final AtomicInteger dropRequest = new AtomicInteger(NOTHING);
-    private final AtomicInteger refuseRequest = new AtomicInteger(NOTHING);
-    private final AtomicInteger refusal = new AtomicInteger(UNIMPLEMENTED);
+    private final AtomicInteger rejectRequest = new AtomicInteger(NOTHING);
+    private final AtomicInteger rejectionCode = new AtomicInteger(UNIMPLEMENTED);
     private final AtomicInteger holdRequest = new AtomicInteger(NOTHING);
-    private boolean black;
+    private boolean blackholed;
     private volatile boolean refusing;
-    private volatile boolean hiding;
+    private volatile boolean hidingExtension;
     private volatile boolean swallowing;
-    private final AtomicBoolean cutsBehindEvent = new AtomicBoolean();
+    private final AtomicBoolean cutsAfterEvent = new AtomicBoolean();
 
     public FaultProxy(int serverPort) {
         this(serverPort, true);
@@ -91,95 +91,93 @@ public final class FaultProxy implements AutoCloseable {
         return "127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** Lets the next request of this kind reach the server, swallows the reply, and cuts: done, but nobody is told. */
+    /** Forwards the next request with this opcode, drops its response and disconnects, so the outcome is unknown. */
     public void dropNextReplyTo(int opcode) {
         dropNextRepliesTo(opcode, 1);
     }
 
-    /** The same so many times in a row. */
+    /** Like {@link #dropNextReplyTo}, for several consecutive requests. */
     public void dropNextRepliesTo(int opcode, int times) {
         dropsLeft.set(times);
         dropReplyTo.set(opcode);
     }
 
-    /** Cuts when the next request of this kind comes, before the server sees it. */
+    /** Disconnects when the next request with this opcode arrives, without forwarding it. */
     public void dropNextRequest(int opcode) {
         dropRequest.set(opcode);
     }
 
     /**
-     * Answers the next request of this kind as a server whose leader does not know it; nothing else may be under way.
+     * Rejects the next request with this opcode like a server whose leader does not support it. No other request may be
+     * in flight.
      */
     public void refuseNext(int opcode) {
         refuseNext(opcode, UNIMPLEMENTED);
     }
 
-    /** Answers the next request of this kind with that error; nothing else may be under way. */
+    /** Rejects the next request with this opcode with the given error. No other request may be in flight. */
     public void refuseNext(int opcode, int error) {
-        refusal.set(error);
-        refuseRequest.set(opcode);
+        rejectionCode.set(error);
+        rejectRequest.set(opcode);
     }
 
-    /** From now on, servers are not told what new connections would like beside ZooKeeper's protocol. */
+    /** Strips the protocol extension from the connect requests of new connections. */
     public void hideExtension() {
-        hiding = true;
+        hidingExtension = true;
     }
 
-    /** Whether the ordered drops have happened. */
+    /** Returns whether all requested drops and rejections have happened. */
     public boolean dropped() {
-        return dropReplyTo.get() == NOTHING && dropRequest.get() == NOTHING && refuseRequest.get() == NOTHING;
+        return dropReplyTo.get() == NOTHING && dropRequest.get() == NOTHING && rejectRequest.get() == NOTHING;
     }
 
-    /** Nothing passes in either direction and nobody notices, until {@link #heal}. */
+    /** Silently holds all traffic in both directions until {@link #heal}. */
     public void blackhole() {
         guard.lock();
         try {
-            black = true;
+            blackholed = true;
         } finally {
             guard.unlock();
         }
     }
 
-    /**
-     * Nothing passes any more from the next request of this kind on, until {@link #heal}; then it does, and all behind
-     * it.
-     */
+    /** Holds all traffic, starting with the next request with this opcode, until {@link #heal} forwards it. */
     public void holdNextRequest(int opcode) {
         holdRequest.set(opcode);
     }
 
-    /** Whether the request to be held has come. */
+    /** Returns whether the request to hold has arrived. */
     public boolean held() {
         return holdRequest.get() == NOTHING;
     }
 
-    /** Clients hear of no event any more. */
+    /** Drops all watch events from now on. */
     public void swallowEvents() {
         swallowing = true;
     }
 
-    /** New connections lead to another server. */
+    /** Routes new connections to another server. */
     public void leadTo(TestServer other) {
         serverPort = other.port();
     }
 
-    /** Passes the next event on, and then nothing more of that connection. */
+    /** Forwards the next watch event and then closes its connection. */
     public void cutBehindNextEvent() {
-        cutsBehindEvent.set(true);
+        cutsAfterEvent.set(true);
     }
 
-    /** Closes every new connection at once. */
+    /** Closes every new connection immediately. */
     public void refuse() {
         refusing = true;
     }
 
-    /** All passes again, also a request that was to be held and has not come yet. */
+    /** Resumes forwarding, and cancels a hold whose request has not arrived yet. */
     public void heal() {
         refusing = false;
         guard.lock();
         try {
             holdRequest.set(NOTHING);
-            black = false;
+            blackholed = false;
             healed.signalAll();
         } finally {
             guard.unlock();
@@ -191,17 +189,17 @@ public final class FaultProxy implements AutoCloseable {
         pairs.forEach(Pair::close);
     }
 
-    /** Requests seen so far, of all connections. */
+    /** Returns the number of requests so far, across all connections. */
     public int requests() {
         return requests.get();
     }
 
-    /** Heartbeats seen so far, of all connections. */
+    /** Returns the number of pings so far, across all connections. */
     public int pings() {
         return pings.get();
     }
 
-    /** Watch events seen so far, of all connections. */
+    /** Returns the number of watch events so far, across all connections. */
     public int events() {
         return events.get();
     }
@@ -234,18 +232,18 @@ public final class FaultProxy implements AutoCloseable {
             throw e;
         }
         pairs.add(pair);
-        if (refusing) { // looked at after it is in the list: who refuses and then cuts leaves none
+        if (refusing) { // checked after registration, so that refuse() and then cut() leave no connection
             pair.close();
         } else {
             pair.start(alreadyRead);
         }
     }
 
-    /** Unless somebody has healed it meanwhile. */
+    /** Starts the hold, unless the proxy was healed concurrently. */
     private void hold(int opcode) {
         guard.lock();
         try {
-            black |= holdRequest.get() == opcode; // before anybody sees it held
+            blackholed |= holdRequest.get() == opcode; // before held() can return true
             holdRequest.compareAndSet(opcode, NOTHING);
         } finally {
             guard.unlock();
@@ -255,7 +253,7 @@ public final class FaultProxy implements AutoCloseable {
     private void passOrWait() {
         guard.lock();
         try {
-            while (black) {
+            while (blackholed) {
                 healed.awaitUninterruptibly();
             }
         } finally {
@@ -272,8 +270,8 @@ public final class FaultProxy implements AutoCloseable {
     private final class Pair {
         private final Socket client;
         private final Socket server;
-        private final Set<Integer> doomed = ConcurrentHashMap.newKeySet();
-        private final CountDownLatch gone = new CountDownLatch(1);
+        private final Set<Integer> xidsToDrop = ConcurrentHashMap.newKeySet();
+        private final CountDownLatch closed = new CountDownLatch(1);
 
         Pair(Socket client, Socket server) throws IOException {
             this.client = client;
@@ -318,21 +316,22 @@ public final class FaultProxy implements AutoCloseable {
                     if (!up && swallowing && Frames.intAt(frame, 0) == EVENT) {
                         continue;
                     }
-                    if (handshake && up && hiding && frame.length > CONNECT_BYTES) {
+                    if (handshake && up && hidingExtension && frame.length > CONNECT_BYTES) {
                         frame = Arrays.copyOf(frame, CONNECT_BYTES);
                     } else if (!handshake && !(up ? request(frame) : reply(frame))) {
                         return;
                     }
                     handshake = false;
-                    if (up && refuseRequest.compareAndSet(Frames.intAt(frame, Integer.BYTES), NOTHING)) {
-                        client.getOutputStream().write(Frames.withLength(Frames.refusal(frame, refusal.get())));
+                    if (up && rejectRequest.compareAndSet(Frames.intAt(frame, Integer.BYTES), NOTHING)) {
+                        client.getOutputStream()
+                                .write(Frames.withLength(Frames.errorResponse(frame, rejectionCode.get())));
                     } else {
                         out.write(Frames.withLength(frame));
                     }
-                    if (!up && Frames.intAt(frame, 0) == EVENT && cutsBehindEvent.compareAndSet(true, false)) {
+                    if (!up && Frames.intAt(frame, 0) == EVENT && cutsAfterEvent.compareAndSet(true, false)) {
                         client.shutdownOutput();
                         server.close();
-                        gone.await(); // to close it now might take the event back
+                        closed.await(); // closing now could discard the event
                         return;
                     }
                 }
@@ -356,7 +355,7 @@ public final class FaultProxy implements AutoCloseable {
                 return false;
             }
             if (dropReplyTo.get() == opcode) {
-                doomed.add(Frames.intAt(frame, 0));
+                xidsToDrop.add(Frames.intAt(frame, 0));
             }
             return true;
         }
@@ -365,7 +364,7 @@ public final class FaultProxy implements AutoCloseable {
             if (Frames.intAt(frame, 0) == EVENT) {
                 events.incrementAndGet();
             }
-            if (doomed.contains(Frames.intAt(frame, 0))) {
+            if (xidsToDrop.contains(Frames.intAt(frame, 0))) {
                 if (dropsLeft.decrementAndGet() == 0) {
                     dropReplyTo.set(NOTHING);
                 }
@@ -376,7 +375,7 @@ public final class FaultProxy implements AutoCloseable {
 
         void close() {
             pairs.remove(this);
-            gone.countDown();
+            closed.countDown();
             try {
                 client.close();
                 server.close();

@@ -3,18 +3,18 @@ package io.latchkey.client.testing;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** What {@link FaultProxy} has to know of ZooKeeper's frames. */
+/** The parts of ZooKeeper's wire format that {@link FaultProxy} needs. */
 final class Frames {
-    /** Of a reply: the request's number, a zxid, an error. */
+    /** Size of a response header: xid, zxid and error code. */
     private static final int HEADER_BYTES = 16;
 
     private Frames() {}
 
-    static int intAt(byte[] frame, int at) {
-        return ByteBuffer.wrap(frame).getInt(at);
+    static int intAt(byte[] frame, int offset) {
+        return ByteBuffer.wrap(frame).getInt(offset);
     }
 
-    /** As it is sent. */
+    /** Prepends the length, as on the wire. */
     static byte[] withLength(byte[] frame) {
         return ByteBuffer.allocate(Integer.BYTES + frame.length)
                 .putInt(frame.length)
@@ -22,8 +22,8 @@ final class Frames {
                 .array();
     }
 
-    /** The reply of a server that does not do what was asked for. */
-    static byte[] refusal(byte[] request, int error) {
+    /** Returns an error response to the request. */
+    static byte[] errorResponse(byte[] request, int error) {
         byte[] header = Arrays.copyOf(request, HEADER_BYTES);
         Arrays.fill(header, Integer.BYTES, HEADER_BYTES, (byte) 0);
         ByteBuffer.wrap(header).putInt(HEADER_BYTES - Integer.BYTES, error);

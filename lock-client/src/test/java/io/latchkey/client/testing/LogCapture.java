@@ -9,14 +9,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** What is logged for one class while a test class runs, without what is logged for others that run beside it. */
+/** Captures one logger's events for the current test class, excluding those of concurrently running classes. */
 public final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final @Nullable String testClass = CurrentTestClass.name();
     private final Logger logger;
     private final List<ILoggingEvent> events = new CopyOnWriteArrayList<>();
 
     public LogCapture(Class<?> logging) {
-        synchronized (LoggerFactory.class) { // while another thread sets logging up, loggers are only stand-ins
+        synchronized (LoggerFactory.class) { // SLF4J returns substitutes while another thread initializes it
             logger = (Logger) LoggerFactory.getLogger(logging);
         }
         start();

@@ -9,16 +9,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ports that nobody listens on, for servers that must know theirs before they start. They lie below the range that
- * systems give to outgoing connections. Tests run in several processes: each has a block of ports to itself, and takes
- * them in turns, so that nobody gets one that another has been told of and does not listen on yet.
+ * Allocates free ports for servers that need their port before they start. The ports are below the ephemeral range.
+ * Each test process claims a block and allocates from it round-robin, so that no test gets a port that another has been
+ * assigned but has not bound yet.
  */
 public final class Ports {
     private static final int LOWEST = 15_000;
     private static final int BLOCKS = 75;
     private static final int BLOCK_PORTS = 200;
 
-    /** On the first port of the block, as long as the process lives: this makes the block its own. */
+    /** Bound to the block's first port for the lifetime of the process, which claims the block. */
     private static final ServerSocket CLAIM = claim();
 
     private static final AtomicInteger TAKEN = new AtomicInteger();
@@ -40,16 +40,16 @@ public final class Ports {
         try {
             return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
-            return null; // somebody has it
+            return null; // the port is in use
         }
     }
 
-    /** One that was free a moment ago, and that no other test gets soon. */
+    /** Returns a port that was just free and will not be assigned again soon. */
     public static int free() {
         return firstOf(1);
     }
 
-    /** The first of so many in a row. */
+    /** Returns the first of {@code count} consecutive free ports. */
     public static int firstOf(int count) {
         for (int i = 0; i < BLOCK_PORTS; i++) {
             int offset = 1 + TAKEN.getAndAdd(count) % (BLOCK_PORTS - 1);

@@ -6,29 +6,29 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** The machine's clock, which a test may push forward: to the process it looks as if it had been stopped meanwhile. */
+/** A system clock that a test can advance. To the client, a jump looks like a process pause. */
 public final class ShiftedClock implements MonotonicClock {
-    private static final int FASTER = 10;
-    /** Where the machine stands still, time does not fly on. */
+    private static final int SPEED_UP = 10;
+    /** Caps each step, so that a stall of the machine is not amplified. */
     private static final long STEP_NANOS_MAX = 500_000_000;
 
-    private final AtomicLong ahead = new AtomicLong();
+    private final AtomicLong offsetNanos = new AtomicLong();
 
     @Override
     public long nanos() {
-        return System.nanoTime() + ahead.get();
+        return System.nanoTime() + offsetNanos.get();
     }
 
     public void jump(Duration time) {
-        ahead.addAndGet(time.toNanos());
+        offsetNanos.addAndGet(time.toNanos());
     }
 
-    /** Lets time fly, ten times as fast, until something holds: a client still has the time to notice what it must. */
-    public void flyUntil(String what, BooleanSupplier condition) throws TimeoutException {
+    /** Runs the clock ten times faster until the condition holds, which still gives a client time to react. */
+    public void flyUntil(String description, BooleanSupplier condition) throws TimeoutException {
         AtomicLong last = new AtomicLong(System.nanoTime());
-        Waiting.until(what, () -> {
+        Waiting.until(description, () -> {
             long now = System.nanoTime();
-            ahead.addAndGet(Math.min(STEP_NANOS_MAX, FASTER * (now - last.getAndSet(now))));
+            offsetNanos.addAndGet(Math.min(STEP_NANOS_MAX, SPEED_UP * (now - last.getAndSet(now))));
             return condition.getAsBoolean();
         });
     }

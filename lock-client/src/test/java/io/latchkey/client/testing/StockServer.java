@@ -12,7 +12,7 @@ import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
-/** A real Apache ZooKeeper in this process: what the client must get along with. */
+/** An in-process Apache ZooKeeper server, with which the client must be compatible. */
 public final class StockServer implements TestServer {
     private static final int TICKS_MAX = 2_000;
 
@@ -22,7 +22,7 @@ public final class StockServer implements TestServer {
     private ServerCnxnFactory connections;
     private int port;
 
-    /** Starts one whose sessions time out after 2 to 100 ticks. */
+    /** Starts a server that allows session timeouts from 2 to 2,000 ticks. */
     public StockServer(Path dir, int tickMillis) {
         this.dir = dir;
         this.tickMillis = tickMillis;
@@ -32,7 +32,7 @@ public final class StockServer implements TestServer {
     @Override
     public void start() {
         System.setProperty("zookeeper.admin.enableServer", "false");
-        // no test pulls the plug: waiting for the disk would only make the tests slow where others use it too
+        // no test simulates power loss, and fsync would only slow the tests down on a shared disk
         System.setProperty("zookeeper.forceSync", "no");
         try {
             server = new ZooKeeperServer(dir.toFile(), dir.toFile(), tickMillis);
@@ -54,7 +54,7 @@ public final class StockServer implements TestServer {
         return port;
     }
 
-    /** What the server has applied. */
+    /** Returns the server, to inspect its applied state. */
     public ZooKeeperServer server() {
         return server;
     }

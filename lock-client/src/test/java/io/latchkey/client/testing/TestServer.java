@@ -2,9 +2,9 @@ package io.latchkey.client.testing;
 
 import java.util.List;
 
-/** A server in this process that the client must get along with. */
+/** An in-process server with which the client must be compatible. */
 public interface TestServer extends AutoCloseable {
-    /** Starts again on the same port with the same data. */
+    /** Restarts on the same port with the same data. */
     void start();
 
     int port();
@@ -13,16 +13,16 @@ public interface TestServer extends AutoCloseable {
         return "127.0.0.1:" + port();
     }
 
-    /** The names below a node; none when it does not exist. */
+    /** Returns the children of a znode, or an empty list if it does not exist. */
     List<String> children(String path);
 
-    /** Ends a session as if it had timed out. */
+    /** Expires a session as if it had timed out. */
     void expire(long sessionId);
 
-    /** Removes a node as an administrator would. */
+    /** Deletes a znode, as an administrator would. */
     void remove(String path) throws Exception;
 
-    /** Stops serving; connections break. */
+    /** Stops serving and closes all connections. */
     void stop();
 
     @Override

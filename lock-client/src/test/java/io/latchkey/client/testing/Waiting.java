@@ -9,9 +9,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waiting with a generous bound. */
+/** Blocking waits with a generous timeout. */
 public final class Waiting {
-    /** So long that only a fault takes longer, on whatever machine. */
+    /** Long enough that only a bug exceeds it, on any machine. */
     public static final Duration BOUND = Duration.ofMinutes(5);
 
     private static final long PAUSE_NANOS_MIN = 1_000_000;
@@ -19,12 +19,12 @@ public final class Waiting {
 
     private Waiting() {}
 
-    /** The result of a stage. */
+    /** Waits for the result of a stage. */
     public static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(BOUND.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** The next of what others put there. */
+    /** Waits for the next element of a queue. */
     public static <T> T take(BlockingQueue<T> queue) throws InterruptedException, TimeoutException {
         T next = queue.poll(BOUND.toNanos(), TimeUnit.NANOSECONDS);
         if (next == null) {
@@ -33,21 +33,20 @@ public final class Waiting {
         return next;
     }
 
-    /** Waits until something holds that nobody signals. */
-    public static void until(String what, BooleanSupplier condition) throws TimeoutException {
-        long end = System.nanoTime() + BOUND.toNanos();
+    /** Polls until the condition holds. */
+    public static void until(String description, BooleanSupplier condition) throws TimeoutException {
+        long deadline = System.nanoTime() + BOUND.toNanos();
         long pauseNanos = PAUSE_NANOS_MIN;
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw new TimeoutException("never happened: " + what);
+            if (System.nanoTime() - deadline > 0) {
+                throw new TimeoutException("never happened: " + description);
             }
             LockSupport.parkNanos(pauseNanos);
-            pauseNanos =
-                    Math.min(PAUSE_NANOS_MAX, pauseNanos + pauseNanos / 4); // to look may cost the server something
+            pauseNanos = Math.min(PAUSE_NANOS_MAX, pauseNanos + pauseNanos / 4); // polling may load the server
         }
     }
 
-    /** As application code does that blocks where it should not. */
+    /** Simulates application code that blocks a callback thread. */
     public static void awaitUninterruptibly(CountDownLatch latch) {
         try {
             latch.await();

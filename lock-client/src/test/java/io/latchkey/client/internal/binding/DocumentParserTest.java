@@ -18,7 +18,7 @@ class DocumentParserTest {
     }
 
     @Test
-    void every_form_has_texts_at_places() throws Exception {
+    void properties_yaml_and_json_flatten_to_dotted_paths() throws Exception {
         assertThat(texts("a.properties", "db.pool.max=20\nhosts[1]=b"))
                 .isEqualTo(Map.of("db.pool.max", "20", "hosts.1", "b"));
         assertThat(texts("a.yaml", "db:\n  pool: {max: 1.10, min: ~}\nhosts: [a, 'b']\n"))
@@ -31,13 +31,13 @@ class DocumentParserTest {
     }
 
     @Test
-    void aliases_and_merges_mean_what_they_mean_in_yaml() throws Exception {
+    void yaml_aliases_and_merge_keys_are_resolved() throws Exception {
         assertThat(texts("a.yaml", "base: &b {x: 1, y: 2}\nmore:\n  <<: *b\n  y: 3\n"))
                 .isEqualTo(Map.of("base.x", "1", "base.y", "2", "more.x", "1", "more.y", "3"));
     }
 
     @Test
-    void errors_have_the_line_and_nothing_of_the_text() {
+    void parse_errors_report_the_position_but_not_the_content() {
         assertThatThrownBy(() -> texts("a.yaml", "password: s3cret\n  x: s3cret"))
                 .hasMessageStartingWith("has a syntax error at line 2, column 4")
                 .hasMessageNotContaining("s3cret");
@@ -50,7 +50,7 @@ class DocumentParserTest {
     }
 
     @Test
-    void aliases_of_aliases_are_bounded() {
+    void nested_alias_expansion_is_bounded() {
         StringBuilder laughs = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (int i = 1; i < 9; i++) {
             laughs.append("a%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ", ").repeat(10)));
@@ -59,7 +59,7 @@ class DocumentParserTest {
     }
 
     @Test
-    void records_are_made_of_documents_too() throws Exception {
+    void binding_error_in_a_document_reports_the_path_and_line() throws Exception {
         PropertyTree tree = DocumentParser.of("a.yaml").read("zone:\n  name: eu\n  ports: [80, x]\n");
         assertThatThrownBy(() -> RecordBinder.bind(Zone.class, tree.getOrCreate("zone", ""), "zone"))
                 .hasMessage("zone.ports[1] (line 3) is not a 32-bit integer");

@@ -54,7 +54,7 @@ class RecordBinderTest {
     }
 
     @Test
-    void what_is_missing_has_its_default() throws Exception {
+    void missing_components_get_their_defaults() throws Exception {
         Pool pool = bind(Pool.class, Map.of());
         assertThat(pool)
                 .isEqualTo(new Pool(
@@ -73,7 +73,7 @@ class RecordBinderTest {
     }
 
     @Test
-    void levels_make_records_lists_and_maps() throws Exception {
+    void nested_keys_bind_to_records_lists_and_maps() throws Exception {
         Pool pool = bind(
                 Pool.class,
                 Map.ofEntries(
@@ -100,7 +100,7 @@ class RecordBinderTest {
     }
 
     @Test
-    void neither_case_nor_dashes_count_in_a_name() throws Exception {
+    void name_matching_ignores_case_dashes_and_underscores() throws Exception {
         for (String name : List.of("max-size", "maxSize", "max_size", "MAX-SIZE")) {
             assertThat(bind(Pool.class, Map.of(name, "30")).maxSize()).isEqualTo(30);
         }
@@ -111,7 +111,7 @@ class RecordBinderTest {
     }
 
     @Test
-    void errors_name_the_key_and_never_its_value() {
+    void binding_errors_include_the_key_but_never_the_value() {
         assertThatThrownBy(() -> bind(Pool.class, Map.of("max-size", "s3cret")))
                 .hasMessage("pool.max-size is not a 32-bit integer");
         assertThatThrownBy(() -> bind(Pool.class, Map.of("servers[0].port", "1")))
@@ -126,7 +126,7 @@ class RecordBinderTest {
     }
 
     @Test
-    void sizes_are_read_as_they_are_written() {
+    void byte_sizes_round_trip_and_invalid_ones_are_rejected() {
         for (String size : List.of("0B", "512B", "64KB", "10MB", "2GB", "3TB")) {
             assertThat(ByteSize.of(size)).hasToString(size);
         }

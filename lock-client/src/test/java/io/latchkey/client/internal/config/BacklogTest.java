@@ -10,11 +10,11 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What waits for a slow listener, with an executor that runs when the test says so. */
+/** Tests the queue of changes for a slow listener, with a manually driven executor. */
 class BacklogTest {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final List<ConfigChange> heard = new ArrayList<>();
-    private final ListenerDispatcher.Backlog backlog = new ListenerDispatcher.Backlog(tasks::add, heard::add);
+    private final List<ConfigChange> received = new ArrayList<>();
+    private final ListenerDispatcher.Backlog backlog = new ListenerDispatcher.Backlog(tasks::add, received::add);
 
     private static ConfigChange change(String key, int version) {
         return new ConfigChange(key, version == 0 ? null : "v" + (version - 1), "v" + version, version, version);
@@ -27,71 +27,72 @@ class BacklogTest {
     }
 
     @Test
-    void a_listener_that_keeps_up_hears_every_change_in_order() {
+    void listener_that_keeps_up_receives_every_change_in_order() {
         for (int i = 0; i < ListenerDispatcher.Backlog.UNCOALESCED_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();
         backlog.add(change("a", ListenerDispatcher.Backlog.UNCOALESCED_MAX));
         run();
-        assertThat(heard).hasSize(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 1);
-        assertThat(heard).extracting(ConfigChange::version).isSorted();
+        assertThat(received).hasSize(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 1);
+        assertThat(received).extracting(ConfigChange::version).isSorted();
     }
 
     @Test
-    void far_behind_the_changes_of_a_key_come_as_one() {
+    void changes_to_one_key_are_coalesced_for_a_lagging_listener() {
         for (int i = 0; i < 50_000; i++) {
             backlog.add(change("key-" + i % 3, i / 3));
             assertThat(tasks).hasSizeLessThanOrEqualTo(1);
         }
         run();
-        assertThat(heard).hasSizeLessThanOrEqualTo(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 3);
-        assertThat(heard.get(0).before()).isNull();
+        assertThat(received).hasSizeLessThanOrEqualTo(ListenerDispatcher.Backlog.UNCOALESCED_MAX + 3);
+        assertThat(received.get(0).before()).isNull();
         for (int key = 0; key < 3; key++) {
             String name = "key-" + key;
-            List<ConfigChange> ofKey =
-                    heard.stream().filter(c -> c.key().equals(name)).toList();
-            for (int i = 1; i < ofKey.size(); i++) {
-                assertThat(ofKey.get(i).before()).isEqualTo(ofKey.get(i - 1).after());
+            List<ConfigChange> keyChanges =
+                    received.stream().filter(c -> c.key().equals(name)).toList();
+            for (int i = 1; i < keyChanges.size(); i++) {
+                assertThat(keyChanges.get(i).before())
+                        .isEqualTo(keyChanges.get(i - 1).after());
             }
         }
-        assertThat(heard.get(heard.size() - 1)).isEqualTo(change("key-1", 16_666));
+        assertThat(received.get(received.size() - 1)).isEqualTo(change("key-1", 16_666));
     }
 
     @Test
-    void many_keys_wait_once_each() {
+    void backlog_is_bounded_by_the_number_of_keys() {
         for (int round = 0; round < 10; round++) {
             for (int key = 0; key < 5_000; key++) {
                 backlog.add(change("key-" + key, round));
             }
         }
         run();
-        assertThat(heard).hasSizeLessThanOrEqualTo(2 * 5_000);
+        assertThat(received).hasSizeLessThanOrEqualTo(2 * 5_000);
     }
 
     @Test
-    void a_listener_that_fails_hears_the_next_change_all_the_same() {
-        ListenerDispatcher.Backlog fragile = new ListenerDispatcher.Backlog(tasks::add, change -> {
-            heard.add(change);
+    void listener_that_throws_still_receives_the_next_change() {
+        ListenerDispatcher.Backlog failing = new ListenerDispatcher.Backlog(tasks::add, change -> {
+            received.add(change);
             if (change.version() == 0) {
                 throw new AssertionError("on purpose");
             }
         });
-        fragile.add(change("a", 0));
-        fragile.add(change("a", 1));
+        failing.add(change("a", 0));
+        failing.add(change("a", 1));
         assertThatThrownBy(this::run).hasMessage("on purpose");
         run();
-        assertThat(heard).extracting(ConfigChange::version).containsExactly(0, 1);
+        assertThat(received).extracting(ConfigChange::version).containsExactly(0, 1);
     }
 
     @Test
-    void what_came_and_went_meanwhile_is_not_told() {
+    void key_added_and_removed_within_a_coalesced_backlog_is_not_delivered() {
         backlog.add(new ConfigChange("brief", null, "x", 0, 1));
         backlog.add(new ConfigChange("brief", "x", null, -1, 2));
         for (int i = 0; i < ListenerDispatcher.Backlog.UNCOALESCED_MAX; i++) {
             backlog.add(change("a", i));
         }
         run();
-        assertThat(heard).extracting(ConfigChange::key).containsOnly("a");
+        assertThat(received).extracting(ConfigChange::key).containsOnly("a");
     }
 }

@@ -25,9 +25,9 @@ class LocalKeyTableTest {
         return store.entries.get(key).text;
     }
 
-    /** The change comes between the two reads, each time but the third. */
+    /** A release is applied between the two reads in every attempt except the third. */
     @Test
-    void what_changes_together_is_read_together() {
+    void consistent_read_retries_until_no_release_interleaves() {
         release("1", 1);
         AtomicInteger reads = new AtomicInteger(1);
         String both = store.readConsistently(stamp -> {

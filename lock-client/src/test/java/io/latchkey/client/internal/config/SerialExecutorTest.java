@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Listeners that share a row of turns, and one that never returns. */
+/** Tests listeners that share a serial executor, including one that never returns. */
 class SerialExecutorTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -27,13 +27,13 @@ class SerialExecutorTest {
     }
 
     @Test
-    void tasks_run_one_at_a_time_in_order_also_when_one_fails() {
+    void tasks_run_serially_in_order_even_if_one_throws() {
         Deque<Runnable> executor = new ArrayDeque<>();
-        SerialExecutor turns = new SerialExecutor(executor::add);
+        SerialExecutor serial = new SerialExecutor(executor::add);
         List<Integer> ran = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             int number = i;
-            turns.execute(() -> {
+            serial.execute(() -> {
                 ran.add(number);
                 if (number == 1) {
                     throw new IllegalStateException("on purpose");
@@ -52,52 +52,54 @@ class SerialExecutorTest {
     }
 
     @Test
-    void who_never_returns_is_named_once_and_the_others_go_on() throws Exception {
-        SerialExecutor turns = new SerialExecutor(threads);
+    void stuck_listener_is_reported_once_and_the_others_continue() throws Exception {
+        SerialExecutor serial = new SerialExecutor(threads);
         CountDownLatch stuck = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
-        CountDownLatch heard = new CountDownLatch(2);
+        CountDownLatch received = new CountDownLatch(2);
         ListenerDispatcher bad = new ListenerDispatcher(
                 "orders",
                 change -> {
                     stuck.countDown();
                     awaitQuietly(never);
                 },
-                turns,
+                serial,
                 true,
-                NOBODY);
-        ListenerDispatcher good = new ListenerDispatcher("orders", change -> heard.countDown(), turns, true, NOBODY);
+                NO_OP_CALLBACK);
+        ListenerDispatcher good =
+                new ListenerDispatcher("orders", change -> received.countDown(), serial, true, NO_OP_CALLBACK);
         ConfigChange change = new ConfigChange("pool.max", "1", "2", 2, 7);
         bad.add(change);
         stuck.await();
         good.add(change);
         assertThat(bad.detectStuck(10)).as("at the first look").isFalse();
         assertThat(good.detectStuck(10)).isFalse();
-        assertThat(heard.getCount()).isEqualTo(2);
+        assertThat(received.getCount()).isEqualTo(2);
         assertThat(bad.detectStuck(10)).as("at the second look").isTrue();
-        turns.skipCurrent();
+        serial.skipCurrent();
         good.add(change);
-        heard.await();
+        received.await();
         assertThat(bad.detectStuck(10)).as("said before").isFalse();
         never.countDown();
     }
 
-    /** Wants to hear nothing. */
-    private static final ListenerDispatcher.DispatchCallback NOBODY = new ListenerDispatcher.DispatchCallback() {
-        @Override
-        public void ready() {}
+    /** Ignores all callbacks. */
+    private static final ListenerDispatcher.DispatchCallback NO_OP_CALLBACK =
+            new ListenerDispatcher.DispatchCallback() {
+                @Override
+                public void ready() {}
 
-        @Override
-        public void failed(@Nullable ConfigChange on, Throwable problem) {}
+                @Override
+                public void failed(@Nullable ConfigChange on, Throwable problem) {}
 
-        @Override
-        public CompletionStage<?> checkHealth() {
-            return CompletableFuture.completedStage(null);
-        }
+                @Override
+                public CompletionStage<?> checkHealth() {
+                    return CompletableFuture.completedStage(null);
+                }
 
-        @Override
-        public void processedZxid() {}
-    };
+                @Override
+                public void processedZxid() {}
+            };
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Work that goes on as long as one leads. */
+/** Tests the task that runs for the duration of a leadership term. */
 class LeaderTaskRunnerTest {
-    private static boolean isInterruptedWhileWaiting(CountDownLatch begun) {
-        begun.countDown();
+    private static boolean isInterruptedWhileWaiting(CountDownLatch started) {
+        started.countDown();
         try {
             new CountDownLatch(1).await();
             return false;
@@ -20,47 +20,47 @@ class LeaderTaskRunnerTest {
     }
 
     @Test
-    void it_is_interrupted_when_the_term_is_lost_and_the_thread_is_as_before() throws Exception {
-        LeaderTaskRunner work = new LeaderTaskRunner();
-        CountDownLatch begun = new CountDownLatch(1);
+    void losing_leadership_interrupts_the_task_and_clears_the_flag_afterwards() throws Exception {
+        LeaderTaskRunner runner = new LeaderTaskRunner();
+        CountDownLatch started = new CountDownLatch(1);
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
         CompletableFuture<Boolean> after = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
-            work.run(() -> {
-                interrupted.complete(isInterruptedWhileWaiting(begun));
-                Thread.currentThread().interrupt(); // as code does that passes it on
+            runner.run(() -> {
+                interrupted.complete(isInterruptedWhileWaiting(started));
+                Thread.currentThread().interrupt(); // as code that restores the flag does
             });
             after.complete(Thread.currentThread().isInterrupted());
         });
         thread.start();
-        begun.await();
-        work.interruptWork();
+        started.await();
+        runner.interruptWork();
         assertThat(interrupted.get()).isTrue();
         assertThat(after.get()).isFalse();
         thread.join();
-        work.interruptWork();
+        runner.interruptWork();
     }
 
     @Test
-    void a_term_that_is_lost_before_the_work_begins_interrupts_it_at_once() {
-        LeaderTaskRunner work = new LeaderTaskRunner();
-        work.interruptWork();
+    void task_started_after_the_loss_is_interrupted_immediately() {
+        LeaderTaskRunner runner = new LeaderTaskRunner();
+        runner.interruptWork();
         boolean[] interrupted = new boolean[1];
-        work.run(() -> interrupted[0] = isInterruptedWhileWaiting(new CountDownLatch(1)));
+        runner.run(() -> interrupted[0] = isInterruptedWhileWaiting(new CountDownLatch(1)));
         assertThat(interrupted[0]).isTrue();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
     @Test
-    void work_that_ends_by_itself_interrupts_nobody() {
-        LeaderTaskRunner work = new LeaderTaskRunner();
-        work.run(() -> {});
-        work.interruptWork();
+    void loss_after_the_task_has_finished_does_not_interrupt_the_thread() {
+        LeaderTaskRunner runner = new LeaderTaskRunner();
+        runner.run(() -> {});
+        runner.interruptWork();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
     @Test
-    void work_that_ends_by_the_interrupt_has_not_failed_and_any_other_has() {
+    void only_exceptions_caused_by_the_loss_interrupt_are_suppressed() {
         IllegalStateException wrapped = new IllegalStateException("wrapped", new InterruptedException());
         LeaderTaskRunner lost = new LeaderTaskRunner();
         lost.interruptWork();
@@ -74,7 +74,7 @@ class LeaderTaskRunnerTest {
                 }))
                 .hasMessage("no disk");
         assertThatThrownBy(() -> new LeaderTaskRunner().run(() -> {
-                    throw wrapped; // somebody else has interrupted it
+                    throw wrapped; // interrupted for another reason
                 }))
                 .isSameAs(wrapped);
         assertThat(Thread.currentThread().isInterrupted()).isFalse();

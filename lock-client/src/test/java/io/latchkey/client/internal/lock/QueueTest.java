@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The order of a queue, and names. */
+/** Tests queue order and lock name validation. */
 class QueueTest {
 
     private static String node(int sequence) {
@@ -22,7 +22,7 @@ class QueueTest {
 
     @Test
     @Tag("trap-10")
-    void trap_10_the_order_holds_when_the_servers_counter_overflows() {
+    void trap_10_queue_order_survives_sequence_number_overflow() {
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             expected.add(node(Integer.MAX_VALUE - 3 + i)); // overflows in the middle
@@ -41,13 +41,13 @@ class QueueTest {
 
     @Test
     @Tag("trap-10")
-    void the_order_holds_where_the_counters_digits_become_fewer() {
+    void negative_sequence_numbers_of_different_lengths_sort_numerically() {
         QueueSnapshot queue = QueueSnapshot.of(List.of(node(-999_999_999), node(0), node(-1), node(-1_000_000_000)));
         assertThat(queue.entries).extracting(EntryName::sequence).containsExactly(-1_000_000_000, -999_999_999, -1, 0);
     }
 
     @Test
-    void only_entries_are_in_the_queue() {
+    void children_that_are_not_entries_are_ignored() {
         QueueSnapshot queue =
                 QueueSnapshot.of(List.of("lock-", "a-lock-1", node(7), "b-lock-99999999999", "x-lock-0000000003", "y"));
         assertThat(queue.entries).extracting(EntryName::sequence).containsExactly(3, 7);
@@ -58,7 +58,7 @@ class QueueTest {
     }
 
     @Test
-    void kazoos_locks_stand_in_the_same_queue() {
+    void kazoo_entries_are_part_of_the_queue() {
         String writer = "3f46495f__lock__0000000001";
         List<String> readers = List.of("1b2c3d4e__rlock__0000000002", "0a1b2c3d__rlock__0000000003");
         QueueSnapshot queue = QueueSnapshot.of(List.of(readers.get(1), node(4), readers.get(0), writer));
@@ -94,7 +94,7 @@ class QueueTest {
     }
 
     @Test
-    void a_writer_stands_before_the_reader_that_takes_its_place() {
+    void writer_sorts_before_its_downgraded_reader() {
         QueueSnapshot queue = QueueSnapshot.of(List.of("a-__READ__0000000001", "b-__WRIT__0000000001"));
         assertThat(queue.entries).extracting(EntryName::shared).containsExactly(false, true);
         assertThat(Downgrade.readerPath("/locks/__WRIT__/_c_1-__WRIT__-2147483648"))
@@ -102,7 +102,7 @@ class QueueTest {
     }
 
     @Test
-    void a_name_may_have_levels() {
+    void hierarchical_lock_name_maps_to_container_znodes() {
         QueuePath path = new QueuePath("/a/locks", "orders/42");
         assertThat(path.path()).isEqualTo("/a/locks/orders/42");
         assertThat(path.persistentParents()).containsExactly("/a", "/a/locks");
@@ -110,7 +110,7 @@ class QueueTest {
     }
 
     @Test
-    void names_that_no_server_takes_are_refused() {
+    void invalid_lock_names_are_rejected() {
         for (String name : List.of("", "/a", "a/", "a//b", "..", "a/./b", "a\u0000", "x".repeat(513), node(1))) {
             assertThatThrownBy(() -> new QueuePath("/locks", name))
                     .as(name)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The client's own thread, with real sockets. */
+/** Tests the client's network thread with real sockets. */
 class SelectorNetworkTest {
     private static final long LONG_MILLIS = 300_000;
 
@@ -42,7 +42,7 @@ class SelectorNetworkTest {
         server.close();
     }
 
-    private static InetSocketAddress at(int port) {
+    private static InetSocketAddress loopback(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
@@ -52,15 +52,15 @@ class SelectorNetworkTest {
                 address,
                 timeoutMillis,
                 result::complete,
-                why -> result.completeExceptionally(new IllegalStateException(why))));
+                reason -> result.completeExceptionally(new IllegalStateException(reason))));
         return result;
     }
 
-    /** More than any buffer between the two ends has room for, while nobody reads. */
+    /** Writes more than the socket buffers can hold while the peer is not reading. */
     @Test
-    void what_is_written_at_once_arrives_whole_and_in_order_and_so_does_the_answer() throws Exception {
-        Connection connection = get(connect(at(server.getLocalPort()), LONG_MILLIS));
-        ByteArrayOutputStream heard = new ByteArrayOutputStream();
+    void large_burst_of_writes_is_echoed_complete_and_in_order() throws Exception {
+        Connection connection = get(connect(loopback(server.getLocalPort()), LONG_MILLIS));
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         CompletableFuture<String> broken = new CompletableFuture<>();
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         List<byte[]> pieces = new ArrayList<>();
@@ -72,7 +72,7 @@ class SelectorNetworkTest {
             sent.write(piece);
         }
         network.offer(() -> {
-            connection.listen(heard::writeBytes, broken::complete);
+            connection.listen(received::writeBytes, broken::complete);
             pieces.forEach(connection::write);
         });
         try (Socket other = server.accept()) {
@@ -81,12 +81,12 @@ class SelectorNetworkTest {
             other.getOutputStream().write(arrived);
         }
         assertThat(get(broken)).isEqualTo("closed by the server");
-        assertThat(heard.toByteArray()).isEqualTo(sent.toByteArray());
+        assertThat(received.toByteArray()).isEqualTo(sent.toByteArray());
     }
 
     @Test
-    void a_port_at_which_nobody_listens_is_told_in_words() {
-        assertThat(connect(at(Ports.free()), LONG_MILLIS))
+    void connect_to_a_closed_port_reports_connection_refused() {
+        assertThat(connect(loopback(Ports.free()), LONG_MILLIS))
                 .failsWithin(LONG_MILLIS, TimeUnit.MILLISECONDS)
                 .withThrowableThat()
                 .havingCause()
@@ -94,23 +94,23 @@ class SelectorNetworkTest {
     }
 
     @Test
-    void a_connection_that_nobody_accepts_is_given_up_in_time() throws Exception {
+    void connect_times_out_when_the_accept_backlog_is_full() throws Exception {
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<CompletableFuture<Connection>> attempts = new ArrayList<>();
-            for (int i = 0; i < 10; i++) { // more than wait to be accepted
-                attempts.add(connect(at(full.getLocalPort()), 300));
+            for (int i = 0; i < 10; i++) { // more than the accept backlog
+                attempts.add(connect(loopback(full.getLocalPort()), 300));
             }
             until("some are given up", () -> attempts.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
         }
     }
 
     @Test
-    void after_a_close_nothing_more_is_told() throws Exception {
-        Connection connection = get(connect(at(server.getLocalPort()), LONG_MILLIS));
-        List<String> told = new CopyOnWriteArrayList<>();
+    void closed_connection_sends_nothing_and_fires_no_callbacks() throws Exception {
+        Connection connection = get(connect(loopback(server.getLocalPort()), LONG_MILLIS));
+        List<String> events = new CopyOnWriteArrayList<>();
         CountDownLatch done = new CountDownLatch(1);
         network.offer(() -> {
-            connection.listen(bytes -> told.add("bytes"), told::add);
+            connection.listen(bytes -> events.add("bytes"), events::add);
             connection.close();
             connection.write(new byte[10]);
             done.countDown();
@@ -119,18 +119,18 @@ class SelectorNetworkTest {
         try (Socket other = server.accept()) {
             assertThat(other.getInputStream().read()).isEqualTo(-1);
         }
-        assertThat(told).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void timers_run_in_order_again_and_again_or_not_at_all_once_called_off() throws Exception {
+    void timers_fire_in_order_repeat_and_can_be_cancelled() throws Exception {
         List<String> ran = new CopyOnWriteArrayList<>();
         AtomicInteger ticks = new AtomicInteger();
         CountDownLatch last = new CountDownLatch(1);
         network.offer(() -> {
             network.schedule(60, false, () -> ran.add("second"));
             network.schedule(30, false, () -> ran.add("first"));
-            Runnable off = network.schedule(40, false, () -> ran.add("never"));
+            Runnable cancel = network.schedule(40, false, () -> ran.add("never"));
             Runnable[] ticking = new Runnable[1];
             ticking[0] = network.schedule(1, true, () -> {
                 if (ticks.incrementAndGet() == 3) {
@@ -138,7 +138,7 @@ class SelectorNetworkTest {
                     network.schedule(100, false, last::countDown);
                 }
             });
-            off.run();
+            cancel.run();
         });
         last.await();
         assertThat(ran).containsExactly("first", "second");
@@ -146,7 +146,7 @@ class SelectorNetworkTest {
     }
 
     @Test
-    void a_task_that_fails_harms_no_other_and_after_the_end_none_is_taken() throws Exception {
+    void failing_task_does_not_stop_the_loop_and_shutdown_rejects_new_tasks() throws Exception {
         CountDownLatch second = new CountDownLatch(1);
         network.offer(() -> {
             throw new IllegalStateException("on purpose");
@@ -158,14 +158,14 @@ class SelectorNetworkTest {
     }
 
     @Test
-    void names_are_looked_up_elsewhere_and_told_on_the_thread() throws Exception {
-        CompletableFuture<Boolean> here = new CompletableFuture<>();
+    void dns_lookup_completes_on_the_network_thread_and_reports_unknown_hosts() throws Exception {
+        CompletableFuture<Boolean> onNetworkThread = new CompletableFuture<>();
         CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
         network.offer(() -> network.lookUp("localhost").whenComplete((all, failure) -> {
-            here.complete(network.isCurrent());
+            onNetworkThread.complete(network.isCurrent());
             found.complete(all);
         }));
-        assertThat(get(here)).isTrue();
+        assertThat(get(onNetworkThread)).isTrue();
         assertThat(get(found)).allMatch(InetAddress::isLoopbackAddress).isNotEmpty();
         CompletableFuture<Throwable> unknown = new CompletableFuture<>();
         network.offer(() -> network.lookUp("no such host").whenComplete((all, failure) -> unknown.complete(failure)));

@@ -16,42 +16,46 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates end, and applications go on. */
+/** A running application must pick up a renewed client certificate. */
 class ClientCertificateReloadTest {
     @TempDir
     private Path dir;
 
-    private void put(String name, String as) throws IOException {
+    private void install(String name, String fileName) throws IOException {
         try (InputStream in = ClientCertificateReloadTest.class.getResourceAsStream("/certificates/" + name)) {
-            Files.copy(Objects.requireNonNull(in), dir.resolve(as), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(Objects.requireNonNull(in), dir.resolve(fileName), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
-    /** As a handshake does, which asks for certificate and key one after the other. */
-    private static String shown(SslContextFactory.ClientKeyManager own, Runnable meanwhile) throws Exception {
-        String alias = Objects.requireNonNull(own.chooseEngineClientAlias(new String[] {"EC"}, null, null));
-        X509Certificate shown = Objects.requireNonNull(own.getCertificateChain(alias))[0];
-        meanwhile.run();
-        assertThat(KeyPairs.matches(Objects.requireNonNull(own.getPrivateKey(alias)), shown.getPublicKey()))
+    /** Simulates a handshake, which requests the certificate and then the key in separate calls. */
+    private static String presentedSubject(SslContextFactory.ClientKeyManager keyManager, Runnable betweenCalls)
+            throws Exception {
+        String alias = Objects.requireNonNull(keyManager.chooseEngineClientAlias(new String[] {"EC"}, null, null));
+        X509Certificate certificate = Objects.requireNonNull(keyManager.getCertificateChain(alias))[0];
+        betweenCalls.run();
+        assertThat(KeyPairs.matches(
+                        Objects.requireNonNull(keyManager.getPrivateKey(alias)), certificate.getPublicKey()))
                 .as("certificate and key are a pair")
                 .isTrue();
-        return shown.getSubjectX500Principal().getName();
+        return certificate.getSubjectX500Principal().getName();
     }
 
     @Test
-    void a_renewed_certificate_is_shown_from_the_next_connection_on() throws Exception {
-        put("one.crt", "own.crt");
-        put("one.key", "own.key");
+    void renewed_certificate_is_used_once_both_certificate_and_key_are_replaced() throws Exception {
+        install("one.crt", "own.crt");
+        install("one.key", "own.key");
         Queue<Runnable> readers = new ArrayDeque<>();
-        SslContextFactory.ClientKeyManager own = SslContextFactory.ClientKeyManager.of(
+        SslContextFactory.ClientKeyManager keyManager = SslContextFactory.ClientKeyManager.of(
                 new KeyStoreSource(dir.resolve("own.crt"), dir.resolve("own.key"), null), readers::add);
-        assertThat(shown(own, () -> {})).isEqualTo("CN=one");
+        assertThat(presentedSubject(keyManager, () -> {})).isEqualTo("CN=one");
         readers.remove().run();
-        put("two.crt", "own.crt");
-        assertThat(shown(own, () -> readers.remove().run())).isEqualTo("CN=one");
-        assertThat(shown(own, () -> {})).as("half of the change is there").isEqualTo("CN=one");
-        put("two.key", "own.key");
-        assertThat(shown(own, () -> readers.remove().run())).isEqualTo("CN=one");
-        assertThat(shown(own, () -> {})).isEqualTo("CN=two");
+        install("two.crt", "own.crt");
+        assertThat(presentedSubject(keyManager, () -> readers.remove().run())).isEqualTo("CN=one");
+        assertThat(presentedSubject(keyManager, () -> {}))
+                .as("half of the change is there")
+                .isEqualTo("CN=one");
+        install("two.key", "own.key");
+        assertThat(presentedSubject(keyManager, () -> readers.remove().run())).isEqualTo("CN=one");
+        assertThat(presentedSubject(keyManager, () -> {})).isEqualTo("CN=two");
     }
 }

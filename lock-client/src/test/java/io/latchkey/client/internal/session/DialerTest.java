@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which addresses are tried, with a name server and a network that the test plays. */
+/** Tests which addresses are dialed, with a fake resolver and network. */
 class DialerTest {
     private final Map<String, List<InetAddress>> names = new HashMap<>();
     private final List<String> dialled = new ArrayList<>();
@@ -33,8 +33,8 @@ class DialerTest {
         return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last});
     }
 
-    /** Refuses every connection at once. */
-    private final class Refusing implements Network, Loop {
+    /** Refuses every connection immediately. */
+    private final class RefusingNetwork implements Network, Loop {
         @Override
         public CompletionStage<List<InetAddress>> lookUp(String host) {
             List<InetAddress> found = names.get(host);
@@ -100,14 +100,14 @@ class DialerTest {
     }
 
     @BeforeEach
-    void name() throws UnknownHostException {
+    void registerHosts() throws UnknownHostException {
         names.put("one", List.of(address(1)));
         names.put("many", List.of(address(2), address(3), address(4)));
     }
 
     private Dialer dialer(String servers) {
-        Refusing world = new Refusing();
-        return new Dialer(world, world, ConnectString.parse(servers), 1_000, 10_000);
+        RefusingNetwork network = new RefusingNetwork();
+        return new Dialer(network, network, ConnectString.parse(servers), 1_000, 10_000);
     }
 
     private void dial(Dialer dialer) {
@@ -115,7 +115,7 @@ class DialerTest {
     }
 
     @Test
-    void all_addresses_of_all_names_are_tried_before_a_pause() {
+    void all_addresses_of_all_hosts_are_tried_before_backing_off() {
         Dialer dialer = dialer("one:1,many:2");
         for (int i = 0; i < 4; i++) {
             dial(dialer);
@@ -128,7 +128,7 @@ class DialerTest {
     }
 
     @Test
-    void a_server_that_moved_is_found_in_the_next_round() throws UnknownHostException {
+    void hosts_are_resolved_again_in_each_round() throws UnknownHostException {
         Dialer dialer = dialer("one:1");
         dial(dialer);
         names.put("one", List.of(address(9)));
@@ -138,13 +138,13 @@ class DialerTest {
     }
 
     @Test
-    void an_unknown_name_and_a_silent_name_server_keep_nobody_from_the_others() {
+    void unknown_host_and_dns_timeout_do_not_block_other_servers() {
         names.put("silent", List.of());
         Dialer dialer = dialer("nowhere:1,silent:2,one:3");
         for (int i = 0; i < 3; i++) {
             dial(dialer);
             if (!timers.isEmpty()) {
-                timers.remove(0).run(); // the time for looking up is over
+                timers.remove(0).run(); // the DNS lookup times out
             }
         }
         assertThat(dialled).containsExactly("127.0.0.1:3");
@@ -154,7 +154,7 @@ class DialerTest {
     }
 
     @Test
-    void one_name_for_three_servers_is_enough_to_look_for_the_leader() {
+    void one_host_with_three_addresses_allows_a_bounded_number_of_redirects() {
         Dialer dialer = dialer("many:2");
         dial(dialer);
         dialer.onRedirected();

@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The parts of a session, each by itself. */
+/** Unit tests for the components of a session. */
 class SessionComponentsTest {
 
     @Test
-    void a_connect_string_is_read_or_refused_with_words() {
+    void connect_string_is_parsed_or_rejected_with_a_reason() {
         assertThat(ConnectString.parse("a:1, b ,[::1]:3,[fe80::1]/app/x"))
                 .isEqualTo(new ConnectString(
                         List.of(
@@ -43,7 +43,7 @@ class SessionComponentsTest {
     }
 
     @Test
-    void a_port_of_another_kind_is_known_by_its_first_bytes() {
+    void http_and_tls_ports_are_recognized_by_their_first_bytes() {
         ServerConnection.FrameSplitter splitter = new ServerConnection.FrameSplitter(in -> {});
         assertThatThrownBy(() -> splitter.accept("HTTP/1.1 400".getBytes(StandardCharsets.US_ASCII)))
                 .hasMessageContaining("an HTTP port");
@@ -53,44 +53,44 @@ class SessionComponentsTest {
     }
 
     @Test
-    void authorities_that_are_not_there_are_named() {
+    void missing_ca_file_is_reported_with_its_path() {
         assertThatThrownBy(() -> SslContextFactory.trusting(Path.of("/none/ca.crt")))
                 .hasMessage("file /none/ca.crt does not exist");
     }
 
     @Test
     @Tag("trap-14")
-    void trap_14_the_deadline_counts_from_the_time_of_sending() {
+    void trap_14_session_deadline_is_measured_from_the_send_time() {
         AtomicLong now = new AtomicLong(millis(1_000));
         ServerSession session =
                 new ServerSession(now::get, new HandshakeReply(600, 1, new byte[16], 0, 0), millis(900));
         now.set(millis(1_399));
         assertThat(session.alive()).isTrue();
         assertThat(session.remainingNanos()).isEqualTo(millis(1));
-        session.acknowledged(millis(1_000)); // the answer came late, the ping was sent then
+        session.acknowledged(millis(1_000)); // a late response to a ping sent at this time
         now.set(millis(1_499));
         assertThat(session.alive()).isTrue();
-        session.acknowledged(millis(950)); // older news changes nothing
+        session.acknowledged(millis(950)); // an older acknowledgment has no effect
         now.set(millis(1_500));
         assertThat(session.alive()).isFalse();
-        session.acknowledged(millis(1_499)); // too late: what was once called over stays so
+        session.acknowledged(millis(1_499)); // too late: an expired session stays expired
         assertThat(session.alive()).isFalse();
         assertThat(session.remainingNanos()).isZero();
     }
 
     @Test
-    void history_is_lost_when_servers_say_so_again_and_again_and_not_when_two_do_by_chance() {
-        DataLossDetector history = new DataLossDetector(millis(1_000));
-        history.serverIsBehind(millis(0));
-        history.serverIsBehind(millis(5)); // both were cut off from the leader
-        history.serverIsBehind(millis(60_000)); // this one again, after a minute in which nobody answered
-        assertThat(history.isCertain()).isFalse();
-        history.reset();
+    void data_loss_is_detected_only_after_sustained_reports_of_lagging_servers() {
+        DataLossDetector detector = new DataLossDetector(millis(1_000));
+        detector.serverIsBehind(millis(0));
+        detector.serverIsBehind(millis(5)); // both were partitioned from the leader
+        detector.serverIsBehind(millis(60_000)); // again, after a minute without any response
+        assertThat(detector.isCertain()).isFalse();
+        detector.reset();
         for (int at = 0; at <= 1_000; at += 100) {
-            assertThat(history.isCertain()).isFalse();
-            history.serverIsBehind(millis(at));
+            assertThat(detector.isCertain()).isFalse();
+            detector.serverIsBehind(millis(at));
         }
-        assertThat(history.isCertain()).isTrue();
+        assertThat(detector.isCertain()).isTrue();
     }
 
     private static long millis(long count) {
@@ -98,7 +98,7 @@ class SessionComponentsTest {
     }
 
     @Test
-    void frames_are_found_however_the_bytes_are_cut() {
+    void frames_are_reassembled_from_arbitrary_fragments() {
         FieldWriter writer = new FieldWriter();
         for (int i = 0; i < 20; i++) {
             int frame = writer.beginFrame();
@@ -126,7 +126,7 @@ class SessionComponentsTest {
     }
 
     @Test
-    void lengths_that_lie_allocate_nothing() {
+    void invalid_length_fields_are_rejected_as_malformed() {
         ServerConnection.FrameSplitter splitter = new ServerConnection.FrameSplitter(in -> {});
         assertThatThrownBy(() -> splitter.accept(new byte[] {-1, -1, -1, -1}))
                 .isInstanceOf(MalformedFrameException.class);
@@ -146,7 +146,7 @@ class SessionComponentsTest {
     }
 
     @Test
-    void pauses_between_attempts_vary_and_stay_in_bounds() {
+    void reconnect_backoff_is_jittered_and_bounded() {
         Dialer.Backoff backoff = new Dialer.Backoff(20, 1_000, new Random(1));
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -158,12 +158,12 @@ class SessionComponentsTest {
     }
 
     @Test
-    void a_watch_event_reaches_those_it_concerns_once() {
+    void watch_event_is_delivered_once_to_each_matching_watcher() {
         SessionWatches table = new SessionWatches();
-        List<String> heard = new ArrayList<>();
-        table.addData("/a", event -> heard.add("data"));
-        table.addExist("/a", event -> heard.add("exist"));
-        Watcher tree = event -> heard.add("tree " + event.path());
+        List<String> received = new ArrayList<>();
+        table.addData("/a", event -> received.add("data"));
+        table.addExist("/a", event -> received.add("exist"));
+        Watcher tree = event -> received.add("tree " + event.path());
         table.addTree("/a", tree);
         table.addTree("/a", tree);
         fire(table, WatchEvent.EventType.CREATED, "/a/b");
@@ -171,7 +171,7 @@ class SessionComponentsTest {
         fire(table, WatchEvent.EventType.DATA, "/a");
         fire(table, WatchEvent.EventType.DATA, "/a");
         fire(table, WatchEvent.EventType.CREATED, "/a");
-        assertThat(heard).containsExactly("tree /a/b", "data", "tree /a", "tree /a", "exist", "tree /a");
+        assertThat(received).containsExactly("tree /a/b", "data", "tree /a", "tree /a", "exist", "tree /a");
         table.remove("/a", tree);
         assertThat(table.size()).isZero();
     }
@@ -182,7 +182,7 @@ class SessionComponentsTest {
     }
 
     @Test
-    void paths_are_translated_both_ways() {
+    void chroot_translates_paths_in_both_directions() {
         Chroot chroot = new Chroot("/app");
         assertThat(chroot.toServer("/x")).isEqualTo("/app/x");
         assertThat(chroot.toServer("/")).isEqualTo("/app");

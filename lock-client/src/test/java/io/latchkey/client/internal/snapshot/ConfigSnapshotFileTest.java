@@ -30,7 +30,7 @@ class ConfigSnapshotFileTest {
     }
 
     @Test
-    void what_is_written_is_read_again() throws Exception {
+    void snapshot_round_trips_and_is_readable_only_by_its_owner() throws Exception {
         ConfigSnapshotFile view = new ConfigSnapshotFile(dir.resolve("new"), "/config/orders/db");
         assertThat(view.read()).isNull();
         assertThat(ConfigSnapshotFile.existsIn(dir.resolve("new"))).isFalse();
@@ -47,9 +47,9 @@ class ConfigSnapshotFileTest {
                 .isEqualTo("rw-------");
     }
 
-    /** At every byte. */
+    /** Corrupts and truncates the file at every byte. */
     @Test
-    void a_damaged_file_is_not_used() throws Exception {
+    void corrupt_or_truncated_snapshot_is_rejected() throws Exception {
         ConfigSnapshotFile view = new ConfigSnapshotFile(dir, "/config/orders");
         view.write(List.of(key("a", "1"), key("b", "2")));
         byte[] whole = Files.readAllBytes(view.file());
@@ -64,7 +64,7 @@ class ConfigSnapshotFileTest {
     }
 
     @Test
-    void views_have_files_of_their_own_and_say_whose_they_are() throws Exception {
+    void each_view_has_its_own_file_and_rejects_that_of_another_view() throws Exception {
         ConfigSnapshotFile orders = new ConfigSnapshotFile(dir, "/config/orders/db");
         ConfigSnapshotFile other = new ConfigSnapshotFile(dir, "/config/" + "x".repeat(500) + "1");
         ConfigSnapshotFile another = new ConfigSnapshotFile(dir, "/config/" + "x".repeat(500) + "2");
@@ -76,7 +76,7 @@ class ConfigSnapshotFileTest {
     }
 
     @Test
-    void what_a_killed_process_has_left_is_removed() throws Exception {
+    void write_removes_stale_temporary_files_but_keeps_recent_ones() throws Exception {
         Path old = Files.writeString(dir.resolve("config%2Forders.snapshot123.tmp"), "half");
         Files.setLastModifiedTime(old, FileTime.from(Instant.EPOCH));
         Path fresh = Files.writeString(dir.resolve("config%2Forders.snapshot124.tmp"), "half");
@@ -86,7 +86,7 @@ class ConfigSnapshotFileTest {
     }
 
     @Test
-    void a_failover_file_has_values_for_each_view() throws Exception {
+    void failover_file_is_filtered_by_view_and_must_be_utf8() throws Exception {
         Path file = dir.resolve("failover.properties");
         assertThat(FailoverFile.read(file, "orders")).isEmpty();
         Files.writeString(file, "orders/pool.max = 5\norders/db/url=grüße\nother/x=1\n");
